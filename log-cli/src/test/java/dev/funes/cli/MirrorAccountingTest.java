@@ -25,7 +25,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -81,6 +83,44 @@ class MirrorAccountingTest {
     assertFailure(
         cli.run("mirror", "verify", "--from-kafka", source.address(), "--wait=0s"),
         "topic __debezium-heartbeat.x is left out");
+  }
+
+  @Test
+  void aPromotionThatDeletesRecordsNeedsItsOwnOption() throws Exception {
+    // Retention spares a mirror, so this source keeps more than its limit.
+    try (Admin origin = Admin.open(ClientConfig.builder().servers(SOURCE.addresses()).build())) {
+      MirrorInfo full = origin.mirrors().create("full", "", "test", List.of(0L));
+      origin.alterTopicConfigs(
+          "full", Map.of("retention.bytes", "1048576", "segment.bytes", "1048576"), List.of());
+      byte[] noise = new byte[700_000];
+      new Random(1).nextBytes(noise);
+      for (long offset = 0; offset < 6; offset++) {
+        origin
+            .mirrors()
+            .append(
+                full,
+                0,
+                offset,
+                List.of(new LogRecord(offset, System.currentTimeMillis(), null, noise, List.of())),
+                offset + 1);
+      }
+    }
+    mirror.copy("full").succeeded();
+    source.commit("behind", "full", 1);
+
+    for (Cli.Result rejected : List.of(mirror.promote("full"), mirror.promote("full", "--force"))) {
+      assertThat(rejected.err())
+          .contains("would delete records", "group behind", "--allow-data-loss");
+      assertThat(rejected.exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+    assertThat(info(admin, "full").state()).isNotEqualTo(MirrorInfo.State.FENCED);
+    assertThat(target.offset("full", OffsetSpec.earliest())).isZero();
+
+    assertThat(mirror.promote("full", "--allow-data-loss").succeeded().err())
+        .contains("group behind");
+    await()
+        .atMost(MirrorSide.PATIENCE)
+        .until(() -> target.offset("full", OffsetSpec.earliest()) > 1);
   }
 
   @Test

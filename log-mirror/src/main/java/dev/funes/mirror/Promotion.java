@@ -33,6 +33,9 @@ public final class Promotion {
     /** Gets the size of each record that is compared. */
     void compared(long bytes);
 
+    /** Is the last check before these mirrors are promoted. It throws to prevent that. */
+    void approve(List<MirrorInfo> mirrors);
+
     void promoted(String topic);
   }
 
@@ -73,6 +76,7 @@ public final class Promotion {
   /** Promotes mirrors whose source is gone. */
   public void force(List<MirrorInfo> mirrors, TopicSelection selection) {
     selection.requireExclusionsAmong(target.topics().keySet());
+    listener.approve(mirrors);
     Map<TopicPartition, Long> ends = Map.of();
     try {
       ends =
@@ -111,6 +115,7 @@ public final class Promotion {
       throw new MirrorException(
           "no topic was promoted, because the source is still being written to");
     }
+    listener.approve(inventory.mirrors());
     return ends;
   }
 

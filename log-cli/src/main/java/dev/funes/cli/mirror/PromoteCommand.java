@@ -1,9 +1,13 @@
 package dev.funes.cli.mirror;
 
+import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
+import dev.funes.client.Impact;
 import dev.funes.client.MirrorInfo;
+import dev.funes.client.ProposedChange;
 import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.Promotion;
@@ -43,8 +47,11 @@ final class PromoteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private MirrorSourceOptions from;
+  @Mixin private DataLossOption dataLoss;
 
-  @Option(names = "--force", description = "Promote without any check, because the source is gone.")
+  @Option(
+      names = "--force",
+      description = "Promote without comparing with the source, because it is gone.")
   private boolean force;
 
   @Override
@@ -57,7 +64,7 @@ final class PromoteCommand implements Callable<Integer> {
     var progress = new CopyProgressPrinter(err);
     try (Admin admin = connection.admin()) {
       var target = new MirrorTarget(connection.config().build(), admin);
-      var promotion = new Promotion(target, new Output(progress));
+      var promotion = new Promotion(target, new Output(admin, progress));
       if (force) {
         List<MirrorInfo> mirrors = from.mirrors(target);
         MirrorStatusCommand.print(mirrors, err);
@@ -76,9 +83,11 @@ final class PromoteCommand implements Callable<Integer> {
   }
 
   private final class Output implements Promotion.Listener {
+    private final Admin admin;
     private final CopyProgressPrinter progress;
 
-    Output(CopyProgressPrinter progress) {
+    Output(Admin admin, CopyProgressPrinter progress) {
+      this.admin = admin;
       this.progress = progress;
     }
 
@@ -90,6 +99,35 @@ final class PromoteCommand implements Callable<Integer> {
     @Override
     public void compared(long bytes) {
       progress.add(bytes);
+    }
+
+    @Override
+    public void approve(List<MirrorInfo> mirrors) {
+      progress.clear();
+      List<String> topics = mirrors.stream().map(MirrorInfo::topic).toList();
+      Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
+      dataLoss.check(impact, spec.commandLine().getErr());
+      if (!impact.isAssessed() && !dataLoss.isAllowed()) {
+        topics.forEach(this::requireNoSizeLimit);
+      }
+    }
+
+    /**
+     * On an older node, records age from their copy, but may take more space than in the source.
+     */
+    private void requireNoSizeLimit(String topic) {
+      if (!admin
+          .topicWithDetails(topic)
+          .configs()
+          .getOrDefault("retention.bytes", "-1")
+          .startsWith("-")) {
+        throw new CommandFailure(
+            ExitCode.USAGE,
+            "no topic was promoted, because this node cannot tell what retention.bytes would delete from topic "
+                + topic,
+            "upgrade the cluster, or add --allow-data-loss",
+            null);
+      }
     }
 
     @Override
