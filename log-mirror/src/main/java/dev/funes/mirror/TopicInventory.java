@@ -123,7 +123,7 @@ final class TopicInventory {
     if (isEmpty()) {
       throw new MirrorException(
           MirrorException.Kind.NOT_FOUND,
-          "no mirror matches --topics, and no topic of the source does",
+          "the source has no selected topic, and no mirror matches both it and --topics",
           null);
     }
   }

@@ -124,9 +124,8 @@ final class PromoteCommand implements Callable<Integer> {
         throw new CommandFailure(
             ExitCode.USAGE,
             "no topic was promoted, because this node cannot tell what retention.bytes would delete from topic "
-                + topic,
-            "upgrade the cluster, or add --allow-data-loss",
-            null);
+                + topic
+                + "; upgrade the cluster, or add --allow-data-loss");
       }
     }
 
