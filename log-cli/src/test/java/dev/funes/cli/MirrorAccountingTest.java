@@ -124,6 +124,17 @@ class MirrorAccountingTest {
   }
 
   @Test
+  void verifyReportsAConfigThatPromoteThenCopies() throws Exception {
+    source.create("kept", 1, Map.of("retention.ms", "-1"));
+    mirror.copy("kept").succeeded();
+    admin.alterTopicConfigs("kept", Map.of("retention.ms", "60000"), List.of());
+
+    assertFailure(mirror.verify("kept"), "retention.ms");
+    mirror.promote("kept").succeeded();
+    assertThat(admin.topicWithDetails("kept").configs()).containsEntry("retention.ms", "-1");
+  }
+
+  @Test
   void aStoppedPartitionIsADifference() throws Exception {
     source.create("stuck", 1, Map.of());
     mirror.copy("stuck").succeeded();

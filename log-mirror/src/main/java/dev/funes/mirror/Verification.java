@@ -81,7 +81,7 @@ public final class Verification {
     return List.copyOf(results);
   }
 
-  /** Also checks the groups. One that has matched once is accepted. */
+  /** Also checks the configs and the groups. A group that has matched once is accepted. */
   private TopicInventory awaitCopier(Duration wait) throws InterruptedException {
     TopicInventory inventory = new TopicInventory(scope);
     inventory.requireAnyTopic();
@@ -97,8 +97,10 @@ public final class Verification {
       List<PartitionState> states = PartitionState.readAll(source, target, inventory.mirrors());
       groups.values().removeIf(CheckedItem::differs);
       comparison.check(states).forEach(each -> groups.putIfAbsent(each.name(), each));
+      var configs = new TopicCopier(source, target, notices).differences(inventory.mirrors());
       boolean caughtUp =
-          PartitionState.byPartition(states).keySet().containsAll(goals.keySet())
+          configs.isEmpty()
+              && PartitionState.byPartition(states).keySet().containsAll(goals.keySet())
               && states.stream()
                   .noneMatch(
                       each ->
@@ -110,6 +112,9 @@ public final class Verification {
           || inventory.mirrors().stream()
               .noneMatch(each -> each.state() == MirrorInfo.State.COPYING)) {
         report.add(Kind.GROUP, groups.values());
+        configs.forEach(
+            (topic, difference) ->
+                report.add(Kind.TOPIC, List.of(CheckedItem.different(topic, difference))));
         return inventory;
       }
       notices.note("waiting up to " + wait.toSeconds() + " s for the copier to catch up");
