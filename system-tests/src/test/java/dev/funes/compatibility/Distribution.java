@@ -65,6 +65,18 @@ public final class Distribution implements AutoCloseable {
     return Files.readAllLines(output(number, "out"));
   }
 
+  /** Runs a command that must end with this exit code, and returns all that it printed. */
+  public String runExpecting(int exitCode, String commandLine)
+      throws IOException, InterruptedException {
+    int number = processes.size();
+    Process process = start(commandLine);
+    assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("funes %s ended", commandLine).isTrue();
+    String printed =
+        Files.readString(output(number, "out")) + Files.readString(output(number, "err"));
+    assertThat(process.exitValue()).as("funes %s:%n%s", commandLine, printed).isEqualTo(exitCode);
+    return printed;
+  }
+
   private String messages() throws IOException {
     StringBuilder all = new StringBuilder();
     for (int number = 0; number < processes.size(); number++) {

@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -52,9 +55,21 @@ record KafkaAccess(String servers) {
     }
   }
 
+  void configure(ConfigResource.Type type, String name, String key, String value)
+      throws ExecutionException, InterruptedException {
+    try (Admin admin = admin()) {
+      var change = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+      admin
+          .incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(change)))
+          .all()
+          .get();
+    }
+  }
+
   /** Reads a topic up to its stable offsets; a topic that does not exist is empty. */
   List<ConsumerRecord<String, String>> read(String topic) {
-    try (KafkaConsumer<String, String> consumer = consumer(Map.of("fetch.max.wait.ms", 50))) {
+    try (KafkaConsumer<String, String> consumer =
+        consumer(Map.of("fetch.max.wait.ms", 50, "auto.offset.reset", "earliest"))) {
       List<TopicPartition> partitions =
           consumer.partitionsFor(topic).stream()
               .map(each -> new TopicPartition(topic, each.partition()))

@@ -25,7 +25,8 @@ final class KafkaBroker implements AutoCloseable {
   private final Path data;
   private final KafkaProcess process;
 
-  KafkaBroker(Path directory) throws IOException, InterruptedException {
+  /** Each further setting has the form {@code key=value}. */
+  KafkaBroker(Path directory, String... more) throws IOException, InterruptedException {
     this.ports = FreePorts.pick(3);
     this.data = directory.resolve("kafka");
     String settings =
@@ -50,7 +51,9 @@ final class KafkaBroker implements AutoCloseable {
         transaction.state.log.num.partitions=1
         """
             .formatted(ports.get(0), ports.get(1), ports.get(2), data, LOGIN);
-    Path config = Files.writeString(directory.resolve("kafka.properties"), settings);
+    Path config =
+        Files.writeString(
+            directory.resolve("kafka.properties"), settings + String.join("\n", more));
     Path log = directory.resolve("kafka.log");
     try (KafkaProcess format =
         new KafkaProcess(
