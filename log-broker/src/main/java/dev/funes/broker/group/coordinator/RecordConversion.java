@@ -35,6 +35,12 @@ final class RecordConversion {
   /** Kafka Streams needs its own assignor, even while a rebalance has left it without user data. */
   private static final String STREAMS_PROTOCOL = "stream";
 
+  /**
+   * These need no user data in an assignment, although librdkafka echoes that of the subscription.
+   */
+  private static final Set<String> STANDARD_PROTOCOLS =
+      Set.of("range", "roundrobin", "sticky", "cooperative-sticky");
+
   private RecordConversion() {}
 
   /**
@@ -57,7 +63,9 @@ final class RecordConversion {
     Map<String, Set<PartitionId>> assigned = new HashMap<>();
     for (ClassicMember member : record.members()) {
       var assignment = ConsumerProtocol.assignment(member.assignment());
-      if (assignment == null || assignment.hasUserData() || subscription(member) == null) {
+      if (assignment == null
+          || (assignment.hasUserData() && !STANDARD_PROTOCOLS.contains(record.protocol()))
+          || subscription(member) == null) {
         throw GroupProblem.cannotMigrate(group, "its assignor exchanges data of its own");
       }
       Set<PartitionId> partitions = ids(assignment.partitions(), view);

@@ -39,6 +39,8 @@ class ClassicBridgeTest {
   private static final int LONG_MILLIS = 600_000;
   private static final int GENERATION = 7;
   private static final Set<Integer> ALL = Set.of(0, 1, 2, 3, 4, 5);
+  private static final OpaqueBytes WITH_USER_DATA =
+      OpaqueBytes.copyOf(new byte[] {0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 9});
 
   private final FakeGroupStore store = new FakeGroupStore();
   private GroupCoordinator coordinator;
@@ -114,10 +116,7 @@ class ClassicBridgeTest {
     ClassicMember plain = member("a", "p", Set.of());
     assertStays("not consumers", "connect", plain);
     assertStays("data of its own", "consumer", member("a", "stream", Set.of()));
-    assertStays(
-        "data of its own",
-        "consumer",
-        plain.withAssignment(OpaqueBytes.copyOf(new byte[] {0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 9})));
+    assertStays("data of its own", "consumer", plain.withAssignment(WITH_USER_DATA));
     assertStays(
         "data of its own", "consumer", plain.withAssignment(OpaqueBytes.copyOf(new byte[1])));
     assertStays(
@@ -127,6 +126,16 @@ class ClassicBridgeTest {
         member("b", "p", Set.of()).withAssignment(assignment(ALL)));
     store.view = new FakeGroupStore().view.withFeatureLevel(FeatureLevel.GROUP_MIGRATION - 1);
     assertStays("feature level 10", "consumer", plain);
+  }
+
+  @Test
+  void theUserDataOfLibrdkafkasStickyAssignorDoesNotPreventAMigration() {
+    running(
+        Phase.STABLE,
+        "consumer",
+        member("a", "cooperative-sticky", Set.of()).withAssignment(WITH_USER_DATA));
+
+    assertThat(poll(PollingHeartbeat.JOIN, Set.of()).assignment()).hasSize(3);
   }
 
   @Test
@@ -215,9 +224,11 @@ class ClassicBridgeTest {
   }
 
   private void running(Phase phase, String type, ClassicMember... members) {
+    String protocol = members[0].protocols().getFirst().name();
     store
         .migrate(
-            GROUP, new ClassicRecord(1, GENERATION, phase, type, "p", "a", 0, List.of(members)))
+            GROUP,
+            new ClassicRecord(1, GENERATION, phase, type, protocol, "a", 0, List.of(members)))
         .join();
   }
 
