@@ -15,37 +15,33 @@ import dev.funes.group.ClassicMember.Protocol;
 import dev.funes.group.OpaqueBytes;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.group.CoordinatorCalls;
+import dev.funes.kafka.group.RejectedJoinLog;
 import dev.funes.kafka.share.ShareAdmin;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.JoinGroupResponseData.JoinGroupResponseMember;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Handles JoinGroup and SyncGroup. */
 final class RebalanceHandlers {
-  private static final Logger LOG = LoggerFactory.getLogger(RebalanceHandlers.class);
-  private static final long WARNING_INTERVAL_MILLIS = 10_000;
 
   private static final int TWO_STEP_VERSION = 4;
   private static final int SKIP_ASSIGNMENT_VERSION = 9;
 
   private final ClassicGroupApi groups;
-  private final InstantSource clock;
-  private final AtomicLong warnedMillis = new AtomicLong();
+  private final RejectedJoinLog rejections;
   private final ShareAdmin shares;
 
   RebalanceHandlers(ClassicGroupApi groups, InstantSource clock, ShareAdmin shares) {
     this.groups = groups;
-    this.clock = clock;
+    this.rejections = new RejectedJoinLog(clock);
     this.shares = shares;
   }
 
@@ -82,12 +78,8 @@ final class RebalanceHandlers {
 
   /** The response has no field for a message, so the log says why a join is invalid. */
   private void explain(BrokerError error) {
-    long now = clock.millis();
-    long warned = warnedMillis.get();
-    if (error.code() == ErrorCode.INVALID_ARGUMENT
-        && now - warned >= WARNING_INTERVAL_MILLIS
-        && warnedMillis.compareAndSet(warned, now)) {
-      LOG.warn("rejected a JoinGroup request: {}", error.message());
+    if (error.code() == ErrorCode.INVALID_ARGUMENT) {
+      rejections.warn(ApiKeys.JOIN_GROUP, error);
     }
   }
 

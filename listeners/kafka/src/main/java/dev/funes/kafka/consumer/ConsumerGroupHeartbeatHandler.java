@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.group.coordinator.HeartbeatResult;
 import dev.funes.broker.group.coordinator.PollingHeartbeat;
 import dev.funes.cluster.PartitionId;
@@ -13,7 +14,9 @@ import dev.funes.kafka.api.KafkaErrors;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.TopicUuids;
 import dev.funes.kafka.group.CoordinatorCalls;
+import dev.funes.kafka.group.RejectedJoinLog;
 import dev.funes.kafka.share.ShareAdmin;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +28,7 @@ import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.Assignment;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData.TopicPartitions;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
@@ -37,10 +41,12 @@ final class ConsumerGroupHeartbeatHandler {
 
   private final Broker broker;
   private final ShareAdmin shares;
+  private final RejectedJoinLog rejections;
 
-  ConsumerGroupHeartbeatHandler(Broker broker, ShareAdmin shares) {
+  ConsumerGroupHeartbeatHandler(Broker broker, InstantSource clock, ShareAdmin shares) {
     this.broker = broker;
     this.shares = shares;
+    this.rejections = new RejectedJoinLog(clock);
   }
 
   CompletableFuture<ConsumerGroupHeartbeatResponseData> heartbeat(
@@ -85,7 +91,12 @@ final class ConsumerGroupHeartbeatHandler {
                 .groups()
                 .heartbeat(context, data.groupId(), heartbeat)
                 .thenApply(result -> response(data, result, uuids, intervals)),
-        error -> error(code(error, data.memberEpoch() == PollingHeartbeat.JOIN), error.message()));
+        error -> {
+          if (error.code() == ErrorCode.GROUP_NOT_EMPTY) { // librdkafka retries it silently.
+            rejections.warn(ApiKeys.CONSUMER_GROUP_HEARTBEAT, error);
+          }
+          return error(code(error, data.memberEpoch() == PollingHeartbeat.JOIN), error.message());
+        });
   }
 
   /** Checks the rules of the protocol. The broker checks the values. */

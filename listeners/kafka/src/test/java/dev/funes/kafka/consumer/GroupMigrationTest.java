@@ -19,6 +19,8 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
+import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
 import org.apache.kafka.common.message.JoinGroupResponseData;
@@ -160,6 +162,30 @@ final class GroupMigrationTest {
     slow.polls = true;
     group.pollUntilStable(GroupType.CONSUMER);
     assertThat(slow.lost).isEmpty();
+  }
+
+  @Test
+  void aGroupOfAnotherProtocolTypeDoesNotMigrate() throws Exception {
+    var join =
+        new JoinGroupRequestData()
+            .setGroupId(group.name)
+            .setSessionTimeoutMs(60_000)
+            .setRebalanceTimeoutMs(60_000)
+            .setProtocolType("connect");
+    join.protocols().add(new JoinGroupRequestProtocol().setName("default"));
+    var heartbeat =
+        new ConsumerGroupHeartbeatRequestData()
+            .setGroupId(group.name)
+            .setMemberId("m")
+            .setRebalanceTimeoutMs(60_000)
+            .setSubscribedTopicNames(List.of(group.name))
+            .setTopicPartitions(List.of());
+    try (var socket = BROKER.socket()) {
+      assertThat(socket.call(join, 3, new JoinGroupResponseData()).errorCode()).isZero();
+
+      assertThat(socket.call(heartbeat, 1, new ConsumerGroupHeartbeatResponseData()).errorCode())
+          .isEqualTo(Errors.GROUP_ID_NOT_FOUND.code());
+    }
   }
 
   @Test
