@@ -55,6 +55,11 @@ final class PartitionReader {
   private long suspectOffset = -1;
 
   /**
+   * The decoded size of a record that was not admitted, so that it is not decoded at each retry.
+   */
+  private int waitingBytes;
+
+  /**
    * Finds another replica of a partition. Returns null if there is none or forwarding is not
    * allowed.
    */
@@ -124,18 +129,22 @@ final class PartitionReader {
    * Returns the next chunk, or null if none is available yet.
    *
    * @param filter selects decoded records; null selects all
-   * @param admits is asked with the stored size of the chunk. If it declines, the result is null
+   * @param admits is asked with the stored size of the chunk, and with the decoded size of its last
+   *     record. If it declines, the result is null
    */
   @Nullable FetchResult next(
       int bytesMax, boolean decoded, @Nullable Filter filter, IntPredicate admits) {
     return read(
         bytesMax,
         found -> {
-          HiddenBatches hidden = admits.test(found.bytes().remaining()) ? hidden(found) : null;
+          HiddenBatches hidden =
+              admits.test(Math.max(waitingBytes, found.bytes().remaining())) ? hidden(found) : null;
           if (hidden == null) {
             return null;
           }
-          return decoded ? records(found, hidden, bytesMax, filter) : batches(found, hidden);
+          return decoded
+              ? records(found, hidden, bytesMax, filter, admits)
+              : batches(found, hidden);
         });
   }
 
@@ -270,7 +279,8 @@ final class PartitionReader {
       PartitionLog.Fetch.Batches found,
       HiddenBatches hidden,
       int bytesMax,
-      @Nullable Filter filter) {
+      @Nullable Filter filter,
+      IntPredicate admits) {
     RecordChunk chunk =
         new RecordChunk(
             new RecordChunk.Selection(range.topic(), range.partition(), offset, until, filter),
@@ -291,6 +301,10 @@ final class PartitionReader {
       }
       // Send the valid records first. The next chunk starts at the failure.
       reached = chunk.nextOffset();
+    }
+    waitingBytes = admits.test(chunk.lastRecordBytes()) ? 0 : chunk.lastRecordBytes();
+    if (waitingBytes > 0) {
+      return null;
     }
     offset = Math.min(reached, until);
     return result(chunk.content(offset));

@@ -58,6 +58,7 @@ final class RecordChunk implements Predicate<LogRecord> {
   private final long startedNanos;
   private long scanUntilNanos;
   private long bytes;
+  private long lastBytes;
   private long scannedBytes;
   private boolean scanning;
   private boolean timedOut;
@@ -97,7 +98,8 @@ final class RecordChunk implements Predicate<LogRecord> {
       startScan();
       if (selection.has(logged)) {
         records.add(logged);
-        bytes += memoryBytes(logged);
+        lastBytes = memoryBytes(logged);
+        bytes += lastBytes;
       }
       nextOffset = logged.offset() + 1;
       scanned(logged);
@@ -143,6 +145,11 @@ final class RecordChunk implements Predicate<LogRecord> {
   /** Returns the offset after the last record that was scanned. */
   long nextOffset() {
     return nextOffset;
+  }
+
+  /** The memory of the last record, by which the chunk may exceed its size. */
+  int lastRecordBytes() {
+    return (int) Math.min(Integer.MAX_VALUE, lastBytes);
   }
 
   List<LogRecord> records() {

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.proto.v1.FetchFormat;
@@ -14,7 +15,10 @@ import dev.funes.proto.v1.Record;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.server.testing.FunesCluster;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import io.netty.util.internal.PlatformDependent;
@@ -154,6 +158,33 @@ class OverloadTest {
     }
     assertThat(next).isEqualTo(count);
     assertThat(chunks).isGreaterThan(10);
+  }
+
+  @Test
+  void aRecordThatIsLargeOnlyOnceDecodedWaitsForMemory() throws InterruptedException {
+    create("inflated");
+    RecordBatchBuilder builder = new RecordBatchBuilder(Compression.ZSTD, 16 * MIB);
+    builder.append(1, null, new byte[5 * MIB], List.of());
+    try (ProduceCalls calls = new ProduceCalls(connect())) {
+      assertThat(calls.ask(ProduceCalls.batch("inflated", builder.build())).hasAppended()).isTrue();
+    }
+    FetchRequest request = fetch("inflated").setFormat(FetchFormat.FETCH_FORMAT_RECORDS).build();
+    var reader = LogServiceGrpc.newBlockingStub(connect()).withMaxInboundMessageSize(16 * MIB);
+    var unread = connect().newCall(LogServiceGrpc.getFetchMethod(), CallOptions.DEFAULT);
+    unread.start(new ClientCall.Listener<>() {}, new Metadata());
+    unread.sendMessage(request);
+    unread.halfClose();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(
+                        () -> reader.withDeadlineAfter(Duration.ofSeconds(1)).fetch(request).next())
+                    .hasMessageStartingWith("DEADLINE_EXCEEDED"));
+    unread.cancel("done", null);
+
+    assertThat(reader.fetch(request).next().getRecords().getRecords(0).getValue().size())
+        .isEqualTo(5 * MIB);
   }
 
   private ManagedChannel connect() {
