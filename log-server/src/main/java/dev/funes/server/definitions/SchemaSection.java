@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,9 @@ final class SchemaSection {
 
   /** The subject that stands for the defaults. */
   private static final String DEFAULTS = "";
+
+  /** Each version has its own limit, but a file can have thousands. */
+  private static final int CHECK_MINUTES_MAX = 5;
 
   private final ClusterAccess cluster;
   private final Plan plan;
@@ -157,7 +161,14 @@ final class SchemaSection {
     Map<String, Deque<Version>> pending = new LinkedHashMap<>();
     listed.forEach((name, subject) -> pending.put(name, new ArrayDeque<>(subject.versions())));
     pending.values().removeIf(Deque::isEmpty);
+    long startNanos = System.nanoTime();
     while (!pending.isEmpty()) {
+      if (System.nanoTime() - startNanos > TimeUnit.MINUTES.toNanos(CHECK_MINUTES_MAX)) {
+        throw Plan.invalid(
+            "checking the schemas took more than "
+                + CHECK_MINUTES_MAX
+                + " minutes; split the file");
+      }
       // If none is ready, the first one fails with the name of its missing reference.
       var next =
           pending.entrySet().stream()
