@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     BrokerException}. The broker keeps the buffer, so the listener must not reuse it
  * @param expectedOffset if present, the append fails unless the partition ends at this offset
  * @param anotherFollows true if the client sends another request immediately
- * @param sizeBytes the size of the request as received, for the in-flight limits
+ * @param sizeBytes the size of the request in memory, for the in-flight limits
  * @param correctMaxTimestamp true to correct a wrong maximum timestamp in the buffer instead of
  *     rejecting the batch; has no effect on a request that is forwarded
  * @param transaction null unless the batch is transactional

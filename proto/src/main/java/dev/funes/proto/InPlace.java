@@ -8,6 +8,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.Status;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -32,6 +33,30 @@ public final class InPlace<M extends MessageLite> implements Marshaller<M> {
     this.parser = parser;
   }
 
+  /** A message that has been read already, which this marshaller does not copy again. */
+  public static final class Bytes extends ByteArrayInputStream implements KnownLength {
+    /** Wraps exactly one message. */
+    public Bytes(byte[] message) {
+      super(message);
+    }
+
+    private byte[] array() {
+      return buf;
+    }
+  }
+
+  /** Reads all bytes of a message. */
+  public static byte[] read(InputStream stream) throws IOException {
+    if (!(stream instanceof KnownLength)) {
+      return stream.readAllBytes();
+    }
+    byte[] bytes = new byte[stream.available()];
+    if (stream.readNBytes(bytes, 0, bytes.length) < bytes.length) {
+      throw new InvalidProtocolBufferException("the message is shorter than its declared length");
+    }
+    return bytes;
+  }
+
   @Override
   public InputStream stream(M message) {
     return usual.stream(message);
@@ -43,10 +68,7 @@ public final class InPlace<M extends MessageLite> implements Marshaller<M> {
       return usual.parse(stream);
     }
     try {
-      byte[] bytes = new byte[stream.available()];
-      if (stream.readNBytes(bytes, 0, bytes.length) < bytes.length) {
-        throw new InvalidProtocolBufferException("the message is shorter than its declared length");
-      }
+      byte[] bytes = stream instanceof Bytes read ? read.array() : read(stream);
       CodedInputStream coder = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
       coder.enableAliasing(true);
       M message = parser.parseFrom(coder);

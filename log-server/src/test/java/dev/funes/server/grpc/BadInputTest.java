@@ -5,10 +5,13 @@ import static dev.funes.server.grpc.ProduceCalls.batchOf;
 import static dev.funes.server.grpc.ProduceCalls.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
 import dev.funes.cluster.PartitionId;
 import dev.funes.proto.v1.CommitOffsetsRequest;
+import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.proto.v1.Error;
@@ -26,6 +29,8 @@ import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
+import dev.funes.proto.v1.QueueServiceGrpc;
+import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.Record;
 import dev.funes.proto.v1.RecordList;
 import dev.funes.proto.v1.ResetOffsetsRequest;
@@ -45,10 +50,14 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -187,6 +196,48 @@ class BadInputTest {
       }
     }
     assertThat(end()).isEqualTo(before);
+  }
+
+  @Test
+  void aRequestWithTooManyEntriesIsNotParsed() {
+    var request =
+        ListOffsetsRequest.newBuilder()
+            .addAllPartitions(
+                Collections.nCopies(500_001, ListOffsetsPartition.getDefaultInstance()))
+            .build();
+
+    assertStatus(
+        () -> LogServiceGrpc.newBlockingStub(channel).withCompression("gzip").listOffsets(request),
+        ErrorCode.LIMIT_EXCEEDED,
+        "request");
+  }
+
+  @Test
+  void decompressedRequestsShareALimit() {
+    var queues = QueueServiceGrpc.newBlockingStub(channel);
+    var _ = queues.createQueue(CreateQueueRequest.newBuilder().setName("idle").build());
+    var receive = ReceiveRequest.newBuilder().setQueue("idle").setRecordsMax(1);
+    await().ignoreExceptions().until(() -> queues.receive(receive.build()) != null);
+    var padding =
+        UnknownFieldSet.Field.newBuilder()
+            .addLengthDelimited(ByteString.copyFrom(new byte[8_000_000]));
+    var large =
+        receive
+            .setWaitMillis(20_000)
+            .setUnknownFields(UnknownFieldSet.newBuilder().addField(999, padding.build()).build())
+            .build();
+    var gzip = QueueServiceGrpc.newFutureStub(channel).withCompression("gzip");
+
+    var calls = Stream.generate(() -> gzip.receive(large)).limit(9).toList();
+
+    await().atMost(Duration.ofMinutes(1)).until(() -> calls.stream().anyMatch(Future::isDone));
+    assertThatThrownBy(calls.stream().filter(Future::isDone).findAny().orElseThrow()::get)
+        .hasMessageContaining("large requests in flight");
+    assertThat(end()).isNotNegative();
+    calls.forEach(call -> call.cancel(true));
+    await()
+        .ignoreExceptions()
+        .until(() -> queues.receive(receive.setWaitMillis(0).build()) != null);
   }
 
   @Test

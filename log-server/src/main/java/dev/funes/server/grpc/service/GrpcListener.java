@@ -18,10 +18,10 @@ import dev.funes.server.grpc.peer.ScrubService;
 import dev.funes.server.grpc.tls.TransportSockets;
 import dev.funes.server.grpc.transport.CallGate;
 import dev.funes.server.grpc.transport.ClientConnection;
-import dev.funes.server.grpc.transport.MalformedRequests;
 import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.grpc.transport.RecordMessages;
+import dev.funes.server.grpc.transport.RequestParsing;
 import dev.funes.server.grpc.transport.RequestSizes;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.BindableService;
@@ -74,6 +74,7 @@ public final class GrpcListener implements Listener {
         Executors.newCachedThreadPool(
             Thread.ofPlatform().name("funes-checkpoint-sender-", 0).daemon().factory());
     UnaryResponder unary = new UnaryResponder(context.executor());
+    RequestParsing parsing = new RequestParsing();
     HealthReporter health = new HealthReporter(broker);
     AdvertisedAddresses advertised =
         new AdvertisedAddresses(replica, peers, addresses.advertised());
@@ -87,7 +88,7 @@ public final class GrpcListener implements Listener {
             .callExecutor(produceOnEventLoop())
             .addTransportFilter(ClientConnection.filter(broker, newPeers))
             .intercept(new CallGate(broker, context.executor()))
-            .addService(MalformedRequests.rejecting(health.service()))
+            .addService(parsing.checking(health.service()))
             .addService(ProtoReflectionServiceV1.newInstance())
             .addService(new DiskService(replica, unary))
             .addService(new NodeReportService(broker.topology(), unary))
@@ -123,8 +124,7 @@ public final class GrpcListener implements Listener {
             new DiagnosticsService(broker.diagnostics(), unary),
             new ScrubService(replica, broker.cluster(), unary),
             new RaftGroupService(replica, peers, unary, blocking))) {
-      builder.addService(
-          MalformedRequests.rejecting(() -> ServerInterceptors.intercept(service, rewriter)));
+      builder.addService(parsing.checking(() -> ServerInterceptors.intercept(service, rewriter)));
     }
     if (security != null && !security.tls().mode().acceptsPlaintext()) {
       builder.intercept(SecurePort.rejectPlaintext());

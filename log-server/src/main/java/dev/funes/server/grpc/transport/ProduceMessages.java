@@ -28,7 +28,7 @@ public final class ProduceMessages {
             ? OptionalLong.of(request.getExpectedOffset())
             : OptionalLong.empty(),
         request.getOneFollows(),
-        request.getSerializedSize(),
+        heapBytes(request),
         /* correctMaxTimestamp= */ false,
         request.getTransactionalId().isEmpty()
             ? null
@@ -86,6 +86,15 @@ public final class ProduceMessages {
     }
     result.leader().ifPresent(leader -> response.setLeader(ErrorMapping.encode(leader)));
     return response.build();
+  }
+
+  /** Parsed records take far more than their encoding while they are in flight. */
+  private static int heapBytes(ProduceRequest request) {
+    int bytes = request.getSerializedSize();
+    for (var record : request.getRecords().getRecordsList()) {
+      bytes += RequestEntries.HEAP_BYTES * (1 + record.getHeadersCount());
+    }
+    return bytes;
   }
 
   private static ByteBuffer batch(ProduceRequest request, RecordMessages records) {

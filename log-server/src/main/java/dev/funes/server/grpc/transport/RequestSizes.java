@@ -5,6 +5,7 @@ import dev.funes.record.RecordBatch;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
 
 /**
  * Limits the size of a request by its method. gRPC has one limit for all methods, and shows a
@@ -18,6 +19,7 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
   public static final int BYTES_MAX = RecordBatch.BYTES_MAX + SLACK_BYTES;
 
   private static final int ANONYMOUS_BYTES_MAX = 1 << 10;
+  private static final int REFLECTION_BYTES_MAX = 4 << 10;
   private static final String APPEND_ONCE =
       DeduplicationPeerServiceGrpc.getAppendOnceMethod().getFullMethodName();
   private static final ServerStreamTracer UNLIMITED = new ServerStreamTracer() {};
@@ -33,6 +35,9 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
     if (RpcAccess.DECLARED.get(method) == RpcAccess.ANYONE) {
       return new Limited("a health request", ANONYMOUS_BYTES_MAX);
+    }
+    if (method.startsWith(ServerReflectionGrpc.SERVICE_NAME)) {
+      return new Limited("a reflection request", REFLECTION_BYTES_MAX);
     }
     return method.equals(APPEND_ONCE) ? UNLIMITED : new Limited("a request", bytesMax);
   }
