@@ -82,9 +82,10 @@ final class ParsedSchemas {
     SchemaType type = SchemaType.valueOf(source.getType().name().replace("SCHEMA_TYPE_", ""));
     try {
       Schema schema = SchemaParser.parseWithDefects(type, source.getText(), references);
+      long own = Math.min(SchemaParser.weight(schema), WEIGHT_MAX / 2);
       return new Cached(
           stored.getCountsMapEntries() ? schema.countingMapEntries() : schema,
-          Math.max(source.getText().length(), Math.min(total, SchemaLimits.TOTAL_BYTES_MAX)));
+          Math.max(own, Math.min(total, SchemaLimits.TOTAL_BYTES_MAX)));
     } catch (InvalidSchemaException e) {
       throw SchemaCandidate.invalid(String.valueOf(e.getMessage()));
     }

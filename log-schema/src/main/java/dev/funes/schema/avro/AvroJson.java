@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.common.JsonOutput;
+import dev.funes.schema.common.NameExpansion;
 import java.util.Set;
 import org.apache.avro.Schema.Field;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ final class AvroJson {
   private static final Set<String> PRIMITIVE =
       Set.of("null", "boolean", "int", "long", "float", "double", "bytes", "string");
 
+  private final NameExpansion names = new NameExpansion();
+
   private AvroJson() {}
 
   /**
@@ -26,7 +29,7 @@ final class AvroJson {
    * time for nested unions, and does not end for a default that contains itself.
    */
   static JsonNode forParser(JsonNode schema) {
-    return rewrite(schema.deepCopy(), "", true);
+    return new AvroJson().rewrite(schema.deepCopy(), "", true);
   }
 
   /** The default of a field that was parsed from {@link #forParser}, as JSON text. */
@@ -36,11 +39,12 @@ final class AvroJson {
 
   /** Unlike Avro's canonical form, this one keeps defaults, aliases, logical types and docs. */
   static String canonical(JsonNode schema) {
-    return JsonOutput.canonical(rewrite(schema.deepCopy(), "", false));
+    return JsonOutput.canonical(new AvroJson().rewrite(schema.deepCopy(), "", false));
   }
 
   /** Gives every type its full name and its shortest form. */
-  private static JsonNode rewrite(JsonNode type, String namespace, boolean forParser) {
+  private JsonNode rewrite(JsonNode type, String namespace, boolean forParser) {
+    names.add(namespace.length());
     if (type.isTextual()) {
       // The library also looks for a short name among the types without a namespace.
       return forParser || PRIMITIVE.contains(type.asText())
@@ -71,6 +75,7 @@ final class AvroJson {
                 + " characters");
       }
       inner = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+      names.add((long) inner.length() * object.path("aliases").size());
       object.put("name", name.substring(name.lastIndexOf('.') + 1)).put("namespace", inner);
     }
     String child = kind.equals("array") ? "items" : "values";

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 
 /** What the schemas of all formats have in common. */
 public abstract class ParsedSchema implements Schema {
+  private static final int CHARS_PER_PART = 8;
+
   private final SchemaType type;
   private final String text;
   private final String canonical;
@@ -26,6 +28,16 @@ public abstract class ParsedSchema implements Schema {
 
   /** Compares this schema, as the reader, with a different one of the same type. */
   protected abstract void compare(Schema writer, BreakingChanges problems);
+
+  /** The size of the compiled patterns and automata. */
+  protected long compiledParts() {
+    return 0;
+  }
+
+  /** The length of an ordinary text whose parsed form takes as much memory as this one. */
+  public final long weight() {
+    return Math.max(text.length(), canonical.length() / 2) + CHARS_PER_PART * compiledParts();
+  }
 
   @Override
   public final SchemaType type() {

@@ -49,6 +49,10 @@ public final class WorkBudget {
     return new WorkBudget(STEPS_MAX, SCHEMA_SECONDS_MAX, 4096);
   }
 
+  public long steps() {
+    return steps;
+  }
+
   public void spend(long cost) {
     steps += cost;
     if (steps > stepsMax) {

@@ -16,8 +16,14 @@ import java.util.stream.Collectors;
 final class JsonPatterns implements RegularExpressionFactory {
   private static final int PARTS_PER_STEP = 16;
 
+  /** RE2 copies a table of several kilobytes for each class such as that of all letters. */
+  private static final int UNICODE_CLASSES_MAX = 2_000;
+
+  private static final int PARTS_PER_UNICODE_CLASS = 64;
+
   private final Map<String, RegularExpression> compiled = new ConcurrentHashMap<>();
   private final AtomicLong totalSize = new AtomicLong();
+  private final AtomicLong unicodeClasses = new AtomicLong();
 
   @Override
   public RegularExpression getRegularExpression(String source) {
@@ -29,7 +35,22 @@ final class JsonPatterns implements RegularExpressionFactory {
     }
   }
 
+  /** The size of what has been compiled, in the unit of {@link RegexTree#size}. */
+  long parts() {
+    return totalSize.get()
+        + PARTS_PER_UNICODE_CLASS * Math.min(UNICODE_CLASSES_MAX, unicodeClasses.get());
+  }
+
+  private RegularExpression backtracking(String source) {
+    RegexTree.checkTotal(totalSize.addAndGet(source.length()));
+    return new BacktrackingPattern(source);
+  }
+
   private RegularExpression compile(String source) {
+    int classes = source.split("\\\\[pP]", -1).length - 1;
+    if (classes > 0 && unicodeClasses.addAndGet(classes) > UNICODE_CLASSES_MAX) {
+      return backtracking(source);
+    }
     long size;
     Pattern pattern;
     try {
@@ -37,8 +58,7 @@ final class JsonPatterns implements RegularExpressionFactory {
       size = tree.size();
       pattern = Pattern.compile(toRe2(tree));
     } catch (InvalidSchemaException | PatternSyntaxException e) {
-      RegexTree.checkTotal(totalSize.addAndGet(source.length()));
-      return new BacktrackingPattern(source);
+      return backtracking(source);
     }
     RegexTree.checkTotal(totalSize.addAndGet(size));
     return value -> {

@@ -36,6 +36,12 @@ public final class JsonSchema extends ParsedSchema {
   }
 
   @Override
+  protected long compiledParts() {
+    var config = compiled.getSchemaContext().getSchemaRegistryConfig();
+    return ((JsonPatterns) config.getRegularExpressionFactory()).parts();
+  }
+
+  @Override
   protected void compare(Schema writer, BreakingChanges problems) {
     JsonComparison.compare(compiled, ((JsonSchema) writer).compiled, problems);
   }

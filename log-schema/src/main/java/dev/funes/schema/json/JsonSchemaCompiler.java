@@ -14,6 +14,7 @@ import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
+import dev.funes.schema.common.NameExpansion;
 import dev.funes.schema.common.ReferenceCollector;
 import dev.funes.schema.common.WorkBudget;
 import java.io.ByteArrayInputStream;
@@ -43,6 +44,7 @@ final class JsonSchemaCompiler extends SchemaLoader {
   }
 
   static com.networknt.schema.Schema compile(JsonNode json, Map<String, Schema> references) {
+    countLocations(json, 0, new NameExpansion());
     String draft = JsonDialects.of(json.path("$schema").asText(JsonDialects.DEFAULT)).getId();
     JsonValidation.check(
         META_SCHEMAS.computeIfAbsent(
@@ -65,6 +67,20 @@ final class JsonSchemaCompiler extends SchemaLoader {
     // Finds the cycles of $ref that no value could pass.
     JsonValidation.errors(schema, JsonNodeFactory.instance.objectNode(), WorkBudget.forSchema());
     return schema;
+  }
+
+  /** The library writes out the location of each subschema that has or names a URI. */
+  private static void countLocations(JsonNode node, long outerChars, NameExpansion names) {
+    long chars =
+        outerChars + node.path("$id").asText().length() + node.path("id").asText().length();
+    if (node.has("id") || node.propertyStream().anyMatch(field -> field.getKey().startsWith("$"))) {
+      names.add(chars);
+    }
+    node.properties()
+        .forEach(field -> countLocations(field.getValue(), chars + field.getKey().length(), names));
+    if (node.isArray()) {
+      node.forEach(item -> countLocations(item, chars, names));
+    }
   }
 
   private static SchemaRegistry registry(Map<String, Schema> references) {

@@ -8,6 +8,7 @@ import dev.funes.schema.SchemaType;
 import dev.funes.schema.avro.AvroSchema;
 import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonOutput;
+import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.ReferenceCollector;
 import dev.funes.schema.common.SchemaText;
 import dev.funes.schema.json.JsonSchema;
@@ -58,6 +59,11 @@ public final class SchemaParser {
    */
   public static String textOf(byte[] file) {
     return SchemaText.decode(file);
+  }
+
+  /** For caches: the length of its text, or more if the schema expands when it is parsed. */
+  public static long weight(Schema schema) {
+    return ((ParsedSchema) schema).weight();
   }
 
   /** Whether a Protobuf schema is given as a base64 {@code FileDescriptorProto}. */

@@ -12,6 +12,7 @@ import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.common.ReferenceCollector;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,7 @@ import java.util.Map;
 final class ProtoLinker {
   private static final int FULL_NAME_CHARS_MAX = 500;
   private static final int RANGES_MAX = 1000;
+  private static final int IMPORTS_MAX = 1000;
 
   private ProtoLinker() {}
 
@@ -27,9 +29,17 @@ final class ProtoLinker {
       throw new InvalidSchemaException("the syntax must be proto2 or proto3");
     }
     proto.getMessageTypeList().forEach(type -> check(type, proto.getPackage()));
+    requireShort(proto.getPackage());
+    proto.getEnumTypeList().forEach(type -> requireShort(type.getName()));
+    proto.getServiceList().forEach(service -> requireShort(service.getName()));
+    if (proto.getDependencyCount() > IMPORTS_MAX) {
+      throw new InvalidSchemaException("the schema has more than " + IMPORTS_MAX + " imports");
+    }
+    // An import builds a copy of its file, and may be repeated.
+    Map<String, FileDescriptor> files = new HashMap<>();
     FileDescriptor[] imports =
         proto.getDependencyList().stream()
-            .map(name -> imported(name, references))
+            .map(name -> files.computeIfAbsent(name, _ -> imported(name, references)))
             .toArray(FileDescriptor[]::new);
     // The library finds a public import by the name of its file, which a registry does not have.
     var named = proto.toBuilder().clearDependency();
@@ -68,14 +78,8 @@ final class ProtoLinker {
   /** The rules that the library leaves to protoc. */
   private static void check(DescriptorProto type, String scope) {
     String name = scope.isEmpty() ? type.getName() : scope + "." + type.getName();
-    if (name.length() > FULL_NAME_CHARS_MAX) {
-      throw new InvalidSchemaException(
-          "the name "
-              + SafeText.brief(name)
-              + " is longer than "
-              + FULL_NAME_CHARS_MAX
-              + " characters");
-    }
+    requireShort(name);
+    type.getEnumTypeList().forEach(nested -> requireShort(nested.getName()));
     if (type.getReservedRangeCount() + type.getReservedNameCount() + type.getExtensionRangeCount()
         > RANGES_MAX) {
       throw new InvalidSchemaException(
@@ -103,6 +107,18 @@ final class ProtoLinker {
           "the map " + name + " needs a value, and a key that is an integer, a bool or a string");
     }
     type.getNestedTypeList().forEach(nested -> check(nested, name));
+  }
+
+  /** The full name of each member repeats this one. */
+  private static void requireShort(String name) {
+    if (name.length() > FULL_NAME_CHARS_MAX) {
+      throw new InvalidSchemaException(
+          "the name "
+              + SafeText.brief(name)
+              + " is longer than "
+              + FULL_NAME_CHARS_MAX
+              + " characters");
+    }
   }
 
   /** The descriptor as protoc writes it, with kinds and full names of types. */

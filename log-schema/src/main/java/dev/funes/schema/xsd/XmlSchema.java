@@ -64,6 +64,7 @@ public final class XmlSchema extends ParsedSchema {
     Map<String, String> documents = new TreeMap<>();
     all.forEach((name, reference) -> documents.put(name, ((XmlSchema) reference).compact));
     var components = new XsdComponents(root, compact.length(), documents);
+    XsdAttributes.check(components);
     var index = new XsdIndex(components);
     boolean verbatim = !XmlInput.hasDoctype(text) && text.length() <= VERBATIM_CHARS_MAX;
     boolean extended =
@@ -110,6 +111,11 @@ public final class XmlSchema extends ParsedSchema {
   @Override
   public boolean isExtendedXsd() {
     return extended;
+  }
+
+  @Override
+  protected long compiledParts() {
+    return index.parts();
   }
 
   @Override

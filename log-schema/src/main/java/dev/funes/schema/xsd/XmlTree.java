@@ -1,5 +1,6 @@
 package dev.funes.schema.xsd;
 
+import dev.funes.schema.LimitException;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.common.JsonOutput;
 import java.math.BigDecimal;
@@ -37,6 +38,8 @@ final class XmlTree extends DefaultHandler {
   private final XsdIndex index;
   private final Deque<Open> path = new ArrayDeque<>();
   private @Nullable Object result;
+  private long totalChars;
+  private int totalAttributes;
 
   XmlTree(TypeInfoProvider types, XsdIndex index) {
     this.types = types;
@@ -52,6 +55,7 @@ final class XmlTree extends DefaultHandler {
     var open = new Open(name);
     for (int i = 0; i < attributes.getLength(); i++) {
       String value = attributes.getValue(i);
+      count(1, attributes.getLocalName(i).length() + value.length());
       if (!attributes.getURI(i).equals(XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI)) {
         open.fields.put(
             "@" + attributes.getLocalName(i), scalar(value, types.getAttributeTypeInfo(i)));
@@ -64,6 +68,7 @@ final class XmlTree extends DefaultHandler {
 
   @Override
   public void characters(char[] chars, int start, int length) {
+    count(0, length);
     path.element().text.append(chars, start, length);
   }
 
@@ -87,6 +92,17 @@ final class XmlTree extends DefaultHandler {
     }
     if (!path.isEmpty()) {
       path.element().children.computeIfAbsent(name, _ -> new ArrayList<>()).add(result);
+    }
+  }
+
+  /** The validator adds the defaults of the schema, so a tree can be far larger than its value. */
+  private void count(int attributes, int chars) {
+    totalAttributes += attributes;
+    totalChars += chars;
+    if (totalAttributes > SchemaLimits.ITEMS_MAX || totalChars > SchemaLimits.JSON_CHARS_MAX) {
+      throw new LimitException(
+          "with its defaults, the value has more than %d attributes or %d characters"
+              .formatted(SchemaLimits.ITEMS_MAX, SchemaLimits.JSON_CHARS_MAX));
     }
   }
 

@@ -17,6 +17,9 @@ import org.w3c.dom.Element;
 
 /** The declarations of an XSD and of the documents that it includes and imports. */
 final class XsdComponents {
+  /** Every declaration repeats it. The JDK accepts no longer namespace in a value. */
+  private static final int NAMESPACE_CHARS_MAX = 1000;
+
   private final Map<String, String> references;
   // The first name of each namespace and text. Relative paths give one document several names.
   private final Map<List<String>, String> loaded = new HashMap<>();
@@ -75,6 +78,10 @@ final class XsdComponents {
     if (namespace.isEmpty()) {
       namespace = includedInto;
       adopted.put(root.getOwnerDocument(), namespace);
+    }
+    if (namespace.length() > NAMESPACE_CHARS_MAX) {
+      throw new InvalidSchemaException(
+          "the targetNamespace is longer than " + NAMESPACE_CHARS_MAX + " characters");
     }
     for (Element child : XmlInput.children(root)) {
       String kind = child.getLocalName().replaceFirst("^(simple|complex)Type$", "type");

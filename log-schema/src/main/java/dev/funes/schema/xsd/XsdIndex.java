@@ -23,6 +23,7 @@ import org.w3c.dom.Element;
  */
 final class XsdIndex {
   private static final int UNION_MEMBERS_MAX = 200;
+  private static final int STEPS_PER_PART = 16;
 
   /** The only built-in type that the JDK checks with a pattern. */
   private static final XsdPattern LANGUAGE =
@@ -39,6 +40,7 @@ final class XsdIndex {
   private final Map<String, List<Facets>> facets = new HashMap<>();
   private final Map<String, Set<String>> repeated = new HashMap<>();
   private final boolean hasKeys;
+  private final long parts;
 
   XsdIndex(XsdComponents components) {
     WorkBudget budget = WorkBudget.forSchema();
@@ -60,7 +62,7 @@ final class XsdIndex {
     var language = new Facets();
     language.patterns.add(LANGUAGE);
     facets.put("type language", new ArrayList<>(List.of(language)));
-    Set<String> known = new HashSet<>();
+    Set<List<?>> known = new HashSet<>();
     for (Element element : components.all()) {
       String name = element.getAttribute("name").strip();
       String kind = element.getLocalName().replaceFirst("^(simple|complex)Type$", "type");
@@ -78,7 +80,7 @@ final class XsdIndex {
       String key = kind + " " + name;
       if (!name.isEmpty()
           && found.count > 0
-          && known.add(key + " " + found.count + found.list + found.patterns)) {
+          && known.add(List.of(key, found.count, found.list, found.patterns))) {
         facets.computeIfAbsent(key, _ -> new ArrayList<>()).add(found);
       }
       if (is(element, "element")) {
@@ -93,6 +95,7 @@ final class XsdIndex {
                 });
       }
     }
+    parts = patternSize + budget.steps() / STEPS_PER_PART;
     hasKeys = components.all().stream().anyMatch(element -> is(element, "selector"));
   }
 
@@ -102,6 +105,11 @@ final class XsdIndex {
   /** Whether the schema has identity constraints, which the JDK checks in quadratic time. */
   boolean hasKeys() {
     return hasKeys;
+  }
+
+  /** The approximate size of the patterns and automata. */
+  long parts() {
+    return parts;
   }
 
   boolean repeats(String parent, String child) {
