@@ -70,7 +70,7 @@ record BindingResource(boolean toExchange) {
   /** Users also give the routing key as it is, which RabbitMQ accepts. */
   private HostBinding existing(ManagementCall call) {
     String given = call.request().path("key");
-    String key = given.matches(".*[%~+].*") ? given : encoded(given);
+    String key = given.matches("(?s).*[%~+].*") ? given : encoded(given);
     return between(call)
         .filter(each -> key(each.spec()).equals(key))
         .findFirst()

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class QueryTimes {
   private static final Pattern MILLIS = Pattern.compile("[0-9]{1,18}");
   private static final Pattern AGO = Pattern.compile("-([0-9]{1,9})([smhd])");
-  private static final Pattern ZONED = Pattern.compile(".*T.*[Z+-].*");
+  private static final Pattern ZONED = Pattern.compile("[^T]*+T[^Z+-]*+[Z+-].*");
 
   private QueryTimes() {}
 

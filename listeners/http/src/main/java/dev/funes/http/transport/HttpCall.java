@@ -115,6 +115,7 @@ final class HttpCall {
                   target.query(),
                   head.headers().entries(),
                   bytes,
+                  body::reserve,
                   List.of(connection.inputEnded(), transport.stopping())));
     }
   }

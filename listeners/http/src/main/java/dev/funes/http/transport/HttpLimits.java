@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * The limits of the transport.
  *
- * @param bufferedBytesMax the request bodies that all connections hold together
+ * @param bufferedBytesMax the request bodies that all connections hold together, with their parsed
+ *     JSON
  * @param idle the time that a connection may wait between two requests
  * @param head the time from the first byte of a request to the end of its headers
  * @param body the time for a request body, and for a client to read one part of a response

@@ -54,6 +54,19 @@ final class RequestBody implements AutoCloseable {
     }
   }
 
+  /**
+   * Counts more memory until the request ends. Throws {@link HttpProblem} above the node's limit.
+   */
+  synchronized void reserve(int bytes) {
+    countedBytes += bytes;
+    long totalMax = transport.limits().bufferedBytesMax();
+    if (transport.bodyBytes().addAndGet(bytes) > totalMax) {
+      String message =
+          "this node has reached its limit of %d bytes of request bodies".formatted(totalMax);
+      throw HttpProblem.of(BrokerErrors.retry(message, RETRY_AFTER_MILLIS).withLimit(totalMax));
+    }
+  }
+
   /** Has no effect on a complete body. */
   synchronized void fail(HttpProblem problem) {
     if (result.completeExceptionally(problem)) {
@@ -72,13 +85,10 @@ final class RequestBody implements AutoCloseable {
 
   private boolean grow(int needed) {
     int capacity = Math.max(needed, Math.min(capacityMax, 2 * buffer.length));
-    long total = transport.bodyBytes().addAndGet((long) capacity - countedBytes);
-    countedBytes = capacity;
-    long totalMax = transport.limits().bufferedBytesMax();
-    if (total > totalMax) {
-      String message =
-          "this node has reached its limit of %d bytes of request bodies".formatted(totalMax);
-      fail(HttpProblem.of(BrokerErrors.retry(message, RETRY_AFTER_MILLIS).withLimit(totalMax)));
+    try {
+      reserve(capacity - buffer.length);
+    } catch (HttpProblem full) {
+      fail(full);
       return false;
     }
     buffer = Arrays.copyOf(buffer, capacity);

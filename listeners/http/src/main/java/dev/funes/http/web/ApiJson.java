@@ -15,9 +15,15 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.IntConsumer;
 
 /** Reads and writes the JSON of the API. Enum constants are in lower case. Thread-safe. */
 public final class ApiJson {
+  private static final int TOKENS_MAX = 800_000;
+
+  /** An estimate for a tree, which takes the most. */
+  private static final int TOKEN_HEAP_BYTES = 64;
+
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -52,7 +58,21 @@ public final class ApiJson {
    * @throws HttpProblem that names the field or position at fault
    */
   public static <T> T read(byte[] body, Class<T> type) {
-    checkSyntax(body);
+    return read(body, type, _ -> {});
+  }
+
+  /** First reports the bytes of heap that the value will take to a consumer, which may throw. */
+  static <T> T read(byte[] body, Class<T> type, IntConsumer reserve) {
+    int tokens = checkSyntax(body);
+    if (tokens > TOKENS_MAX) {
+      throw new HttpProblem(
+          413,
+          "CONTENT_TOO_LARGE",
+          "the body must have at most " + TOKENS_MAX + " JSON tokens",
+          "body",
+          TOKENS_MAX);
+    }
+    reserve.accept(tokens * TOKEN_HEAP_BYTES);
     try {
       T value = MAPPER.readValue(body, type);
       if (value == null) {
@@ -66,7 +86,8 @@ public final class ApiJson {
     }
   }
 
-  private static void checkSyntax(byte[] body) {
+  /** Returns the number of tokens. */
+  private static int checkSyntax(byte[] body) {
     try (JsonParser parser = MAPPER.createParser(body)) {
       try {
         JsonToken token = parser.nextToken();
@@ -74,12 +95,15 @@ public final class ApiJson {
           throw HttpProblem.invalid("body", "the body is empty; expected JSON");
         }
         parser.finishToken();
+        int tokens = 1;
         while (!parser.getParsingContext().inRoot() && parser.nextToken() != null) {
+          tokens++;
           parser.finishToken();
         }
         if (parser.nextToken() != null) {
           throw JsonErrors.syntax(parser.currentTokenLocation(), "content after the first value");
         }
+        return tokens;
       } catch (IOException e) {
         throw JsonErrors.syntax(parser, e);
       }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -29,11 +30,13 @@ public final class WebRequest {
   private final Map<String, List<String>> query;
   private final List<Map.Entry<String, String>> headers;
   private final byte[] body;
+  private final IntConsumer reserve;
   private final List<CompletableFuture<?>> endings;
 
   /**
    * Creates a request.
    *
+   * @param reserve counts further bytes of heap until the request ends, or throws
    * @param endings one of them completes when the client has gone or the node stops
    */
   public WebRequest(
@@ -42,12 +45,14 @@ public final class WebRequest {
       Map<String, List<String>> query,
       List<Map.Entry<String, String>> headers,
       byte[] body,
+      IntConsumer reserve,
       List<CompletableFuture<?>> endings) {
     this.caller = caller;
     this.pathParameters = pathParameters;
     this.query = query;
     this.headers = headers;
     this.body = body;
+    this.reserve = reserve;
     this.endings = endings;
   }
 
@@ -133,7 +138,7 @@ public final class WebRequest {
 
   /** Parses the body as JSON, whatever its content type. Unknown fields are rejected. */
   public <T> T json(Class<T> type) {
-    return ApiJson.read(body, type);
+    return ApiJson.read(body, type, reserve);
   }
 
   /**

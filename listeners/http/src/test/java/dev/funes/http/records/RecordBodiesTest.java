@@ -115,7 +115,7 @@ class RecordBodiesTest {
   private static NewRecord withQueryHeaders(int count) {
     Map<String, List<String>> query = Map.of("header", Collections.nCopies(count, "a="));
     return NewRecord.ofQuery(
-        new WebRequest(null, Map.of(), query, List.of(), new byte[0], List.of()), 0);
+        new WebRequest(null, Map.of(), query, List.of(), new byte[0], _ -> {}, List.of()), 0);
   }
 
   private static void rejectsSecond(String record, String message) {
@@ -137,7 +137,13 @@ class RecordBodiesTest {
   private static List<NewRecord> records(String type, byte[] body) {
     WebRequest request =
         new WebRequest(
-            null, Map.of(), Map.of(), List.of(Map.entry("Content-Type", type)), body, List.of());
+            null,
+            Map.of(),
+            Map.of(),
+            List.of(Map.entry("Content-Type", type)),
+            body,
+            _ -> {},
+            List.of());
     return RecordBodies.records(request, NewRecord.ofQuery(request, 0));
   }
 
@@ -147,5 +153,10 @@ class RecordBodiesTest {
 
   private static byte[] utf8(String text) {
     return NewRecord.utf8(text);
+  }
+
+  @Test
+  void aLongMalformedTimeIsRejectedWithoutBacktracking() {
+    assertThat(QueryTimes.parse("TZ".repeat(16_000) + "\n", 0)).isEmpty();
   }
 }

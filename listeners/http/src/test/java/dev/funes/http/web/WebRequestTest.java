@@ -1,16 +1,20 @@
 package dev.funes.http.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 class WebRequestTest {
@@ -18,7 +22,7 @@ class WebRequestTest {
   void anOperationIsCancelledOnlyIfTheClientGoesFirst() {
     CompletableFuture<Void> gone = new CompletableFuture<>();
     WebRequest request =
-        new WebRequest(null, Map.of(), Map.of(), List.of(), new byte[0], List.of(gone));
+        new WebRequest(null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, List.of(gone));
     CompletableFuture<String> waiting = new CompletableFuture<>();
     CompletableFuture<String> result = request.whileConnected(waiting, "none");
     assertThat(result).isNotDone();
@@ -43,11 +47,31 @@ class WebRequestTest {
 
   private static String call(BrokerError... errors) {
     Queue<BrokerError> left = new ArrayDeque<>(List.of(errors));
-    return new WebRequest(null, Map.of(), Map.of(), List.of(), new byte[0], List.of())
+    return new WebRequest(null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, List.of())
         .call(
             () ->
                 left.isEmpty()
                     ? CompletableFuture.completedFuture("done")
                     : CompletableFuture.failedFuture(new BrokerException(left.remove())));
+  }
+
+  @Test
+  void jsonReservesItsMemoryAndHasALimitedNumberOfTokens() {
+    List<Integer> reserved = new ArrayList<>();
+    IntFunction<JsonNode> parse =
+        count ->
+            new WebRequest(
+                    null,
+                    Map.of(),
+                    Map.of(),
+                    List.of(),
+                    ("[" + "{},".repeat(count) + "{}]").getBytes(UTF_8),
+                    reserved::add,
+                    List.of())
+                .json(JsonNode.class);
+
+    assertThat(parse.apply(3)).hasSize(4);
+    assertThatThrownBy(() -> parse.apply(400_000)).hasMessageContaining("800000 JSON tokens");
+    assertThat(reserved).containsExactly(640);
   }
 }
