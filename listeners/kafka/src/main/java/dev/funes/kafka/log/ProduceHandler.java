@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -32,6 +33,9 @@ import org.apache.kafka.common.protocol.Errors;
  */
 final class ProduceHandler {
   private static final int RETRY_MILLIS_MAX = 15_000;
+
+  /** A request can have thousands of batches that each take long to decompress. */
+  private static final long TURN_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
   /** From this version on, a batch adds its partition to the transaction (KIP-890). */
   private static final int ADDS_PARTITION_VERSION = 12;
@@ -108,6 +112,7 @@ final class ProduceHandler {
     }
 
     void appendFrom(int first) {
+      long startNanos = System.nanoTime();
       for (int i = first; i < batches.size(); i++) {
         int index = i;
         CompletableFuture<Void> queued = new CompletableFuture<>();
@@ -115,7 +120,7 @@ final class ProduceHandler {
             pipeline
                 .append(batches.get(i), retryMillis, anotherFollows[i], () -> queued.complete(null))
                 .thenAccept(result -> onResult(index, result));
-        if (!queued.isDone()) {
+        if (!queued.isDone() || System.nanoTime() - startNanos > TURN_NANOS_MAX) {
           var _ = queued.thenRunAsync(() -> appendFrom(index + 1), executor);
           return;
         }
