@@ -34,6 +34,9 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
   /** The least recent entries are dropped beyond this number. */
   static final int DEATHS_MAX = 100;
 
+  /** More than a node writes into an entry. Any producer can write the header too. */
+  private static final int FIELDS_MAX = 256;
+
   private static final Map<DeadLetterReason, String> REASONS =
       Map.of(
           DeadLetterReason.DEAD_LETTER_REASON_REJECTED, REJECTED,
@@ -214,7 +217,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
     Map<String, String> fields = new HashMap<>();
     List<String> routingKeys = new ArrayList<>();
     try {
-      for (String field : new String(value, UTF_8).split("&", -1)) {
+      for (String field : new String(value, UTF_8).split("&", FIELDS_MAX)) {
         String[] parts = field.split("=", 2);
         String text = parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "";
         if (parts[0].equals("routing-key")) {

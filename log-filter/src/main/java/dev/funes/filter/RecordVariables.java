@@ -39,6 +39,10 @@ final class RecordVariables implements CelVariableResolver {
   private @Nullable Object json;
   private @Nullable String searchText;
   private boolean parsed;
+
+  /** CEL visits every item at each use, and a few bytes can decode to many. */
+  private long surplusItems;
+
   private @Nullable Object decodedKey;
   private @Nullable Object keyJson;
   private boolean keyParsed;
@@ -131,9 +135,10 @@ final class RecordVariables implements CelVariableResolver {
       keyJson =
           decodedKey == null
               ? JsonText.parse(text.getBytes(StandardCharsets.UTF_8), null, budget)
-              : DecodedTree.convert(decodedKey, budget);
+              : tree(decodedKey, text.length());
       keyParsed = true;
     }
+    budget.charge(surplusItems);
     return Optional.ofNullable(keyJson);
   }
 
@@ -167,12 +172,18 @@ final class RecordVariables implements CelVariableResolver {
     if (!parsed) {
       Object decoded = record.value() == null ? null : decoder.decode(topic, bytes);
       json =
-          decoded == null
-              ? JsonText.parse(bytes, jsonFields, budget)
-              : DecodedTree.convert(decoded, budget);
+          decoded == null ? JsonText.parse(bytes, jsonFields, budget) : tree(decoded, bytes.length);
       parsed = true;
     }
+    budget.charge(surplusItems);
     return Optional.ofNullable(json);
+  }
+
+  private Object tree(Object decoded, int chargedBytes) {
+    Object tree = DecodedTree.convert(decoded, budget);
+    surplusItems +=
+        Math.max(0, VariableCharges.cost(tree) / VariableCharges.NODE_COST - chargedBytes);
+    return tree;
   }
 
   private String searchText() {

@@ -22,7 +22,7 @@ final class VariableCharges {
   /** Above the ids that the parser assigns. */
   private static final long FIRST_ID = 1L << 20;
 
-  private static final int NODE_COST = 8;
+  static final int NODE_COST = 8;
   private static final int CHARS_PER_COST = 8;
 
   /** Ends an evaluation. CEL would absorb an exception, and continue its loop. */

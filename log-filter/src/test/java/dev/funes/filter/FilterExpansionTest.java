@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,5 +53,18 @@ class FilterExpansionTest {
   void aMissingFieldInALoopIsStillAnOrdinaryError() {
     assertThat(matches("json.exists(a, a.n == 1 || a.m == null)", "[{}, {\"m\":null}]")).isTrue();
     assertThat(matches("json.exists(a, a.n == 1 || has(a.m))", "[{}]")).isFalse();
+  }
+
+  @Test
+  void eachUseOfADecodedValuePaysForItsItems() {
+    var budget = new EvaluationBudget();
+    budget.refill();
+    var record = new LogRecord(0, 0, null, new byte[4], List.of());
+    var variables =
+        new RecordVariables(
+            "t", 0, record, null, Map.of(), budget, (_, _) -> Collections.nCopies(50_000, true));
+
+    assertThatThrownBy(() -> IntStream.range(0, 3_000).forEach(_ -> variables.find("json")))
+        .isInstanceOf(FilterCostException.class);
   }
 }

@@ -24,6 +24,9 @@ public final class AmqpHeader {
   /** The hint for a header that only repeats the property of the same name. */
   public static final String PROPERTY_HINT = "P";
 
+  /** More than any AMQP frame results in. A larger header is ignored. */
+  private static final int BYTES_MAX = 1 << 20;
+
   private static final String HINT = "h.";
   private static final String PRIORITY = "priority";
   private static final Pattern DIGITS = Pattern.compile("\\d{1,3}");
@@ -40,7 +43,7 @@ public final class AmqpHeader {
   /** Skips malformed entries, because any producer can write the header. */
   public static AmqpHeader parse(byte @Nullable [] header) {
     AmqpHeader notes = new AmqpHeader();
-    if (header != null) {
+    if (header != null && header.length <= BYTES_MAX) {
       for (String entry : new String(header, ISO_8859_1).split("&", -1)) {
         int equals = entry.indexOf('=');
         String name = equals < 0 ? null : decode(entry.substring(0, equals));

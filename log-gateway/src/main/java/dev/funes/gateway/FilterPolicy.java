@@ -3,13 +3,16 @@ package dev.funes.gateway;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import dev.funes.gateway.GatewayException.Kind;
 import java.io.IOException;
 import java.util.List;
@@ -25,6 +28,12 @@ public final class FilterPolicy {
   public static final int KEYS_MAX = 5;
   public static final int COMBINATIONS_MAX = 150;
   public static final int DEPTH_MAX = 100;
+
+  /** Of a document, whose tree takes about 64 bytes for each token. */
+  private static final int TOKENS_MAX = 1_000_000;
+
+  /** A dot in a key stands for another key and a pair of braces. */
+  private static final int TOKENS_PER_DOT = 3;
 
   private static final int WILDCARD_CHARACTERS_PER_STEP = 16;
   private static final String OR = "$or";
@@ -88,13 +97,38 @@ public final class FilterPolicy {
   }
 
   /**
-   * Returns a missing node unless the bytes are JSON that nests at most {@link #DEPTH_MAX} deep.
+   * Returns a missing node unless the bytes are JSON that nests at most {@link #DEPTH_MAX} deep. A
+   * document with too many tokens gives a placeholder, for which {@link #matches} throws.
    */
   public static JsonNode read(byte[] json) {
     try {
-      return JSON.readTree(json);
+      return hasTooManyTokens(json) ? new POJONode(null) : JSON.readTree(json);
     } catch (IOException | NumberFormatException notJson) {
       return MissingNode.getInstance();
+    }
+  }
+
+  private static boolean hasTooManyTokens(byte[] json) throws IOException {
+    if (json.length <= TOKENS_MAX / TOKENS_PER_DOT) {
+      return false;
+    }
+    long tokens = 0;
+    try (JsonParser parser = JSON.createParser(json)) {
+      while (tokens <= TOKENS_MAX && parser.nextToken() != null) {
+        tokens++;
+        if (parser.hasToken(JsonToken.FIELD_NAME)) {
+          tokens += TOKENS_PER_DOT * (DottedKeys.parts(parser.currentName()).size() - 1L);
+        }
+      }
+    }
+    return tokens > TOKENS_MAX;
+  }
+
+  private static void requireParsed(JsonNode node) {
+    if (node.isPojo()) {
+      throw new GatewayException(
+          Kind.LIMIT,
+          "JSON that a filter policy reads must not have more than " + TOKENS_MAX + " tokens");
     }
   }
 
@@ -107,6 +141,7 @@ public final class FilterPolicy {
 
   /** Only an object can match. Throws LIMIT if that takes too much work. */
   public boolean matches(JsonNode document, FilterWork work) {
+    requireParsed(document);
     return document.isObject() && test.test(document, work);
   }
 
@@ -177,6 +212,7 @@ public final class FilterPolicy {
   private static boolean anyElement(
       JsonNode node, BiPredicate<JsonNode, FilterWork> test, FilterWork work) {
     work.charge(1);
+    requireParsed(node);
     if (!node.isArray()) {
       return test.test(node, work);
     }

@@ -19,6 +19,9 @@ public final class PatternTrie<T> {
   private static final String ONE = ".";
   private static final String ANY = "..";
 
+  /** Only the key of a produced record can have more. Its rest then counts as one word. */
+  private static final int WORDS_MAX = 4 * GatewayLimits.TOPIC_BYTES_MAX;
+
   private static final class Node<T> {
     final boolean repeats;
 
@@ -35,7 +38,7 @@ public final class PatternTrie<T> {
 
   /** The empty key has no words. Otherwise words may be empty, as in {@code a..b}. */
   public static List<String> words(String key) {
-    return key.isEmpty() ? List.of() : List.of(key.split("\\.", -1));
+    return key.isEmpty() ? List.of() : List.of(key.split("\\.", WORDS_MAX));
   }
 
   /**

@@ -183,7 +183,12 @@ public final class BatchValidator {
       if (e.expansionLimit() > 0) {
         return expandsBeyond(e.field(), e.expansionLimit());
       }
-      return corrupt(e.field(), String.valueOf(e.getMessage()));
+      // A producer would send a corrupt batch again.
+      Reason reason =
+          e.field().equals(RecordReader.HEADER_COUNT_FIELD)
+              ? Reason.RECORD_TOO_LARGE
+              : Reason.CORRUPT;
+      return new Validation.Invalid(reason, e.field(), String.valueOf(e.getMessage()), 0);
     }
   }
 

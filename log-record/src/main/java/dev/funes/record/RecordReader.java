@@ -13,6 +13,12 @@ final class RecordReader {
   /** Length, attributes, timestamp delta, offset delta, key length, value length, header count. */
   private static final int RECORD_BYTES_MIN = 7;
 
+  /** For new records. A header of two bytes takes about a hundred once it is decoded. */
+  private static final int HEADERS_MAX = 100_000;
+
+  /** The field of the error for a record with more. */
+  static final String HEADER_COUNT_FIELD = "record.headerCount";
+
   private static final int FIRST_LIST_CAPACITY = 1024;
 
   /** A result of {@link #walk}. */
@@ -222,6 +228,11 @@ final class RecordReader {
     in.skip(skippedNullKey ? 0 : checkedLength(keyLength, "record.key"));
     in.skip(length("record.value", true));
     int headerCount = headerCount();
+    if (headerCount > HEADERS_MAX) {
+      throw new InvalidBatchException(
+          HEADER_COUNT_FIELD,
+          "a record has " + headerCount + " headers; the limit is " + HEADERS_MAX);
+    }
     for (int i = 0; i < headerCount; i++) {
       in.skip(length("record.headerName", false));
       in.skip(length("record.headerValue", true));

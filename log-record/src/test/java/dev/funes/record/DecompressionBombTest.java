@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -92,6 +93,21 @@ class DecompressionBombTest {
       stream.write(payload, payload.length / 2, payload.length - payload.length / 2);
     }
     return target.toByteArray();
+  }
+
+  @Test
+  void rejectsANewRecordWithTooManyHeadersButReadsAStoredOne() {
+    assertThat(GENEROUS.validate(withHeaders(100_000))).isInstanceOf(Validation.Valid.class);
+    assertThat(GENEROUS.validate(withHeaders(100_001)))
+        .asString()
+        .contains("RECORD_TOO_LARGE", "100001 headers; the limit is 100000");
+    assertThat(RecordBatch.at(withHeaders(100_001), 0).records(LIMIT)).hasSize(1);
+  }
+
+  private static ByteBuffer withHeaders(int count) {
+    var builder = new RecordBatchBuilder(Compression.ZSTD, LIMIT);
+    builder.append(1, null, null, Collections.nCopies(count, new Header("", null)));
+    return builder.build();
   }
 
   @Test

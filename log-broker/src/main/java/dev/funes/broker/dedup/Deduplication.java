@@ -16,6 +16,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
+import dev.funes.record.Compression;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -118,6 +119,10 @@ public final class Deduplication implements DeduplicationApi {
       RecordBatch batch = RecordBatch.at(request.getBatch().asReadOnlyByteBuffer().slice(), 0);
       if (batch.producerId() < 0 || !batch.crcMatches()) {
         throw new InvalidBatchException("batch", "expected a producer id and a matching checksum");
+      }
+      // All records are decoded at once. Nodes build these batches without compression.
+      if (batch.compression() != Compression.NONE) {
+        throw new InvalidBatchException("batch", "expected no compression");
       }
       return batch;
     } catch (InvalidBatchException e) {
