@@ -4,6 +4,7 @@ import dev.funes.aws.auth.SignatureTarget;
 import dev.funes.aws.wire.AwsRequestTarget;
 import dev.funes.http.records.HttpTarget;
 import dev.funes.kafka.transport.KafkaRequestTarget;
+import dev.funes.listener.WebSocketTarget;
 import dev.funes.log.SegmentTarget;
 import dev.funes.log.checkpoint.ManifestTarget;
 import dev.funes.record.BatchTarget;
@@ -44,7 +45,9 @@ public final class Parsers {
           new StompTarget(),
           new HeadersTarget(),
           new HttpTarget(),
-          new SignatureTarget());
+          new SignatureTarget(),
+          new WebSocketTarget(),
+          new SubscriptionTarget());
 
   static final List<FuzzTarget> TARGETS = named(System.getProperty(ONLY, ""));
 
