@@ -116,10 +116,12 @@ public final class AccessRuleCopier {
     String caveat = present.isEmpty() ? "" : enforcement();
     List<CheckedItem> items = new ArrayList<>(plan.omitted());
     for (SourceAcl acl : plan.copyable()) {
-      items.add(
-          present.contains(acl.toRule())
-              ? CheckedItem.same(acl.name(), caveat)
-              : AccessRulePlan.rejected(acl, absent));
+      if (present.contains(acl.toRule())) {
+        items.add(CheckedItem.same(acl.name(), caveat));
+        caveat = ""; // It is about all rules, so once is enough.
+      } else {
+        items.add(AccessRulePlan.rejected(acl, absent));
+      }
     }
     return items;
   }

@@ -24,7 +24,7 @@ record AccessRulePlan(
     Map<String, Set<String>> principals = new TreeMap<>();
     for (SourceAcl acl : acls) {
       if (excluded.contains(acl.name()) || excluded.contains(acl.principal())) {
-        plan.omitted.add(CheckedItem.excluded(acl.name(), "left out by --exclude-rule"));
+        plan.omitted.add(CheckedItem.excluded(acl.name(), "named by --exclude-rule"));
       } else if (!acl.hasEquivalent()) {
         plan.omitted.add(
             CheckedItem.excluded(acl.name(), "Funes has no such resource or operation"));

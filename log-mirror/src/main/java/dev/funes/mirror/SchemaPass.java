@@ -91,7 +91,7 @@ final class SchemaPass {
 
   private void visit(String name) {
     if (source.selection().excluded().contains(name)) {
-      items.put(name, CheckedItem.excluded(name, "left out by --exclude-subject"));
+      items.put(name, CheckedItem.excluded(name, "named by --exclude-subject"));
     } else if (name.equals(SubjectSelection.DEFAULTS)) {
       visitConfig(name, "", new TreeSet<>());
     } else {
