@@ -71,7 +71,7 @@ final class TraceText {
         + record.partition()
         + ":"
         + record.offset()
-        + (record.timestampMillis() < 0 ? "" : ", written " + time(record.timestampMillis()));
+        + (record.timestampMillis() == -1 ? "" : ", written " + time(record.timestampMillis()));
   }
 
   private static List<String> fields(TracedRecord record) {

@@ -16,7 +16,7 @@ import { recordState, stateDetails } from "./state.js";
 /** @type {import("../ui/table.js").Column<Api.PeekedRecord>[]} */
 const COLUMNS = [
   positionColumn(showRecord),
-  { title: "Timestamp", optional: true, cell: ({ timestamp }) => dateTime(timestamp < 0 ? null : timestamp) },
+  { title: "Timestamp", optional: true, cell: ({ timestamp }) => dateTime(timestamp === -1 ? null : timestamp) },
   { title: "State", cell: ({ queue }) => recordState(queue) },
   ...contentColumns,
   { title: "Deliveries", numeric: true, optional: true, cell: ({ queue }) => figure(queue.deliveryCount) },

@@ -105,7 +105,7 @@ export class RecordDetail {
     return facts([
       ["Key", html`<span class="record-text">${inline(key, "null", 4096)}</span> ${schema} ${copy}`],
       ["Position", `Partition ${partition}, offset ${offset}`],
-      ["Timestamp", timestamp < 0 ? "None" : dateTime(timestamp, true)],
+      ["Timestamp", timestamp === -1 ? "None" : dateTime(timestamp, true)],
     ]);
   }
 

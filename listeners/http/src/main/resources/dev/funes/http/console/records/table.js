@@ -79,7 +79,7 @@ export class RecordTable {
           >
             ${icon(detail ? "down" : "right")}
           </button>
-          ${timestamp < 0 ? UNKNOWN : dateTime(timestamp, true)}
+          ${timestamp === -1 ? UNKNOWN : dateTime(timestamp, true)}
         </td>
         <td class="record-partition numeric">${partition}</td>
         <td class="record-offset numeric">${offset}</td>

@@ -47,7 +47,7 @@ function step(verb, record, shown) {
     <header class="card-header">
       <h2>${verb} ${topicLink(topic)}</h2>
       <span class="muted"
-        >partition ${partition}, offset ${offset}${timestamp < 0 ? "" : ` · ${dateTime(timestamp, true)}`}</span
+        >partition ${partition}, offset ${offset}${timestamp === -1 ? "" : ` · ${dateTime(timestamp, true)}`}</span
       >
       <div class="row">
         ${VISIBILITY[visibility]} ${matchedBy === "content" ? badge("Matched by content") : nothing}
