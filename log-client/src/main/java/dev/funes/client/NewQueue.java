@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.proto.v1.CreateQueueRequest;
+import java.util.List;
 import java.util.Map;
 
 /** A queue to create with {@link QueueAdmin#create(NewQueue)}. Immutable. */
@@ -36,6 +37,19 @@ public final class NewQueue {
       throw new IllegalArgumentException("partitions: " + count + " is less than 1");
     }
     return new NewQueue(request.toBuilder().setPartitionCount(count));
+  }
+
+  /** Returns a copy that starts at these offsets, one for each partition of its topic. */
+  public NewQueue withStartOffsets(List<Long> offsets) {
+    return new NewQueue(request.toBuilder().clearStartOffsets().addAllStartOffsets(offsets));
+  }
+
+  /**
+   * Returns a copy whose unsettled records retention spares, although its topic already exists. The
+   * topic must have the queue's name, and the caller the permission to create it.
+   */
+  public NewQueue withClaimOnTopic() {
+    return new NewQueue(request.toBuilder().setClaimTopic(true));
   }
 
   /** Returns a copy with these settings. */

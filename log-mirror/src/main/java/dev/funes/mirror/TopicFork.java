@@ -1,7 +1,6 @@
 package dev.funes.mirror;
 
 import dev.funes.client.Admin;
-import dev.funes.client.CommittedOffset;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorAdmin;
@@ -9,7 +8,6 @@ import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicPartition;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -35,10 +33,10 @@ public final class TopicFork {
   /**
    * Copies the committed records before a cut of all partitions. It continues an interrupted fork.
    *
-   * @param groups offsets in the original, by the group that gets them in the copy
    * @param protect runs once the copy exists, before it gets records
+   * @return the complete copy, which is still a mirror
    */
-  public void run(Cut before, Map<String, List<CommittedOffset>> groups, Runnable protect) {
+  public MirrorInfo run(Cut before, Runnable protect) {
     Admin admin = cluster.admin();
     Cut starts = cluster.offsets(before.offsets().keySet(), new LogPosition.Start());
     MirrorInfo mirror =
@@ -77,21 +75,7 @@ public final class TopicFork {
           "topic %s was re-created meanwhile; delete the unfinished fork %s"
               .formatted(original.info().name(), name));
     }
-    groups.forEach(
-        (group, offsets) ->
-            admin.commitOffsets(
-                group,
-                offsets.stream()
-                    .map(
-                        each ->
-                            new CommittedOffset(
-                                inCopy(each.partition()),
-                                Math.min(each.offset(), before.offset(each.partition())),
-                                null,
-                                each.metadata(),
-                                0))
-                    .toList()));
-    admin.mirrors().release(mirror);
+    return mirror;
   }
 
   private void copy(PartitionCopy copy, long to) {

@@ -2,30 +2,30 @@ package dev.funes.cli.mirror;
 
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.DenialOption;
 import dev.funes.cli.common.ExitCode;
-import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.ImpactPrinter;
 import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
-import dev.funes.client.CommittedOffset;
 import dev.funes.client.Cut;
+import dev.funes.client.Impact;
 import dev.funes.client.LogPosition;
+import dev.funes.client.MirrorInfo;
+import dev.funes.client.ProposedChange;
+import dev.funes.client.QueueSummary;
 import dev.funes.client.TopicDetails;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.TopicFork;
 import java.time.Clock;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -39,7 +39,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "  funes topic fork orders orders-test --at @-1h",
-      "  funes topic fork orders orders-test --group billing --as-group billing-test"
+      "  funes topic fork orders orders-test --group billing --as-group billing-test",
+      "  funes topic fork jobs jobs-test --queue jobs"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ForkCommand implements Callable<Integer> {
@@ -60,34 +61,29 @@ public final class ForkCommand implements Callable<Integer> {
           "The first record to leave out: an offset, @timestamp, @-1h for an hour ago, -N for the last N records of each partition, or end (the default).")
   private String at = "end";
 
-  @Option(
-      names = {"-g", "--group"},
-      paramLabel = "GROUP",
-      description = "Also copy this group's committed offsets, up to the end of the copy.")
-  private @Nullable String group;
-
-  @Option(
-      names = "--as-group",
-      paramLabel = "GROUP",
-      description =
-          "The group that gets those offsets. It must have no members. Default: the same one.")
-  private @Nullable String newGroup;
+  @Mixin private ForkReaders readers;
+  @Mixin private DataLossOption dataLoss;
 
   @Override
   public Integer call() {
     PositionArgument position = PositionArgument.parse(at, Clock.systemUTC());
-    if (newGroup != null && group == null) {
-      throw new ParameterException(spec.commandLine(), "--as-group requires --group");
-    }
+    readers.validate();
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
     try (Admin admin = connection.admin()) {
       TopicDetails original = TopicFinder.findDetails(admin, source);
-      new TopicFork(
-              new MirrorTarget(connection.config().build(), admin), original, target, progress::add)
-          .run(
-              cut(admin, position),
-              groups(admin),
-              denials.prepareTransfer(admin.security(), source, target));
+      Cut end = cut(admin, position);
+      var positions = readers.prepare(admin, source, target, end);
+      MirrorInfo fork =
+          new TopicFork(
+                  new MirrorTarget(connection.config().build(), admin),
+                  original,
+                  target,
+                  progress::add)
+              .run(end, denials.prepareTransfer(admin.security(), source, target));
+      progress.clear();
+      positions.forEach(step -> step.accept(fork));
+      requireRecordsKept(admin);
+      admin.mirrors().release(fork);
     } finally {
       progress.clear();
     }
@@ -119,25 +115,23 @@ public final class ForkCommand implements Callable<Integer> {
     };
   }
 
-  private Map<String, List<CommittedOffset>> groups(Admin admin) {
-    if (group == null) {
-      return Map.of();
+  /**
+   * A mirror or a queue keeps records beyond the retention of its topic, which the fork inherits.
+   */
+  private void requireRecordsKept(Admin admin) {
+    if (admin.queues().list(source).stream()
+            .map(QueueSummary::info)
+            .noneMatch(ForkReaders::mayHoldRetention)
+        && admin.mirrors().list().stream().noneMatch(each -> each.topic().equals(source))) {
+      return;
     }
-    List<CommittedOffset> offsets = admin.committedOffsets(group, List.of(source));
-    if (offsets.isEmpty()) {
+    Impact impact = admin.assess(List.of(ProposedChange.promoteMirror(target)));
+    ImpactPrinter.print(impact, spec.commandLine().getErr());
+    if (impact.risksDataLoss() && !dataLoss.isAllowed()) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND,
-          "group %s has no offsets in topic %s".formatted(Terminal.printable(group), source));
+          ExitCode.USAGE,
+          "the fork %s stays read-only, because its retention would delete records that %s keeps; add --queue to keep those of a queue, or --allow-data-loss"
+              .formatted(target, source));
     }
-    String name = Objects.requireNonNullElse(newGroup, group);
-    var _ = admin.committedOffsets(name); // Rejects an invalid name before anything is written.
-    if (admin.listGroups().stream()
-        .anyMatch(each -> each.name().equals(name) && each.memberCount() > 0)) {
-      throw new CommandFailure(
-          ExitCode.CONFLICT,
-          "group %s has members; name another one with --as-group"
-              .formatted(Terminal.printable(name)));
-    }
-    return Map.of(name, offsets);
   }
 }
