@@ -120,7 +120,7 @@ public final class MirrorAdmin {
 
   /**
    * Reads the batches that overlap a range of offsets as they are stored, about 1 MiB at a time.
-   * Aborted records and markers are replaced by batches without records.
+   * Markers, and aborted records when reading committed, are replaced by batches without records.
    *
    * @throws FunesException OFFSET_OUT_OF_RANGE; UNKNOWN_TOPIC, also if the topic was re-created
    */

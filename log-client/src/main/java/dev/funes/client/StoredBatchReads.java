@@ -50,7 +50,12 @@ record StoredBatchReads(ClientConfig config, NodeConnections connections) {
   private @Nullable CallFailure read(
       ServerAddress address, FetchPartition.Builder range, Consumer<DatedBatches> sink) {
     Inbox inbox = new Inbox();
-    FetchRequest request = FetchRequest.newBuilder().addPartitions(range).setFollow(true).build();
+    FetchRequest request =
+        FetchRequest.newBuilder()
+            .addPartitions(range)
+            .setFollow(true)
+            .setIsolation(PositionCalls.message(config.isolation()))
+            .build();
     FetchStream stream =
         FetchStream.open(
             address,

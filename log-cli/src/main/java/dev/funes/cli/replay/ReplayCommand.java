@@ -4,6 +4,7 @@ import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.DecodeOption;
 import dev.funes.cli.common.DenialOption;
 import dev.funes.cli.common.ExitCode;
@@ -140,6 +141,7 @@ public final class ReplayCommand implements Callable<Integer> {
   private String format;
 
   @Mixin private ApplyOptions apply;
+  @Mixin private DataLossOption dataLoss;
 
   public ReplayCommand(StandardStreams streams) {
     this.streams = streams;
@@ -312,16 +314,19 @@ public final class ReplayCommand implements Callable<Integer> {
       ReplaySpeed pace,
       @Nullable StopExpression stop)
       throws IOException {
-    var _ = TopicFinder.find(admin, into);
+    var storage = new CopyStorage(admin, TopicFinder.findDetails(admin, into));
     topics.stream().distinct().forEach(each -> denials.requireKept(admin.security(), each, into));
     String name =
         id == null
             ? CopyId.of(into, topics, from, to, filter.expression(), until, config.isolation())
             : id;
     PrintWriter err = spec.commandLine().getErr();
-    try (ReplayCopy copy = ReplayCopy.open(config, into, name, connection.waiting())) {
+    ClientConfig writing =
+        config.toBuilder().compression(storage.codec(range, config.compression())).build();
+    try (ReplayCopy copy = ReplayCopy.open(writing, into, name, connection.waiting())) {
       // --until must be evaluated from the first record of the range.
       ReplayRange rest = stop == null ? copy.remaining(range) : range;
+      storage.check(rest, dataLoss.isAllowed(), err);
       try (Replay replay = Replay.open(config, rest, connection.waiting());
           InterruptHandler interruption = InterruptHandler.listen(replay::stop)) {
         new ReplayRun(replay, new CopySink(copy), pace, stop, step ? streams.in() : null, err)
