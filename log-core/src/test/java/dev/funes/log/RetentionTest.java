@@ -3,9 +3,13 @@ package dev.funes.log;
 import static dev.funes.log.LogSettings.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +29,39 @@ class RetentionTest {
     return new LogSettings(
             LogSettings.SEGMENT_BYTES_DEFAULT, LogSettings.SEGMENT_MILLIS_DEFAULT, millis, bytes)
         .cappedByRetention();
+  }
+
+  @Test
+  void copiesExpireWithTheSegmentsOfTheirSource() throws IOException {
+    try (PartitionLog log = PartitionLog.create(directory, keeping(10_000, UNLIMITED))) {
+      appendCopies(
+          log, new CopiedAges(List.of(0L, 19_000L, 20_000L, Long.MAX_VALUE), 20_000), 25_000);
+
+      assertThat(LongStream.of(29_000, 29_001, 35_000, 35_001).map(log::retentionStart))
+          .containsExactly(0L, 2L, 2L, 4L);
+    }
+  }
+
+  @Test
+  void aLongHistoryWithShortSegmentsTakesFewFiles() throws IOException {
+    try (PartitionLog log = PartitionLog.create(directory, keeping(10_000, UNLIMITED))) {
+      appendCopies(
+          log,
+          new CopiedAges(
+              LongStream.range(0, 2_000).mapToObj(minute -> minute * 60_000).toList(), 0),
+          2_000 * 60_000);
+
+      assertThat(log.segmentCount()).isBetween(50, 100);
+    }
+  }
+
+  private static void appendCopies(PartitionLog log, CopiedAges ages, long nowMillis)
+      throws IOException {
+    log.appendCopies(
+        Collections.nCopies(ages.appendMillis().size(), RecordBatch.at(Batches.of(0, "a"), 0)),
+        ages,
+        1,
+        nowMillis);
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.Consumer;
 import dev.funes.client.Cut;
+import dev.funes.client.DatedBatches;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorAdmin;
@@ -20,7 +21,11 @@ import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
+import dev.funes.record.Compression;
 import dev.funes.record.LogRecord;
+import dev.funes.record.MirroredBatches;
+import dev.funes.record.RecordBatch;
+import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
 import dev.funes.store.StoreSettings;
@@ -222,12 +227,75 @@ class MirrorStorageTest {
         .containsExactly(START + 9);
   }
 
-  /** The log starts at 0, as that of an old compacted topic does. */
-  private static MirrorInfo filled(String topic, Map<String, String> configs) {
+  @Test
+  void copiedAgesDriveCompactionTieringAndRetentionAndSurviveARestart() {
+    long old = System.currentTimeMillis() - Duration.ofDays(30).toMillis();
+    MirrorInfo plain = aged("aged", Map.of(), old, RecordBatch.UNSPLIT_BYTES_MAX);
+    CLUSTER.kill(1);
+    MirrorInfo tiered = aged("aged-tiered", Map.of("local.retention.ms", "3600000"), old, 1);
+    aged(
+        "aged-compacted",
+        Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "3600000"),
+        old,
+        1);
+    CLUSTER.restart(1);
+
+    await()
+        .atMost(WAIT_MAX)
+        .ignoreExceptions()
+        .until(() -> log(tiered).localStartOffset() == 2 && log(plain).endOffset() == 3);
+    await()
+        .atMost(WAIT_MAX)
+        .until(
+            () ->
+                admin.countRecords(
+                        cut("aged-compacted", new LogPosition.Start()),
+                        cut("aged-compacted", new LogPosition.End()))
+                    == 2);
+    assertThat(log(plain).segments().getFirst().lastAppendMillis()).isEqualTo(old);
+    List<Long> times = new ArrayList<>();
+    admin
+        .mirrors()
+        .read(admin.topic(tiered.topic()), 0, 0, 2, read -> times.addAll(read.appendMillis()));
+    assertThat(times).containsExactly(old, old);
+    for (MirrorInfo each : List.of(plain, tiered)) {
+      admin.mirrors().release(each);
+      await().atMost(WAIT_MAX).until(() -> log(each).logStartOffset() == 2);
+    }
+  }
+
+  /** Copies two old records and a new one, all with the same key. */
+  private static MirrorInfo aged(
+      String topic, Map<String, String> configs, long oldMillis, int firstBytes) {
+    MirrorInfo mirror = created(topic, configs);
+    var builder = new RecordBatchBuilder(Compression.NONE, RecordBatch.BYTES_MAX);
+    List<RecordBatch> batches = new ArrayList<>();
+    for (int bytes : List.of(firstBytes, 1, 1)) {
+      builder.append(1, new byte[1], new byte[bytes], List.of());
+      batches.add(RecordBatch.at(builder.build(), 0));
+    }
+    admin
+        .mirrors()
+        .append(
+            mirror,
+            0,
+            0,
+            new DatedBatches(
+                batches, List.of(oldMillis, oldMillis, MirroredBatches.UNKNOWN_TIME), false));
+    return mirror;
+  }
+
+  private static MirrorInfo created(String topic, Map<String, String> configs) {
     MirrorInfo mirror = admin.mirrors().create(topic, "test", "test", List.of(0L));
     if (!configs.isEmpty()) {
       admin.alterTopicConfigs(topic, configs, List.of());
     }
+    return mirror;
+  }
+
+  /** The log starts at 0, as that of an old compacted topic does. */
+  private static MirrorInfo filled(String topic, Map<String, String> configs) {
+    MirrorInfo mirror = created(topic, configs);
     admin.mirrors().append(mirror, 0, 0, List.of(record(2), record(3), record(9)), START + 20);
     return mirror;
   }
