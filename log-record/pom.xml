@@ -14,7 +14,6 @@
 
   <properties>
     <maven.compiler.release>${funes.client.release}</maven.compiler.release>
-    <maven.compiler.testRelease>21</maven.compiler.testRelease>
     <maven.javadoc.skip>false</maven.javadoc.skip>
   </properties>
 
