@@ -1,6 +1,7 @@
 package dev.funes.cli.backup;
 
 import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
@@ -9,6 +10,7 @@ import dev.funes.cli.common.SizeConverter;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.BackupProgress;
+import dev.funes.client.FunesException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -68,6 +70,8 @@ final class BackupCreateCommand implements Callable<Integer> {
           backup = admin.describeBackup(backup.id());
           progress.show(backup.doneBytes(), backup.totalBytes());
         }
+      } catch (FunesException e) {
+        throw CommandFailures.afterStart("backup " + backup.id(), "funes backup list", e);
       }
     }
     if (!backup.isComplete()) {

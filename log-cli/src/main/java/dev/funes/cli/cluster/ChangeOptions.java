@@ -129,11 +129,7 @@ final class ChangeOptions {
       return admin.describeCluster();
     } catch (FunesException e) {
       if (CommandFailures.explain(e).exitCode() != ExitCode.UNREACHABLE) {
-        throw new CommandFailure(
-            CommandFailures.explain(e).exitCode(),
-            "the cluster accepted the change, but its progress is unknown: " + e.getMessage(),
-            "funes cluster describe",
-            e);
+        throw CommandFailures.afterStart("the change", "funes cluster describe", e);
       }
       return null;
     }

@@ -1,6 +1,7 @@
 package dev.funes.cli.cluster;
 
 import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
@@ -11,6 +12,7 @@ import dev.funes.cli.common.TextTable;
 import dev.funes.cli.common.WaitReason;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
+import dev.funes.client.FunesException;
 import dev.funes.client.NodeDescription;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.ScrubStart;
@@ -67,7 +69,12 @@ final class ScrubCommand implements Callable<Integer> {
       Map<Integer, NodeScrub> before = scrubs(admin);
       ScrubStart started = admin.startScrub(node);
       wait.on("nodes " + started.nodes() + " to finish the scrub");
-      Map<Integer, NodeScrub> after = noWait ? before : await(admin, started, err);
+      Map<Integer, NodeScrub> after;
+      try {
+        after = noWait ? before : await(admin, started, err);
+      } catch (FunesException e) {
+        throw CommandFailures.afterStart("the scrub", "funes cluster describe", e);
+      }
       wait.over();
       print(started, before, after);
       if (!started.unreachable().isEmpty()) {

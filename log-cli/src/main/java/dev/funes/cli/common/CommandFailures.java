@@ -126,6 +126,19 @@ public final class CommandFailures {
     return new CommandFailure(exitCode, oneLine(failure), hint, failure);
   }
 
+  /**
+   * Explains a failure while a command follows work that the cluster has accepted.
+   *
+   * @param work such as "the scrub"
+   */
+  public static CommandFailure afterStart(String work, String hint, FunesException failure) {
+    return new CommandFailure(
+        explain(failure).exitCode(),
+        "%s has started, but its outcome is unknown: %s".formatted(work, oneLine(failure)),
+        hint,
+        failure);
+  }
+
   private static Throwable unwrap(Throwable thrown) {
     Throwable cause = thrown;
     while ((cause instanceof ExecutionException
