@@ -145,5 +145,7 @@ pageTest(
       await open(`/topics/ui-sales/records?${query}`);
       await shownKeys(keys);
     }
+    await open("/topics/ui-sales/trace?by=key&text=7");
+    await page.getByText('{"status":"PAID"}').waitFor();
   },
 );

@@ -55,6 +55,9 @@ class ConfluentFormatTest {
       assertThat(decoded(command)).as(command).containsExactly("{'id':2}={'id':20}");
     }
     assertThat(run("replay NAME -f %o --until json.id==20&&key_json.id==2").text()).isEqualTo("01");
+    assertThat(run("trace NAME --key {'id':\t2}").text())
+        .containsOnlyOnce("key: ")
+        .contains("key: {\"id\":2}", "value: {\"id\":20}");
     assertThat(run("queue peek NAME --decode").text()).contains("{\"id\":2}", "{\"id\":20}");
     assertThat(decoded("queue consume NAME -n 1")).containsExactly("{'id':2}={'id':20}");
     run("produce NAME -k {'id':'x'} {'id':1}").failedWith(ExitCode.USAGE, "the key does not match");
@@ -80,6 +83,8 @@ class ConfluentFormatTest {
 
     assertThat(firstPayload("%k")).isEqualTo(payload);
     assertThat(decoded("replay NAME --key " + typed)).containsExactly(shown + "={'id':1}");
+    assertThat(run("trace NAME --key " + typed).text().replace('"', '\''))
+        .contains("key: " + shown);
   }
 
   @Test

@@ -67,6 +67,16 @@ public final class TracedRecord {
     return message.hasValue() ? message.getValue().toByteArray() : null;
   }
 
+  /** Returns the start of the key as its schema decodes it, or an empty string. A copy has none. */
+  public String decodedKey() {
+    return message.getDecodedKey();
+  }
+
+  /** Like {@link #decodedKey}, for the value. */
+  public String decodedValue() {
+    return message.getDecodedValue();
+  }
+
   /** Returns the size of the whole value. */
   public int valueBytes() {
     return message.getValueBytes();

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,19 @@ public final class DecodedText {
       return null;
     }
     return text.getBuffer().length() > KEY_CHARS_MAX ? null : text.toString();
+  }
+
+  /** Selects the decoded keys that a user means by this text, however its JSON is laid out. */
+  public static Predicate<Object> isKey(byte[] typed) {
+    String text = new String(typed, UTF_8);
+    Object json = text.stripLeading().matches("(?s)[{\\[\"].*") ? parse(typed) : null;
+    return key -> {
+      String shown = ofKey(key);
+      return shown != null
+          && (shown.equals(text)
+              || (json != null
+                  && json.equals(key instanceof String ? key : parse(shown.getBytes(UTF_8)))));
+    };
   }
 
   /** Returns a tree for which {@link #ofKey} gives this text. */

@@ -223,6 +223,8 @@ public final class BrokerParts {
                 unmeasuredLog,
                 groups,
                 offsets,
+                schemas,
+                decoders,
                 catalog,
                 queueDefinitions.lookup(),
                 queues),

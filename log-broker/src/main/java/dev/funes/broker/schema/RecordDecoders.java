@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ public final class RecordDecoders {
 
   /** A queue has no principal, so only the subjects of its topic decode. */
   public ValueDecoder ofQueues() {
-    return new Decoder(_ -> false);
+    return new Decoder(_ -> false, /* waits= */ true);
   }
 
   /**
@@ -53,19 +54,21 @@ public final class RecordDecoders {
    * has forwarded the request.
    */
   public ValueDecoder ofFilters(Principal principal, String host) {
-    if (principal.isUnrestricted()) {
-      return new Decoder(_ -> true);
-    }
-    return new Decoder(
-        id ->
-            !host.isEmpty()
-                && values.registry().subjectsOf(id).stream()
-                    .map(Resource::subject)
-                    .anyMatch(
-                        subject ->
-                            authorizer
-                                .explain(principal.name(), host, Operation.DESCRIBE, subject)
-                                .allowed()));
+    return new Decoder(id -> mayDescribe(principal, host, id), /* waits= */ true);
+  }
+
+  /** Like {@link #ofFilters}, but never blocks. The caller must have passed a read barrier. */
+  public ValueDecoder withoutWaiting(Principal principal, String host) {
+    return new Decoder(id -> mayDescribe(principal, host, id), /* waits= */ false);
+  }
+
+  private boolean mayDescribe(Principal principal, String host, int id) {
+    Predicate<Resource> allowed =
+        subject ->
+            authorizer.explain(principal.name(), host, Operation.DESCRIBE, subject).allowed();
+    return principal.isUnrestricted()
+        || (!host.isEmpty()
+            && values.registry().subjectsOf(id).stream().map(Resource::subject).anyMatch(allowed));
   }
 
   private boolean isOwn(Topic topic, RecordPart part, int id) {
@@ -95,8 +98,10 @@ public final class RecordDecoders {
 
   private final class Decoder implements ValueDecoder {
     private final IntPredicate permitted;
+    private final boolean waits;
 
-    Decoder(IntPredicate permitted) {
+    Decoder(IntPredicate permitted, boolean waits) {
+      this.waits = waits;
       this.permitted = permitted;
     }
 
@@ -140,7 +145,9 @@ public final class RecordDecoders {
       if (isOwn(topic, part, id)) {
         return true;
       }
-      awaitSchema(topic, part, id);
+      if (waits) {
+        awaitSchema(topic, part, id);
+      }
       return values.registry().has(id) && (isOwn(topic, part, id) || permitted.test(id));
     }
   }

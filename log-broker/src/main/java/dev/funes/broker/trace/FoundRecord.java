@@ -106,7 +106,7 @@ record FoundRecord(
   }
 
   /** Does not split a character, so that text stays valid UTF-8. */
-  private static ByteString excerpt(byte[] bytes) {
+  static ByteString excerpt(byte[] bytes) {
     int length = Math.min(bytes.length, EXCERPT_BYTES_MAX);
     while (length < bytes.length
         && length > EXCERPT_BYTES_MAX - UTF8_CONTINUATION_BYTES_MAX

@@ -52,12 +52,13 @@ final class MessageTracer {
     Span span = Span.at(partition, offset);
     boolean stable =
         offset < call.offsets(topic, List.of(partition), new OffsetQuery.Stable()).getFirst();
-    FoundRecord committed = stable ? read(topic, span, Isolation.READ_COMMITTED) : null;
-    FoundRecord record =
+    LogRecord committed = stable ? read(topic, span, Isolation.READ_COMMITTED) : null;
+    LogRecord stored =
         committed != null ? committed : read(topic, span, Isolation.READ_UNCOMMITTED);
-    if (record == null) {
+    if (stored == null) {
       return null;
     }
+    FoundRecord record = FoundRecord.of(topic, partition, stored);
     Visibility visibility =
         committed != null ? Visibility.COMMITTED : stable ? Visibility.ABORTED : Visibility.PENDING;
     MessageTrace.Builder trace =
@@ -66,13 +67,14 @@ final class MessageTracer {
       pending.addAll(copies.routed(record));
     }
     addCopies(trace, record);
+    new TraceDecoding(call, topic).addTo(trace.getRecordBuilder(), stored, notes);
     return trace.addAllNotes(notes).addAllNotes(groups.notes()).build();
   }
 
-  private @Nullable FoundRecord read(Topic topic, Span span, Isolation isolation) {
+  private @Nullable LogRecord read(Topic topic, Span span, Isolation isolation) {
     List<LogRecord> records = new ArrayList<>(1);
     var _ = call.read(topic, span, isolation, 1, records::add);
-    return records.isEmpty() ? null : FoundRecord.of(topic, span.partition(), records.getFirst());
+    return records.isEmpty() ? null : records.getFirst();
   }
 
   private void addCopies(MessageTrace.Builder trace, FoundRecord original) {

@@ -152,7 +152,7 @@ final class TopicSearch {
 
   /** Collects the offsets of the newest matches, and of one more, where the next page continues. */
   private SpanReader.Result scan(Span slice, Deque<Long> newest) {
-    Predicate<LogRecord> selected = TraceSelectors.of(request, topic, slice.partition());
+    Predicate<LogRecord> selected = TraceSelectors.of(call, request, topic, slice.partition());
     long untilMillis = call.elapsedMillis() + SCAN_MILLIS_MAX;
     SpanReader.Result read =
         call.read(

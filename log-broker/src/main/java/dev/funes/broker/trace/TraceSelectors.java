@@ -9,7 +9,6 @@ import dev.funes.proto.v1.TraceMessagesRequest;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
-import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Validates a trace request, and decides which records it selects. */
@@ -46,13 +45,11 @@ final class TraceSelectors {
         "must be 1 to %d, was %d".formatted(TraceApi.MATCHES_MAX, matches));
   }
 
-  static Predicate<LogRecord> of(TraceMessagesRequest request, Topic topic, int partition) {
+  static Predicate<LogRecord> of(
+      TraceCall call, TraceMessagesRequest request, Topic topic, int partition) {
     Predicate<LogRecord> selected =
         switch (request.getSelectorCase()) {
-          case KEY -> {
-            byte[] key = request.getKey().toByteArray();
-            yield record -> Arrays.equals(record.key(), key);
-          }
+          case KEY -> new TraceDecoding(call, topic).hasKey(request.getKey().toByteArray());
           case MESSAGE_ID -> byId(request.getMessageId(), topic, partition);
           case HEADER -> {
             var given = request.getHeader();

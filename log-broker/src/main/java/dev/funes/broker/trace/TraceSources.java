@@ -6,12 +6,14 @@ import dev.funes.broker.GroupApi;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.QueueLookup;
+import dev.funes.broker.SchemaApi;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.routing.Routing;
+import dev.funes.broker.schema.RecordDecoders;
 
 /**
- * The parts of a node that a trace reads. The log, groups and offsets check permissions; the others
- * do not.
+ * The parts of a node that a trace reads. The log, groups, offsets and schemas check permissions;
+ * the others do not.
  */
 public record TraceSources(
     Routing routing,
@@ -19,6 +21,8 @@ public record TraceSources(
     LogApi log,
     GroupApi groups,
     OffsetApi offsets,
+    SchemaApi schemas,
+    RecordDecoders decoders,
     CatalogApi catalog,
     QueueLookup queueLookup,
     NodeQueues queues) {}

@@ -54,6 +54,12 @@ final class TraceJson {
     JsonRecordFormat.writeBytes("key", record.key(), json);
     JsonRecordFormat.writeBytes("value", record.value(), json);
     json.writeNumberField("valueBytes", record.valueBytes());
+    if (!record.decodedKey().isEmpty()) {
+      json.writeStringField("decodedKey", record.decodedKey());
+    }
+    if (!record.decodedValue().isEmpty()) {
+      json.writeStringField("decoded", record.decodedValue());
+    }
     text("messageId", record.messageId(), json);
     text("exchange", record.exchange(), json);
     text("routingKey", record.routingKey(), json);

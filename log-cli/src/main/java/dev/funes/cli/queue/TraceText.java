@@ -1,5 +1,7 @@
 package dev.funes.cli.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
@@ -76,8 +78,10 @@ final class TraceText {
 
   private static List<String> fields(TracedRecord record) {
     Map<String, String> fields = new LinkedHashMap<>();
-    byte[] value = record.value();
-    fields.put("key", record.key() == null ? "" : QueueTables.excerpt(record.key()));
+    byte[] key = record.decodedKey().isEmpty() ? record.key() : record.decodedKey().getBytes(UTF_8);
+    byte[] value =
+        record.decodedValue().isEmpty() ? record.value() : record.decodedValue().getBytes(UTF_8);
+    fields.put("key", key == null ? "" : QueueTables.excerpt(key));
     fields.put(
         "value",
         value == null

@@ -145,6 +145,12 @@ record TraceRoute(ListenerContext node) implements HttpRoute.Handler {
         RecordJson.of(record.getTopic(), record.getPartition(), excerpt, RecordJson.WHOLE).fields();
     json.remove("headers");
     json.put("valueBytes", record.getValueBytes());
+    if (!record.getDecodedKey().isEmpty()) {
+      json.put("decodedKey", record.getDecodedKey());
+    }
+    if (!record.getDecodedValue().isEmpty()) {
+      json.put("decoded", record.getDecodedValue());
+    }
     json.put("messageId", text(record.getMessageId()));
     json.put("exchange", text(record.getExchange()));
     json.put("routingKey", text(record.getRoutingKey()));

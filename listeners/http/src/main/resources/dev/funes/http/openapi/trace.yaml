@@ -84,6 +84,8 @@ components:
         value: {type: [string, "null"]}
         value_base64: {type: string, contentEncoding: base64}
         valueBytes: {type: integer, description: "The size of the whole value."}
+        decodedKey: {type: string, description: "The key as its schema decodes it, if the principal may describe that. Not in a copy."}
+        decoded: {type: string, description: "The same for the value."}
         messageId: {type: [string, "null"]}
         exchange: {type: [string, "null"], description: "The exchange or SNS topic that routed the record; null for none or the default exchange."}
         routingKey: {type: [string, "null"]}

@@ -25,7 +25,7 @@ export function storedKeyOf({ key = null, key_base64 }) {
 }
 
 /**
- * @param {(Api.Record | Api.TracedRecord) & {decodedKey?: string}} record
+ * @param {Api.Record | Api.TracedRecord} record
  * @returns {Content}
  */
 export const keyOf = (record) => record.decodedKey ?? storedKeyOf(record);

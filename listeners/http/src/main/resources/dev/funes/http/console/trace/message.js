@@ -67,7 +67,7 @@ function step(verb, record, shown) {
  * @returns {[string, unknown][]}
  */
 function content(record) {
-  const value = valueOf(record);
+  const value = record.decoded ?? valueOf(record);
   const isBinary = value instanceof Uint8Array || value?.includes("\0");
   const text = (/** @type {unknown} */ shown) => html`<span class="record-text">${shown}</span>`;
   return [
