@@ -23,8 +23,12 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
   private static final int VALUES_PER_CALL = 1_000;
 
   List<NewRecord> apply(List<NewRecord> given) {
-    List<NewRecord> records =
-        topic.request().queryFlag("encodeKey") ? encode(given, /* keys= */ true) : given;
+    // Values come first, because a changed value restores the record's key from the query.
+    List<NewRecord> records = withEncodedValues(given);
+    return topic.request().queryFlag("encodeKey") ? encode(records, /* keys= */ true) : records;
+  }
+
+  private List<NewRecord> withEncodedValues(List<NewRecord> records) {
     boolean hasMessage = topic.request().query("message").isPresent();
     if (!topic.request().queryFlag("encode")) {
       if (hasMessage) {
