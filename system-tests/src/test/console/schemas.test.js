@@ -147,5 +147,7 @@ pageTest(
     }
     await open("/topics/ui-sales/trace?by=key&text=7");
     await page.getByText('{"status":"PAID"}').waitFor();
+    await open("/topics/ui-sales/schema");
+    await page.getByRole("link", { name: "ui-sales-key" }).waitFor();
   },
 );

@@ -227,6 +227,7 @@ class InterfaceConsistencyTest {
         """
         partitions=partitionCount -configs -maxCompactionLagMillis -localRetentionMillis -localRetentionBytes
         +sizeBytes +remoteBytes +recordCount +rates +groups +leaderlessPartitionCount +schema
+        +keySubject +valueSubject
         """);
   }
 

@@ -45,7 +45,21 @@ export function schemaTab(page, topic) {
     ${show(loaded, (data) => (data ? versionCard(page, data) : nothing))}`;
   }
 
-  return () => show(topic, content);
+  return () => show(topic, (data) => [namedSubjects(data), content(data)]);
+}
+
+/** @param {Api.Topic} topic */
+function namedSubjects({ keySubject, valueSubject }) {
+  if (!keySubject && !valueSubject) return nothing;
+  const link = (/** @type {string | null | undefined} */ name) => (name ? subjectLink(name) : "none");
+  const subjects = facts([
+    ["Keys", link(keySubject)],
+    ["Values", link(valueSubject)],
+  ]);
+  return card(
+    { title: "Subjects named after the topic", note: "They encode and decode, but do not validate" },
+    html`<div class="padded">${subjects}</div>`,
+  );
 }
 
 /**
