@@ -10,6 +10,9 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
 import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.Schema;
+import dev.funes.client.SchemaType;
 import dev.funes.client.Subscription;
 import dev.funes.client.TopicSettings;
 import dev.funes.cluster.Placement;
@@ -108,6 +111,39 @@ final class ForwardedAccessTest {
                       member(channel, "other-group"))
                   .map(RawStream::next))
           .allMatch(response -> response.contains("PERMISSION_DENIED"));
+    }
+  }
+
+  @Test
+  void aForwardedFilterDecodesOnlyWithTheSubjectsOfItsClient() {
+    clients.createTopics("framed");
+    int id =
+        clients
+            .admin()
+            .schemas()
+            .register("numbers", Schema.of(SchemaType.AVRO, "\"int\""))
+            .version()
+            .id();
+    try (Producer producer = Producer.open(clients.config("admin"))) {
+      producer
+          .send(ProducerRecord.of("framed", null, new byte[] {0, 0, 0, 0, (byte) id, 2}))
+          .join();
+    }
+    clients.grant("informed", "READ topic framed", "DESCRIBE subject numbers");
+    clients.grant("uninformed", "READ topic framed");
+    String fetch =
+        "partitions {topic: 'framed' offset: 1} format: FETCH_FORMAT_RECORDS filter: 'json == 1'";
+
+    for (int node : NODES) {
+      for (String user : List.of("informed", "uninformed")) {
+        String response =
+            new RawStream(clients.channel(user, node), LogServiceGrpc.getFetchMethod(), fetch)
+                .next();
+        assertThat(response).contains("next_offset: 2");
+        assertThat(response.contains("value:"))
+            .as("%s through node %d", user, node)
+            .isEqualTo(user.equals("informed"));
+      }
     }
   }
 
