@@ -59,7 +59,7 @@
     </dependency>
     <dependency>
       <groupId>dev.funes</groupId>
-      <artifactId>log-gateway</artifactId>
+      <artifactId>listener-gateway</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
