@@ -13,6 +13,7 @@ public sealed class FunesException extends RuntimeException
         TransactionAbortedException {
   private static final long serialVersionUID = 1L;
 
+  private boolean outcomeUnknown;
   private final ErrorCode code;
   private final String field;
   private final long limit;
@@ -54,5 +55,23 @@ public sealed class FunesException extends RuntimeException
   /** Returns a copy with the caller's stack trace, for rethrowing on another thread. */
   FunesException rethrowable() {
     return new FunesException(code, String.valueOf(getMessage()), field, limit, this);
+  }
+
+  /**
+   * True if a request for a change was sent but not confirmed, so that it may have been applied. A
+   * request that is safe to repeat has the code of its last failure, such as {@link
+   * ErrorCode#TIMEOUT}; any other has {@link ErrorCode#UNKNOWN_OUTCOME}. False does not prove that
+   * a produced record was not written.
+   */
+  public boolean isOutcomeUnknown() {
+    return outcomeUnknown || code == ErrorCode.UNKNOWN_OUTCOME;
+  }
+
+  static FunesException unconfirmed(ErrorCode code, CallFailure last) {
+    FunesException failure =
+        new FunesException(
+            code, "the request may or may not have been applied: " + last.message(), last.cause());
+    failure.outcomeUnknown = true;
+    return failure;
   }
 }

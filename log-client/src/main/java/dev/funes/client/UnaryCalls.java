@@ -178,13 +178,13 @@ final class UnaryCalls {
       connections.deprioritize(address);
       maybeApplied |= failure.isAmbiguous();
       if (maybeApplied && !repeatable) {
-        throw unknownOutcome(failure);
+        throw FunesException.unconfirmed(ErrorCode.UNKNOWN_OUTCOME, failure);
       }
       try {
         pause(started, failures, tried, reached, failure);
       } catch (FunesException gaveUp) {
         throw maybeApplied && ChangingCalls.contains(method, request)
-            ? unknownOutcome(failure)
+            ? FunesException.unconfirmed(gaveUp.code(), failure)
             : gaveUp;
       }
     }
@@ -258,13 +258,6 @@ final class UnaryCalls {
       Thread.currentThread().interrupt();
       throw new FunesException(ErrorCode.TIMEOUT, "interrupted: " + last.message(), e);
     }
-  }
-
-  private static FunesException unknownOutcome(CallFailure last) {
-    return new FunesException(
-        ErrorCode.UNKNOWN_OUTCOME,
-        "the request may or may not have been applied: " + last.message(),
-        last.cause());
   }
 
   private FunesException timedOut(CallFailure last) {

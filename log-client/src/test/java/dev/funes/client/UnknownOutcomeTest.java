@@ -37,12 +37,14 @@ class UnknownOutcomeTest {
             .requestTimeout(Duration.ofMillis(500))
             .build();
     try (Admin admin = Admin.open(config)) {
-      assertThat(catchThrowableOfType(FunesException.class, () -> admin.drainNode(4, true)).code())
-          .isEqualTo(ErrorCode.UNREACHABLE);
+      assertThat(catchThrowableOfType(FunesException.class, () -> admin.drainNode(4, true)))
+          .returns(ErrorCode.UNREACHABLE, FunesException::code)
+          .returns(false, FunesException::isOutcomeUnknown);
 
       FunesException failure =
           catchThrowableOfType(FunesException.class, () -> admin.drainNode(4, false));
-      assertThat(failure.code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
+      assertThat(failure.code()).isEqualTo(ErrorCode.UNREACHABLE);
+      assertThat(failure.isOutcomeUnknown()).isTrue();
       assertThat(failure).hasMessageContaining("may or may not have been applied");
     } finally {
       node.shutdownNow();

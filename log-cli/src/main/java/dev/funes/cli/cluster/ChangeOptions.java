@@ -98,7 +98,7 @@ final class ChangeOptions {
         change.run();
         return;
       } catch (FunesException e) {
-        if (e.code() == ErrorCode.UNKNOWN_OUTCOME) {
+        if (e.isOutcomeUnknown()) {
           unknown = e;
         }
         if (!isTransient(e.code()) || noWait || System.nanoTime() - deadlineNanos > 0) {

@@ -1,5 +1,6 @@
 package dev.funes.cli.common;
 
+import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.OffsetOutOfRangeException;
 import dev.funes.mirror.MirrorException;
@@ -106,7 +107,7 @@ public final class CommandFailures {
               ExitCode.FAILED;
         };
     String hint =
-        switch (failure.code()) {
+        switch (failure.isOutcomeUnknown() ? ErrorCode.UNKNOWN_OUTCOME : failure.code()) {
           case UNREACHABLE -> CHECK_NODES;
           case UNKNOWN_OUTCOME -> "check whether the change was made before you repeat the command";
           case UNAUTHENTICATED ->
