@@ -122,6 +122,27 @@ class SchemaExpansionTest {
   }
 
   @Test
+  void aStoredSchemaMayExceedTheLimitsOfRegistration() {
+    Map.of(
+            SchemaType.AVRO,
+            "{'type':'fixed','size':1,'name':'%s.F','aliases':[%s'a']}"
+                .formatted("n".repeat(490), "'a',".repeat(35_000)),
+            SchemaType.JSON,
+            "{'$id':'funes://a/%s/','allOf':[%s{}]}"
+                .formatted("n".repeat(10_000), "{'$comment':''},".repeat(2_000)),
+            SchemaType.PROTOBUF,
+            "import 'google/protobuf/empty.proto';".repeat(1_001),
+            SchemaType.XSD,
+            xsd("targetNamespace='" + "n".repeat(1_001) + "'", "<x:element name='e'/>"))
+        .forEach(
+            (type, text) -> {
+              assertThat(SchemaParser.parseStored(type, text.replace('\'', '"'), Map.of()).type())
+                  .isEqualTo(type);
+              rejectsSchema(type, text, " than ");
+            });
+  }
+
+  @Test
   void xmlElementsRepeatTheirDefault() {
     Schema schema =
         parse(

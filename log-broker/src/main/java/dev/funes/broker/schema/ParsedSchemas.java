@@ -51,7 +51,7 @@ final class ParsedSchemas {
 
   /** Parses a schema whose references have these ids. */
   Schema parse(RegistrySnapshot registry, StoredSchema stored) {
-    return parse(registry, stored, new HashMap<>()).schema();
+    return parse(registry, stored, new HashMap<>(), /* registered= */ false).schema();
   }
 
   /** The map keeps a reference that is reached twice from being parsed twice after an eviction. */
@@ -62,7 +62,8 @@ final class ParsedSchemas {
           parse(
               registry,
               registry.stored(id).toBuilder().setSchema(registry.schema(id)).build(),
-              loaded);
+              loaded,
+              /* registered= */ true);
       add(id, entry(registry, id, found));
     }
     loaded.put(id, found);
@@ -70,7 +71,10 @@ final class ParsedSchemas {
   }
 
   private Cached parse(
-      RegistrySnapshot registry, StoredSchema stored, Map<Integer, Cached> loaded) {
+      RegistrySnapshot registry,
+      StoredSchema stored,
+      Map<Integer, Cached> loaded,
+      boolean registered) {
     var source = stored.getSchema();
     Map<String, Schema> references = new LinkedHashMap<>();
     long total = OVERHEAD_WEIGHT + source.getText().length();
@@ -81,7 +85,10 @@ final class ParsedSchemas {
     }
     SchemaType type = SchemaType.valueOf(source.getType().name().replace("SCHEMA_TYPE_", ""));
     try {
-      Schema schema = SchemaParser.parseWithDefects(type, source.getText(), references);
+      Schema schema =
+          registered
+              ? SchemaParser.parseStored(type, source.getText(), references)
+              : SchemaParser.parseWithDefects(type, source.getText(), references);
       long own = Math.min(SchemaParser.weight(schema), WEIGHT_MAX / 2);
       return new Cached(
           stored.getCountsMapEntries() ? schema.countingMapEntries() : schema,

@@ -13,7 +13,7 @@ public final class NameExpansion {
 
   public void add(long more) {
     chars += more;
-    if (chars > CHARS_MAX) {
+    if (chars > CHARS_MAX && RegistrationLimits.apply()) {
       throw new InvalidSchemaException(
           "the full names and URIs in the schema have more than " + CHARS_MAX + " characters");
     }

@@ -7,6 +7,7 @@ import com.networknt.schema.regex.RegularExpression;
 import com.networknt.schema.regex.RegularExpressionFactory;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.common.RegexTree;
+import dev.funes.schema.common.RegistrationLimits;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +25,7 @@ final class JsonPatterns implements RegularExpressionFactory {
   private final Map<String, RegularExpression> compiled = new ConcurrentHashMap<>();
   private final AtomicLong totalSize = new AtomicLong();
   private final AtomicLong unicodeClasses = new AtomicLong();
+  private final boolean limitsClasses = RegistrationLimits.apply();
 
   @Override
   public RegularExpression getRegularExpression(String source) {
@@ -48,7 +50,7 @@ final class JsonPatterns implements RegularExpressionFactory {
 
   private RegularExpression compile(String source) {
     int classes = source.split("\\\\[pP]", -1).length - 1;
-    if (classes > 0 && unicodeClasses.addAndGet(classes) > UNICODE_CLASSES_MAX) {
+    if (classes > 0 && unicodeClasses.addAndGet(classes) > UNICODE_CLASSES_MAX && limitsClasses) {
       return backtracking(source);
     }
     long size;

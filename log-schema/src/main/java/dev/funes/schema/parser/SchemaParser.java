@@ -10,6 +10,7 @@ import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonOutput;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.ReferenceCollector;
+import dev.funes.schema.common.RegistrationLimits;
 import dev.funes.schema.common.SchemaText;
 import dev.funes.schema.json.JsonSchema;
 import dev.funes.schema.protobuf.ProtobufSchema;
@@ -39,17 +40,31 @@ public final class SchemaParser {
   /** Like {@link #parse}, but accepts a schema that has a {@linkplain Schema#defect defect}. */
   public static Schema parseWithDefects(
       SchemaType type, String text, Map<String, Schema> references) {
-    return DeepStack.call(
-        () -> {
-          String clean = SchemaText.clean(text, SchemaLimits.bytesMax(type));
-          Map<String, Schema> all = ReferenceCollector.flatten(type, clean, references);
-          return switch (type) {
-            case AVRO -> AvroSchema.parse(clean, references);
-            case JSON -> JsonSchema.parse(clean, references, all);
-            case PROTOBUF -> ProtobufSchema.parse(clean, references);
-            case XSD -> XmlSchema.parse(clean, references, all);
-          };
-        });
+    return DeepStack.call(() -> parseText(type, text, references));
+  }
+
+  /**
+   * Like {@link #parseWithDefects}, but also accepts what only an earlier release could register.
+   */
+  public static Schema parseStored(SchemaType type, String text, Map<String, Schema> references) {
+    try {
+      // The limits also select cheaper forms of patterns, so they are waived only if necessary.
+      return parseWithDefects(type, text, references);
+    } catch (InvalidSchemaException e) {
+      return DeepStack.call(
+          () -> RegistrationLimits.waive(() -> parseText(type, text, references)));
+    }
+  }
+
+  private static Schema parseText(SchemaType type, String text, Map<String, Schema> references) {
+    String clean = SchemaText.clean(text, SchemaLimits.bytesMax(type));
+    Map<String, Schema> all = ReferenceCollector.flatten(type, clean, references);
+    return switch (type) {
+      case AVRO -> AvroSchema.parse(clean, references);
+      case JSON -> JsonSchema.parse(clean, references, all);
+      case PROTOBUF -> ProtobufSchema.parse(clean, references);
+      case XSD -> XmlSchema.parse(clean, references, all);
+    };
   }
 
   /**

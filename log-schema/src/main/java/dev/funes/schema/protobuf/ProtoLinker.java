@@ -11,6 +11,7 @@ import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.common.ReferenceCollector;
+import dev.funes.schema.common.RegistrationLimits;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -29,11 +30,13 @@ final class ProtoLinker {
       throw new InvalidSchemaException("the syntax must be proto2 or proto3");
     }
     proto.getMessageTypeList().forEach(type -> check(type, proto.getPackage()));
-    requireShort(proto.getPackage());
-    proto.getEnumTypeList().forEach(type -> requireShort(type.getName()));
-    proto.getServiceList().forEach(service -> requireShort(service.getName()));
-    if (proto.getDependencyCount() > IMPORTS_MAX) {
-      throw new InvalidSchemaException("the schema has more than " + IMPORTS_MAX + " imports");
+    if (RegistrationLimits.apply()) {
+      requireShort(proto.getPackage());
+      proto.getEnumTypeList().forEach(type -> requireShort(type.getName()));
+      proto.getServiceList().forEach(service -> requireShort(service.getName()));
+      if (proto.getDependencyCount() > IMPORTS_MAX) {
+        throw new InvalidSchemaException("the schema has more than " + IMPORTS_MAX + " imports");
+      }
     }
     // An import builds a copy of its file, and may be repeated.
     Map<String, FileDescriptor> files = new HashMap<>();
@@ -79,7 +82,9 @@ final class ProtoLinker {
   private static void check(DescriptorProto type, String scope) {
     String name = scope.isEmpty() ? type.getName() : scope + "." + type.getName();
     requireShort(name);
-    type.getEnumTypeList().forEach(nested -> requireShort(nested.getName()));
+    if (RegistrationLimits.apply()) {
+      type.getEnumTypeList().forEach(nested -> requireShort(nested.getName()));
+    }
     if (type.getReservedRangeCount() + type.getReservedNameCount() + type.getExtensionRangeCount()
         > RANGES_MAX) {
       throw new InvalidSchemaException(

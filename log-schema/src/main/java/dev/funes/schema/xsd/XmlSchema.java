@@ -6,6 +6,7 @@ import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
 import dev.funes.schema.common.ParsedSchema;
+import dev.funes.schema.common.RegistrationLimits;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,9 @@ public final class XmlSchema extends ParsedSchema {
     Map<String, String> documents = new TreeMap<>();
     all.forEach((name, reference) -> documents.put(name, ((XmlSchema) reference).compact));
     var components = new XsdComponents(root, compact.length(), documents);
-    XsdAttributes.check(components);
+    if (RegistrationLimits.apply()) {
+      XsdAttributes.check(components);
+    }
     var index = new XsdIndex(components);
     boolean verbatim = !XmlInput.hasDoctype(text) && text.length() <= VERBATIM_CHARS_MAX;
     boolean extended =

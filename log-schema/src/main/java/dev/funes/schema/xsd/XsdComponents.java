@@ -4,6 +4,7 @@ import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.common.ReferenceCollector;
+import dev.funes.schema.common.RegistrationLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -79,7 +80,7 @@ final class XsdComponents {
       namespace = includedInto;
       adopted.put(root.getOwnerDocument(), namespace);
     }
-    if (namespace.length() > NAMESPACE_CHARS_MAX) {
+    if (namespace.length() > NAMESPACE_CHARS_MAX && RegistrationLimits.apply()) {
       throw new InvalidSchemaException(
           "the targetNamespace is longer than " + NAMESPACE_CHARS_MAX + " characters");
     }
