@@ -83,10 +83,8 @@ final class MemberSubscriptions {
               .map(view::topic)
               .filter(Objects::nonNull)
               .forEach(topic -> ids.add(topic.topicId()));
-          // An earlier release may have stored a pattern that is too large to run.
-          if (!subscription.pattern.isEmpty()
-              && TopicPattern.problem(subscription.pattern) == null) {
-            TopicPattern pattern = TopicPattern.of(subscription.pattern);
+          if (!subscription.pattern.isEmpty()) {
+            TopicPattern pattern = TopicPattern.ofAccepted(subscription.pattern);
             view.topics().stream()
                 .filter(topic -> pattern.matches(topic.name()))
                 .filter(topic -> subscription.visible.test(topic.name()))

@@ -33,6 +33,13 @@ public final class TopicPattern {
     return new TopicPattern(Pattern.compile(expression));
   }
 
+  /**
+   * For the expression of a member, which an earlier release may have accepted with other limits.
+   */
+  static TopicPattern ofAccepted(String expression) {
+    return new TopicPattern(Pattern.compile(expression));
+  }
+
   /** Returns a one-line error message if the expression is invalid, otherwise null. */
   static @Nullable String problem(String expression) {
     if (expression.length() > LENGTH_MAX) {

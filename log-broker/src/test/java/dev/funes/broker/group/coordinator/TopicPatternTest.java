@@ -32,6 +32,14 @@ class TopicPatternTest {
   }
 
   @Test
+  void aStoredPatternAboveTheLimitStillMatches() {
+    String pattern = "(orders|payments|refunds|-){1,200}";
+
+    assertThat(TopicPattern.problem(pattern)).contains("the limit is 3000");
+    assertThat(TopicPattern.ofAccepted(pattern).matches("orders-refunds")).isTrue();
+  }
+
+  @Test
   void rejectsPatternsThatWouldOverflowTheStackOrNeverCompile() {
     assertThat(TopicPattern.problem("(a?b?c?d?e?f?g?h?i?j?){1000}")).contains("the limit is 3000");
     assertThat(TopicPattern.problem("(?i)[\\x{100}-\\x{ffff}]")).contains("U+1C80");
