@@ -8,7 +8,13 @@ final class EvaluationBudget {
   /** The limit per record, which takes about a second. */
   static final long COST_MAX = 128L << 20;
 
+  /** A quarter of the heap, so that a larger node can filter larger values. */
+  static final long TREE_BYTES_MAX =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 4, COST_MAX, 1L << 30);
+
   private long left;
+  private long overheadLeft;
+  private long treeBytesLeft;
 
   void refill() {
     refill(COST_MAX);
@@ -16,17 +22,42 @@ final class EvaluationBudget {
 
   void refill(long cost) {
     left = cost;
+    overheadLeft = cost;
+    treeBytesLeft = TREE_BYTES_MAX;
   }
 
   /** Throws if the budget is exhausted. It stays exhausted even if CEL absorbs the exception. */
   void charge(long cost) {
     left -= cost;
-    if (left < 0) {
+    requireLeft();
+  }
+
+  /** For visiting variables and compiling patterns, which leaves the limit on data untouched. */
+  void chargeOverhead(long cost) {
+    overheadLeft -= cost;
+    requireLeft();
+  }
+
+  /** For the heap that parsed JSON takes. */
+  void chargeTree(long bytes) {
+    treeBytesLeft -= bytes;
+    requireLeft();
+  }
+
+  /** Names the limit of an exhausted budget. */
+  String exceededLimit() {
+    return treeBytesLeft < 0
+        ? (TREE_BYTES_MAX >> 20) + " MiB of heap for parsed JSON"
+        : (COST_MAX >> 20) + " MiB of data processed";
+  }
+
+  private void requireLeft() {
+    if (isExhausted()) {
       throw new FilterCostException("the expression exceeds the cost limit");
     }
   }
 
   boolean isExhausted() {
-    return left < 0;
+    return left < 0 || overheadLeft < 0 || treeBytesLeft < 0;
   }
 }

@@ -173,8 +173,7 @@ public final class Filter {
       // Reported below.
     }
     if (budget.isExhausted()) {
-      throw costExceeded(
-          topic, partition, record, (EvaluationBudget.COST_MAX >> 20) + " MiB of data processed");
+      throw costExceeded(topic, partition, record, budget.exceededLimit());
     }
     return result == Result.ERROR && variables.isUndecodable() ? Result.UNDECODABLE : result;
   }

@@ -52,7 +52,7 @@ final class JsonText {
   }
 
   private static Object value(JsonParser parser, EvaluationBudget budget) throws IOException {
-    budget.charge(parser.currentToken().isStructStart() ? CONTAINER_COST : SCALAR_COST);
+    budget.chargeTree(parser.currentToken().isStructStart() ? CONTAINER_COST : SCALAR_COST);
     return switch (parser.currentToken()) {
       case START_OBJECT -> object(parser, null, budget);
       case START_ARRAY -> list(parser, budget);
@@ -82,7 +82,7 @@ final class JsonText {
       String name = parser.currentName();
       parser.nextToken();
       if (fields == null || fields.contains(name)) {
-        budget.charge(FIELD_COST);
+        budget.chargeTree(FIELD_COST);
         object.put(name, value(parser, budget));
       } else {
         parser.skipChildren();

@@ -138,7 +138,7 @@ final class RecordVariables implements CelVariableResolver {
               : tree(decodedKey, text.length());
       keyParsed = true;
     }
-    budget.charge(surplusItems);
+    budget.chargeOverhead(surplusItems);
     return Optional.ofNullable(keyJson);
   }
 
@@ -175,7 +175,7 @@ final class RecordVariables implements CelVariableResolver {
           decoded == null ? JsonText.parse(bytes, jsonFields, budget) : tree(decoded, bytes.length);
       parsed = true;
     }
-    budget.charge(surplusItems);
+    budget.chargeOverhead(surplusItems);
     return Optional.ofNullable(json);
   }
 

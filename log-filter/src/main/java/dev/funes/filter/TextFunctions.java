@@ -60,7 +60,8 @@ final class TextFunctions {
   private boolean matches(String text, String regex) {
     Pattern pattern = patterns.get(regex);
     if (pattern == null) {
-      budget.charge(PATTERN_COMPILE_COST + PATTERN_CHAR_COST * regex.length());
+      budget.charge(PATTERN_COMPILE_COST);
+      budget.chargeOverhead(PATTERN_CHAR_COST * regex.length());
       pattern = compile(regex);
       if (patterns.size() >= PATTERNS_MAX) {
         // So many patterns must come from the records, and are unlikely to repeat.

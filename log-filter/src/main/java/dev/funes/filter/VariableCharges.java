@@ -61,7 +61,7 @@ final class VariableCharges {
             Object.class,
             value -> {
               try {
-                budget.charge(cost(value));
+                budget.chargeOverhead(cost(value));
                 return value;
               } catch (FilterCostException e) {
                 throw new Abort(e);

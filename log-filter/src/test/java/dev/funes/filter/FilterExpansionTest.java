@@ -24,11 +24,13 @@ class FilterExpansionTest {
 
   @Test
   void theTreeOfAValueIsLimited() {
-    String value = "{\"a\":1,\"b\":[" + "[],".repeat(1_100_000) + "1]}";
+    String value =
+        "{\"a\":1,\"b\":[" + "[],".repeat((int) (EvaluationBudget.TREE_BYTES_MAX / 128)) + "1]}";
 
     assertThat(matches("json.a == 1", value)).isTrue();
     assertThatThrownBy(() -> matches("size(json.b) > 0", value))
-        .isInstanceOf(FilterCostException.class);
+        .isInstanceOf(FilterCostException.class)
+        .hasMessageContaining("heap for parsed JSON");
   }
 
   @ParameterizedTest
@@ -53,6 +55,14 @@ class FilterExpansionTest {
   void aMissingFieldInALoopIsStillAnOrdinaryError() {
     assertThat(matches("json.exists(a, a.n == 1 || a.m == null)", "[{}, {\"m\":null}]")).isTrue();
     assertThat(matches("json.exists(a, a.n == 1 || has(a.m))", "[{}]")).isFalse();
+  }
+
+  @Test
+  void anOrdinaryValueOf16MebibytesCanBeFiltered() {
+    String item = "{\"id\":12345,\"sku\":\"AB-1234\",\"quantity\":2,\"price\":19.99},";
+    String value = "{\"items\":[" + item.repeat((16 << 20) / item.length()) + "{}]}";
+
+    assertThat(matches("size(json.items) > 0 && json.items[0].quantity == 2", value)).isTrue();
   }
 
   @Test

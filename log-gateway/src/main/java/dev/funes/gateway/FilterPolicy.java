@@ -29,8 +29,12 @@ public final class FilterPolicy {
   public static final int COMBINATIONS_MAX = 150;
   public static final int DEPTH_MAX = 100;
 
-  /** Of a document, whose tree takes about 64 bytes for each token. */
-  private static final int TOKENS_MAX = 1_000_000;
+  /**
+   * Of a document, whose tree takes about 64 bytes for each token and may fill a quarter of the
+   * heap.
+   */
+  static final int TOKENS_MAX =
+      Math.clamp(Runtime.getRuntime().maxMemory() / 4 / 64, 1_000_000, 16_000_000);
 
   /** A dot in a key stands for another key and a pair of braces. */
   private static final int TOKENS_PER_DOT = 3;

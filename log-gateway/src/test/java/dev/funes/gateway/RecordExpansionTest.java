@@ -21,9 +21,13 @@ final class RecordExpansionTest {
                 FilterPolicy.readBody(("{\"a\":1,\"b\":[" + items + "1]}").getBytes(UTF_8)),
                 new FilterWork());
 
-    assertThat(matches.test("1,".repeat(500_000))).isTrue();
-    for (String items : List.of("{},".repeat(500_000), "{\"...............\":1},".repeat(25_000))) {
-      assertThatThrownBy(() -> matches.test(items)).hasMessageContaining("1000000 tokens");
+    assertThat(matches.test("1,".repeat(2_000_000))).isTrue();
+    for (String items :
+        List.of(
+            "{},".repeat(FilterPolicy.TOKENS_MAX / 2),
+            "{\"...............\":1},".repeat(FilterPolicy.TOKENS_MAX / 40))) {
+      assertThatThrownBy(() -> matches.test(items))
+          .hasMessageContaining(FilterPolicy.TOKENS_MAX + " tokens");
     }
   }
 
