@@ -93,6 +93,9 @@ public final class RequestParsing {
     @SuppressWarnings("unchecked") // The marshaller makes every request a stream.
     private Q check(Q message) throws IOException {
       MethodDescriptor<Q, R> method = getMethodDescriptor();
+      if (RpcAccess.DECLARED.get(method.getFullMethodName()) == RpcAccess.NODES) {
+        return message; // A node cannot split its request, whose size follows from stored state.
+      }
       var schema =
           (ProtoMethodDescriptorSupplier) Objects.requireNonNull(method.getSchemaDescriptor());
       byte[] bytes = InPlace.read((InputStream) message);
