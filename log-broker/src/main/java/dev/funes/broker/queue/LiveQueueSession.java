@@ -165,13 +165,16 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
     return serially(
         () -> {
           ReceiveOperation receive =
-              new ReceiveOperation(layout, known(request), this::leaseOnce, retry);
+              new ReceiveOperation(
+                  layout, known(request), this::leaseOnce, budget.buffered(), retry);
           CompletableFuture<List<Delivery>> result =
               lastReceive
                   .thenComposeAsync(_ -> pump.suspend(), executor)
                   .thenCompose(_ -> budget.spend(request, receive::now))
                   .whenCompleteAsync((_, _) -> pump.resume(), executor);
           lastReceive = result.handle((_, _) -> null);
+          // A later task of the executor, so that the listener takes over the records first.
+          var _ = lastReceive.thenRunAsync(receive::releaseMemory, executor);
           return result;
         });
   }
@@ -189,6 +192,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
                               layout,
                               request,
                               call -> link(call.getParts()).watch(call.toBuilder()),
+                              budget.buffered(),
                               retry)
                           .available(Math.clamp(waitMillis, 0, QueueRequests.WAIT_MILLIS_MAX));
                   var _ = result.whenComplete((_, _) -> Futures.cancel(waiting));

@@ -201,7 +201,7 @@ final class QueueOperations implements QueueApi {
             layout.queue(), error -> result.completeExceptionally(new BrokerException(error)));
     var _ = result.whenComplete((_, _) -> unwatch.run());
     ReceiveOperation receive =
-        new ReceiveOperation(layout, request, node.leaders::lease, node.retry);
+        new ReceiveOperation(layout, request, node.leaders::lease, node.buffered, node.retry);
     return budget(context)
         .spend(request, bytesMax -> receive.waiting(bytesMax, result))
         .thenApply(
@@ -213,7 +213,8 @@ final class QueueOperations implements QueueApi {
                 node.settlements.giveBack(layout, deliveries);
               }
               return taken;
-            });
+            })
+        .whenComplete((_, _) -> receive.releaseMemory());
   }
 
   @Override

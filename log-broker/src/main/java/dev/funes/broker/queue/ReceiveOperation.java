@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.Retry;
+import dev.funes.broker.quota.FetchBytes;
 import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -30,6 +31,7 @@ final class ReceiveOperation {
   private final ReceiveRequest request;
   private final Function<LeaseRecordsRequest, CompletableFuture<LeaseRecordsResponse>> lease;
   private final Retry retry;
+  private final LeaseMemory memory;
   private final List<QueueParts> parts;
 
   /**
@@ -39,7 +41,9 @@ final class ReceiveOperation {
       QueueLayout layout,
       ReceiveRequest request,
       Function<LeaseRecordsRequest, CompletableFuture<LeaseRecordsResponse>> lease,
+      FetchBytes buffered,
       Retry retry) {
+    this.memory = new LeaseMemory(buffered, retry);
     this.layout = layout;
     this.request = request;
     this.lease = lease;
@@ -50,6 +54,11 @@ final class ReceiveOperation {
 
   static int bytes(List<Delivery> deliveries) {
     return deliveries.stream().mapToInt(Delivery::getSerializedSize).sum();
+  }
+
+  /** Must follow the end of the operation, once the listener has taken over its records. */
+  void releaseMemory() {
+    memory.release();
   }
 
   /** Leases the records that are available now. */
@@ -129,17 +138,32 @@ final class ReceiveOperation {
             call(parts.get(index), waitMillis)
                 .setRecordsMax(recordsLeft)
                 .setBytesMax(bytesLeft)
+                .setRecordBytesMax(memory.recordBytesMax())
                 .build());
     return Futures.ended(call)
         .thenCompose(
             _ -> {
               if (call.isCompletedExceptionally()) {
+                releaseIfEmpty(leased);
                 return leaseFrom(index + 1, 0, bytesLeft, leased, call.exceptionNow());
               }
               List<Delivery> more = call.join().getDeliveriesList();
               leased.addAll(more);
+              releaseIfEmpty(leased);
+              int declinedBytes = call.join().getDeclinedBytes();
+              if (leased.isEmpty() && declinedBytes > 0) {
+                return memory
+                    .reserve(declinedBytes)
+                    .thenCompose(_ -> leaseFrom(index, 0, bytesLeft, leased, failed));
+              }
               return leaseFrom(index + 1, 0, bytesLeft - bytes(more), leased, failed);
             });
+  }
+
+  private void releaseIfEmpty(List<Delivery> leased) {
+    if (leased.isEmpty()) {
+      memory.release();
+    }
   }
 
   private LeaseRecordsRequest.Builder call(QueueParts to, long waitMillis) {

@@ -33,6 +33,11 @@ public final class ConnectionQuota implements AutoCloseable {
     this.inFlight = new InFlightBytes(node.limits().connectionBytesMax());
   }
 
+  /** The buffered responses of the whole node. */
+  public FetchBytes fetches() {
+    return node.fetches();
+  }
+
   /**
    * Takes a slot unless the connection has one. Returns false if none is free.
    *

@@ -6,6 +6,7 @@ import static dev.funes.broker.queue.ScriptedLeaders.receipt;
 import static dev.funes.broker.queue.ScriptedLeaders.response;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
@@ -219,6 +220,27 @@ final class SessionTest {
 
     assertThat(failures).containsExactly(ErrorCode.INTERNAL);
     assertThat(leaders.renewals.getLast().getKind()).isEqualTo(Kind.LEAVE);
+  }
+
+  @Test
+  void aReceiveLeasesALargeRecordOnlyWithItsMemory() {
+    int large = 30 << 20;
+    load.fetches().stalled(large);
+    var received = consume(1).receive(1);
+    var first = leaders.takeLease(0);
+    assertThat(first.request().getRecordBytesMax()).isBetween(1, large - 1);
+    first.response().complete(response(true).toBuilder().setDeclinedBytes(large).build());
+    assertThat(leaders.leases).isEmpty();
+
+    load.fetches().released(large);
+    await().until(() -> !leaders.leases.isEmpty());
+    var second = leaders.takeLease(0);
+    assertThat(second.request().getRecordBytesMax()).isGreaterThan(large);
+    assertThat(load.fetches().admits(large)).isFalse();
+    second.response().complete(response(false, receipt(0, 0)));
+
+    assertThat(received.join()).hasSize(1);
+    await().until(() -> load.fetches().admits(large));
   }
 
   @Test

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchPartition;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.PeekQueueRequest;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.proto.v1.ProduceResponse;
+import dev.funes.proto.v1.QueueServiceGrpc;
+import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.Record;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
@@ -29,6 +33,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +164,46 @@ class OverloadTest {
     }
     assertThat(next).isEqualTo(count);
     assertThat(chunks).isGreaterThan(10);
+  }
+
+  @Test
+  void anUnreadReceiveKeepsItsMemory() throws InterruptedException {
+    var queues = QueueServiceGrpc.newBlockingStub(connect()).withMaxInboundMessageSize(16 * MIB);
+    create("jobs");
+    var _ =
+        queues.createQueue(
+            CreateQueueRequest.newBuilder().setName("work").setTopic("jobs").build());
+    RecordBatchBuilder builder = new RecordBatchBuilder(Compression.ZSTD, 16 * MIB);
+    builder.append(1, null, new byte[5 * MIB], List.of());
+    builder.append(1, null, new byte[5 * MIB], List.of());
+    try (ProduceCalls calls = new ProduceCalls(connect())) {
+      assertThat(calls.ask(ProduceCalls.batch("jobs", builder.build())).hasAppended()).isTrue();
+    }
+    var receive =
+        ReceiveRequest.newBuilder().setQueue("work").setRecordsMax(1).setWaitMillis(20_000).build();
+    var peek = PeekQueueRequest.newBuilder().setQueue("work").build();
+    var responded = new CountDownLatch(1);
+    var unread = connect().newCall(QueueServiceGrpc.getReceiveMethod(), CallOptions.DEFAULT);
+    unread.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onHeaders(Metadata headers) {
+            responded.countDown();
+          }
+        },
+        new Metadata());
+    unread.sendMessage(receive);
+    unread.halfClose();
+    assertThat(responded.await(1, TimeUnit.MINUTES)).isTrue();
+
+    assertThatThrownBy(() -> queues.peekQueue(peek)).hasMessageContaining("fetch-bytes-max");
+    unread.cancel("done", null);
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> queues.peekQueue(peek).getRecordsCount() == 1);
+    assertThat(queues.receive(receive).getDeliveries(0).getDeliveryCount()).isOne();
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Leases the records of a queue and settles them. Thread-safe. */
@@ -60,7 +61,7 @@ record LeaseRoutes(Broker broker, ConcurrencyLimit waiting) {
     ReceiveResponse received =
         receive.getWaitMillis() > 0
             ? await(request, receive)
-            : request.call(() -> broker.queues().receive(request.context(), receive));
+            : request.call(() -> lease(request, receive));
     return WebResponse.json(
         Map.of(
             "records",
@@ -74,11 +75,16 @@ record LeaseRoutes(Broker broker, ConcurrencyLimit waiting) {
       return request.call(
           () ->
               request.whileConnected(
-                  broker.queues().receive(request.context(), receive),
-                  ReceiveResponse.getDefaultInstance()));
+                  lease(request, receive), ReceiveResponse.getDefaultInstance()));
     } finally {
       waiting.release();
     }
+  }
+
+  private CompletableFuture<ReceiveResponse> lease(WebRequest request, ReceiveRequest receive) {
+    CompletableFuture<ReceiveResponse> leased = broker.queues().receive(request.context(), receive);
+    var _ = leased.thenApply(request.responseMemory()::hold);
+    return leased;
   }
 
   private static Map<String, Object> json(Queue queue, Delivery delivery) {

@@ -27,7 +27,13 @@ record PeekRoute(Broker broker) implements HttpRoute.Handler {
             .setRecordsMax((int) request.queryLong("limit", 1, LeaseRoutes.RECORDS_MAX, 0))
             .build();
     QuotaDelay.await(request, request.context().fetchThrottle());
-    PeekQueueResponse page = request.call(() -> broker.queues().peek(request.context(), peek));
+    PeekQueueResponse page =
+        request.call(
+            () ->
+                broker
+                    .queues()
+                    .peek(request.context(), peek)
+                    .thenApply(request.responseMemory()::admit));
     TopicAccess topic = TopicAccess.require(broker, request, Operation.READ, page.getTopic());
     QueuePosition next = page.getNext();
     return WebResponse.json(

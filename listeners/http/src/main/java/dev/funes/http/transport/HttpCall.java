@@ -2,6 +2,7 @@ package dev.funes.http.transport;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.ResponseMemory;
 import dev.funes.http.session.HttpCredentials;
 import dev.funes.http.web.HttpCaller;
 import dev.funes.http.web.HttpProblem;
@@ -30,6 +31,7 @@ final class HttpCall {
   private final HttpCredentials credentials;
   private final HttpRequest head;
   private final ResponseWriter writer;
+  private final ResponseMemory memory;
   private BooleanSupplier revoked = () -> false;
   private Function<HttpProblem, WebResponse.Full> errors = HttpProblem::response;
   private boolean isFullyRead;
@@ -46,6 +48,7 @@ final class HttpCall {
     this.client = client;
     this.credentials = credentials;
     this.head = head;
+    this.memory = new ResponseMemory(client.connection());
     this.writer = new ResponseWriter(transport, client, head);
   }
 
@@ -65,6 +68,7 @@ final class HttpCall {
             new EventWriter(transport, writer).run(events, revoked, connection.inputEnded());
       }
     } finally {
+      memory.close();
       connection.finish(keepAlive, isFullyRead);
     }
   }
@@ -116,6 +120,7 @@ final class HttpCall {
                   head.headers().entries(),
                   bytes,
                   body::reserve,
+                  memory,
                   List.of(connection.inputEnded(), transport.stopping())));
     }
   }

@@ -3,6 +3,7 @@ package dev.funes.http.web;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.ResponseMemory;
 import dev.funes.broker.Retry;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ public final class WebRequest {
   private final List<Map.Entry<String, String>> headers;
   private final byte[] body;
   private final IntConsumer reserve;
+  private final ResponseMemory responseMemory;
   private final List<CompletableFuture<?>> endings;
 
   /**
@@ -46,6 +48,7 @@ public final class WebRequest {
       List<Map.Entry<String, String>> headers,
       byte[] body,
       IntConsumer reserve,
+      ResponseMemory responseMemory,
       List<CompletableFuture<?>> endings) {
     this.caller = caller;
     this.pathParameters = pathParameters;
@@ -53,6 +56,7 @@ public final class WebRequest {
     this.headers = headers;
     this.body = body;
     this.reserve = reserve;
+    this.responseMemory = responseMemory;
     this.endings = endings;
   }
 
@@ -152,6 +156,11 @@ public final class WebRequest {
     return CompletableFuture.anyOf(all)
         .thenCompose(
             _ -> operation.cancel(false) ? CompletableFuture.completedFuture(none) : operation);
+  }
+
+  /** Counts records until the response is written. */
+  public ResponseMemory responseMemory() {
+    return responseMemory;
   }
 
   /** Waits for an operation of the broker, and throws its error. */

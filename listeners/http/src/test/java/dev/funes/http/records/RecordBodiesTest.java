@@ -115,7 +115,7 @@ class RecordBodiesTest {
   private static NewRecord withQueryHeaders(int count) {
     Map<String, List<String>> query = Map.of("header", Collections.nCopies(count, "a="));
     return NewRecord.ofQuery(
-        new WebRequest(null, Map.of(), query, List.of(), new byte[0], _ -> {}, List.of()), 0);
+        new WebRequest(null, Map.of(), query, List.of(), new byte[0], _ -> {}, null, List.of()), 0);
   }
 
   private static void rejectsSecond(String record, String message) {
@@ -143,6 +143,7 @@ class RecordBodiesTest {
             List.of(Map.entry("Content-Type", type)),
             body,
             _ -> {},
+            null,
             List.of());
     return RecordBodies.records(request, NewRecord.ofQuery(request, 0));
   }

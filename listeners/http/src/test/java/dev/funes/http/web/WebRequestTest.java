@@ -22,7 +22,8 @@ class WebRequestTest {
   void anOperationIsCancelledOnlyIfTheClientGoesFirst() {
     CompletableFuture<Void> gone = new CompletableFuture<>();
     WebRequest request =
-        new WebRequest(null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, List.of(gone));
+        new WebRequest(
+            null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, null, List.of(gone));
     CompletableFuture<String> waiting = new CompletableFuture<>();
     CompletableFuture<String> result = request.whileConnected(waiting, "none");
     assertThat(result).isNotDone();
@@ -47,7 +48,8 @@ class WebRequestTest {
 
   private static String call(BrokerError... errors) {
     Queue<BrokerError> left = new ArrayDeque<>(List.of(errors));
-    return new WebRequest(null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, List.of())
+    return new WebRequest(
+            null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, null, List.of())
         .call(
             () ->
                 left.isEmpty()
@@ -67,6 +69,7 @@ class WebRequestTest {
                     List.of(),
                     ("[" + "{},".repeat(count) + "{}]").getBytes(UTF_8),
                     reserved::add,
+                    null,
                     List.of())
                 .json(JsonNode.class);
 

@@ -63,7 +63,7 @@ final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBa
   @Override
   public void peekPartition(
       PeekPartitionRequest request, StreamObserver<PeekQueueResponse> responses) {
-    unary.respond(responses, () -> api.peek(request));
+    unary.respondWithPage(responses, () -> api.peek(request));
   }
 
   @Override
@@ -75,7 +75,7 @@ final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBa
   @Override
   public void readDeadLetters(
       ReadDeadLettersRequest request, StreamObserver<ListDeadLettersResponse> responses) {
-    unary.respond(responses, () -> api.deadLetters(request));
+    unary.respondWithPage(responses, () -> api.deadLetters(request));
   }
 
   @Override

@@ -60,7 +60,7 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
 
   @Override
   public void receive(ReceiveRequest request, StreamObserver<ReceiveResponse> responses) {
-    unary.respondOrCancel(
+    unary.respondWithLeases(
         responses, () -> api.receive(GrpcCaller.current().context(false), request));
   }
 
@@ -107,13 +107,14 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
 
   @Override
   public void peekQueue(PeekQueueRequest request, StreamObserver<PeekQueueResponse> responses) {
-    unary.call(responses, false, context -> api.peek(context, request));
+    unary.respondWithPage(responses, () -> api.peek(GrpcCaller.current().context(false), request));
   }
 
   @Override
   public void listDeadLetters(
       ListDeadLettersRequest request, StreamObserver<ListDeadLettersResponse> responses) {
-    unary.call(responses, false, context -> api.deadLetters(context, request));
+    unary.respondWithPage(
+        responses, () -> api.deadLetters(GrpcCaller.current().context(false), request));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.funes.server.grpc.transport;
 
+import com.google.protobuf.MessageLite;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.ResponseMemory;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +35,22 @@ public final class UnaryResponder {
     finish(responses, result);
   }
 
+  /** Like {@link #respondOrCancel}, and counts the leased records until they are sent. */
+  public <T extends MessageLite> void respondWithLeases(
+      StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+    CompletableFuture<T> result = start(call);
+    var _ = result.thenApply(memory(responses, () -> result.cancel(false))::hold);
+    finish(responses, result);
+  }
+
+  /**
+   * Like {@link #respond}, but rejects a large page of records if the node has no memory for it.
+   */
+  public <T extends MessageLite> void respondWithPage(
+      StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
+    finish(responses, start(call).thenApply(memory(responses, () -> {})::admit));
+  }
+
   /** An exception or a failed future becomes the status of the call. */
   public <T> void respond(StreamObserver<T> responses, Supplier<CompletableFuture<T>> call) {
     if (responses instanceof ServerCallStreamObserver<T> server) {
@@ -40,6 +58,18 @@ public final class UnaryResponder {
       server.setOnCancelHandler(() -> {});
     }
     finish(responses, start(call));
+  }
+
+  private static ResponseMemory memory(StreamObserver<?> responses, Runnable onCancel) {
+    var memory = new ResponseMemory(GrpcCaller.current().context(false).connection());
+    var call = (ServerCallStreamObserver<?>) responses;
+    call.setOnCloseHandler(memory::close);
+    call.setOnCancelHandler(
+        () -> {
+          memory.close();
+          onCancel.run();
+        });
+    return memory;
   }
 
   private static <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> call) {
