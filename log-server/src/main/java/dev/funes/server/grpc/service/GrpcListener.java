@@ -18,6 +18,7 @@ import dev.funes.server.grpc.peer.ScrubService;
 import dev.funes.server.grpc.tls.TransportSockets;
 import dev.funes.server.grpc.transport.CallGate;
 import dev.funes.server.grpc.transport.ClientConnection;
+import dev.funes.server.grpc.transport.IncompleteRequests;
 import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.server.grpc.transport.RecordMessages;
@@ -162,6 +163,7 @@ public final class GrpcListener implements Listener {
         .maxConcurrentCallsPerConnection(limits.connectionStreamsMax())
         .maxInboundMessageSize(RequestSizes.BYTES_MAX)
         .addStreamTracerFactory(new RequestSizes(limits.batchBytesMax()))
+        .addStreamTracerFactory(new IncompleteRequests())
         .maxInboundMetadataSize(METADATA_BYTES_MAX)
         .initialFlowControlWindow(FLOW_CONTROL_BYTES)
         .maxRstFramesPerWindow(RotatingChannel.RESETS_MAX, RotatingChannel.RESET_WINDOW_SECONDS)
