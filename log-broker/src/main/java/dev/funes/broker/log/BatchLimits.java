@@ -14,10 +14,12 @@ import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
 import dev.funes.record.Compression;
 import dev.funes.record.Filler;
+import dev.funes.record.InvalidBatchException;
 import dev.funes.record.Recompression;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Validates batches within the node's limits. Below feature level 7, the limits of earlier releases
@@ -26,14 +28,21 @@ import java.util.function.IntSupplier;
 final class BatchLimits {
   private static final int FORMER_UNCOMPRESSED_BYTES_MAX = 16 << 20;
 
+  // What a shared thread decompresses of one batch.
+  private static final long QUICK_RATIO_MAX = 32;
+  private static final int QUICK_BYTES_MIN = 1 << 20;
+  private static final int QUICK_BYTES_MAX = 16 << 20;
+
   private final BatchValidator current;
   private final BatchValidator former;
   private final int batchBytesMax;
+  private final int recordBytesMax;
   private final IntSupplier level;
   private final FeatureGate features;
 
   BatchLimits(BrokerLimits limits, IntSupplier level, FeatureGate features) {
     this.batchBytesMax = limits.batchBytesMax();
+    this.recordBytesMax = limits.recordBytesMax();
     this.level = level;
     this.features = features;
     this.current = new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax());
@@ -75,6 +84,23 @@ final class BatchLimits {
             "with the compression.type of topic %s, the batch exceeds the limit of %d bytes"
                 .formatted(topic.name(), limit),
             limit));
+  }
+
+  /**
+   * Like {@link #validate}, in a time that is proportional to the size of the batch. Returns null
+   * if that is not enough to decide.
+   */
+  @Nullable Validation validateQuickly(ByteBuffer batch, Rules rules) {
+    if (!isCompressed(batch)) {
+      return validate(batch, rules);
+    }
+    int ofLevel = allowsLargeBatches() ? Integer.MAX_VALUE : RecordBatch.UNSPLIT_BYTES_MAX;
+    var quick =
+        new BatchValidator(
+            Math.min(recordBytesMax, ofLevel),
+            Math.min(batchBytesMax, ofLevel),
+            Math.clamp(QUICK_RATIO_MAX * batch.remaining(), QUICK_BYTES_MIN, QUICK_BYTES_MAX));
+    return quick.validate(batch, rules) instanceof Validation.Valid valid ? valid : null;
   }
 
   /** Throws a retriable error if only the level is missing, and a new cluster is raising it. */
@@ -128,5 +154,13 @@ final class BatchLimits {
 
   private boolean allowsLargeBatches() {
     return level.getAsInt() >= FeatureLevel.LARGE_BATCHES;
+  }
+
+  private static boolean isCompressed(ByteBuffer batch) {
+    try {
+      return RecordBatch.at(batch, batch.position()).compression() != Compression.NONE;
+    } catch (InvalidBatchException e) {
+      return false; // Validation rejects it by its header.
+    }
   }
 }

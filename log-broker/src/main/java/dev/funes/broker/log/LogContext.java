@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 /**
  * The components that all appends and fetches of a node share.
  *
+ * @param decompression for batches that take too long for the thread of a listener
  * @param executor for work that never blocks; not an apply thread
  */
 record LogContext(
@@ -25,4 +26,5 @@ record LogContext(
     FeatureGate features,
     BatchLimits limits,
     InstantSource clock,
+    Executor decompression,
     Executor executor) {}

@@ -36,6 +36,7 @@ public final class LogOperations implements LogApi {
       FetchContext fetches,
       AuditLog audit,
       InstantSource clock,
+      Executor decompression,
       Executor executor) {
     this.log =
         new LogContext(
@@ -49,6 +50,7 @@ public final class LogOperations implements LogApi {
             new BatchLimits(
                 limits, () -> routing.replica().view().featureLevel(), routing.features()),
             clock,
+            decompression,
             executor);
     this.fetches = fetches;
     this.polls = new FetchPolls(log.replica(), routing.barriers(), fetches);

@@ -20,13 +20,15 @@ import dev.funes.record.BatchValidator.Validation;
 import dev.funes.record.MirroredBatches;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Passes each batch to the local replica if this node leads its partition, and otherwise to the
  * leader.
  *
  * <p>Nothing here blocks, so listeners call it on their event loops. Every thread handoff would add
- * a few tenths of a millisecond.
+ * a few tenths of a millisecond. Only a batch that may take long to decompress moves to another
+ * thread, where streams take turns because each has one such batch at a time.
  */
 final class RoutingAppender implements Appender {
   /** The approximate cost of a request besides its bytes, so that many small ones also count. */
@@ -38,6 +40,15 @@ final class RoutingAppender implements Appender {
   private final AppendForwarder forwarder;
   private final LeaderAppender local;
   private volatile int lastBytes;
+
+  /** Ends a quick attempt before it has had any effect. */
+  private static final class SlowBatchException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    SlowBatchException() {
+      super(null, null, false, false);
+    }
+  }
 
   RoutingAppender(LogContext log, ProducerIdAllocator producerIds, RequestContext opener) {
     this.producerIds = producerIds;
@@ -59,24 +70,32 @@ final class RoutingAppender implements Appender {
     quota.begin(bytes);
     CompletableFuture<AppendResult> result = new CompletableFuture<>();
     CompletableFuture<Topic> topic = checksOwner ? topicIfOwner(context, request) : topic(request);
-    // The listener passes no further request until the topic is known, so none can overtake this.
+    // The listener passes no further request until this one is queued, so none can overtake it.
+    Consumer<CompletableFuture<AppendResult>> submitted =
+        appending -> {
+          var _ =
+              appending.whenComplete(
+                  (outcome, failure) -> {
+                    try {
+                      result.complete(
+                          failure == null ? outcome : new Failed(BrokerErrors.from(failure)));
+                    } finally {
+                      quota.end(bytes);
+                    }
+                  });
+          queued.run();
+        };
     var _ =
         topic.whenComplete(
             (_, _) -> {
-              var _ =
-                  submit(context, request, topic)
-                      .whenComplete(
-                          (outcome, failure) -> {
-                            try {
-                              result.complete(
-                                  failure == null
-                                      ? outcome
-                                      : new Failed(BrokerErrors.from(failure)));
-                            } finally {
-                              quota.end(bytes);
-                            }
-                          });
-              queued.run();
+              try {
+                submitted.accept(submit(context, request, topic, /* quick= */ true));
+              } catch (SlowBatchException e) {
+                var _ =
+                    CompletableFuture.runAsync(
+                        () -> submitted.accept(submit(context, request, topic, /* quick= */ false)),
+                        log.decompression());
+              }
             });
     return result;
   }
@@ -135,37 +154,45 @@ final class RoutingAppender implements Appender {
   }
 
   private CompletableFuture<AppendResult> submit(
-      RequestContext context, AppendRequest request, CompletableFuture<Topic> topic) {
+      RequestContext context,
+      AppendRequest request,
+      CompletableFuture<Topic> topic,
+      boolean quick) {
     try {
       Topic found = topic.join();
       if (ExchangeWrites.includes(context, request, log.replica())) {
-        ByteBuffer batch = ExchangeWrites.unrouted(validBatch(request, found));
-        return route(context, request.withBatch(batch::duplicate), found);
+        ByteBuffer batch = ExchangeWrites.unrouted(validBatch(request, found, quick));
+        return route(context, request.withBatch(batch::duplicate), found, quick);
       }
-      return route(context, request, found);
+      return route(context, request, found, quick);
+    } catch (SlowBatchException e) {
+      throw e;
     } catch (RuntimeException | Error e) { // Otherwise the client would never get a response.
       return CompletableFuture.failedFuture(e);
     }
   }
 
   private CompletableFuture<AppendResult> route(
-      RequestContext context, AppendRequest request, Topic topic) {
+      RequestContext context, AppendRequest request, Topic topic, boolean quick) {
     RaftGroupId group = log.topics().raftGroup(TopicResolver.partition(topic, request.partition()));
     NodeId leader = log.leaders().of(group);
     if (leader != null && !log.leaders().isSelf(leader) && !context.forwarded()) {
       if (!log.limits().mayForward(request.sizeBytes())) {
-        var _ = validBatch(request, topic);
+        var _ = validBatch(request, topic, quick);
       }
       return forwarder.forward(request, group, leader);
     }
-    ByteBuffer batch = validBatch(request, topic);
+    ByteBuffer batch = validBatch(request, topic, quick);
     if (!log.leaders().isSelf(leader)) {
       throw new BrokerException(BrokerErrors.notLeader(log.replica().placement(), leader));
     }
     return local.append(request, topic, batch);
   }
 
-  private ByteBuffer validBatch(AppendRequest request, Topic topic) {
+  private ByteBuffer validBatch(AppendRequest request, Topic topic, boolean quick) {
+    if (quick && request.isMirrored()) {
+      throw new SlowBatchException();
+    }
     ByteBuffer batch = request.batch().get();
     if (request.ages() != null) {
       return log.limits().validCopies(batch, request.ages().getAppendMillisCount());
@@ -177,7 +204,10 @@ final class RoutingAppender implements Appender {
         topic.isCompacted() && log.replica().view().featureLevel() >= FeatureLevel.COMPACTION;
     Rules rules =
         new Rules(request.transaction() != null, requiresKeys, request.correctMaxTimestamp());
-    return switch (log.limits().validate(batch, rules)) {
+    Validation validation =
+        quick ? log.limits().validateQuickly(batch, rules) : log.limits().validate(batch, rules);
+    return switch (validation) {
+      case null -> throw new SlowBatchException();
       case Validation.Valid valid -> {
         InvalidRecords.requireTimestampsInRange(topic, valid.batch(), log.clock().millis());
         yield log.limits().inCodecOf(topic, valid.batch(), batch);

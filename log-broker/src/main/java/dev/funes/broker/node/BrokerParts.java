@@ -189,6 +189,7 @@ public final class BrokerParts {
                     threads.fetches(), threads.filters(), decoders::ofFilters, load.fetches()),
                 audit(),
                 clock,
+                threads.decompression(),
                 threads.requests()));
     this.log = traffic.measure(unmeasuredLog);
     this.deduplication =

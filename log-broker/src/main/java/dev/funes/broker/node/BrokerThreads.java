@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
  * @param requests for work that never blocks
  * @param fetches for fetches without a filter
  * @param filters for fetches with a filter, so that they cannot delay other fetches
+ * @param decompression validates batches that expand far beyond their size
  * @param schemas validates records for topics that have a schema
  * @param registry parses and compares schemas, so that this cannot delay appends
  * @param timer for short periodic tasks
@@ -19,6 +20,7 @@ record BrokerThreads(
     ExecutorService requests,
     ExecutorService fetches,
     ExecutorService filters,
+    ExecutorService decompression,
     ExecutorService schemas,
     ExecutorService registry,
     Scheduler timer)
@@ -31,6 +33,7 @@ record BrokerThreads(
         pool("funes-api", threads),
         pool("funes-fetch", threads),
         pool("funes-filter", Math.max(2, threads / 4)),
+        pool("funes-decompress", Math.max(2, threads / 4)),
         pool("funes-schema", SCHEMA_THREADS),
         pool("funes-registry", 2),
         new Scheduler("funes-health"));
@@ -39,7 +42,8 @@ record BrokerThreads(
   @Override
   public void close() {
     timer.shutdownNow();
-    List.of(requests, fetches, filters, schemas, registry).forEach(ExecutorService::shutdownNow);
+    List.of(requests, fetches, filters, decompression, schemas, registry)
+        .forEach(ExecutorService::shutdownNow);
   }
 
   private static ExecutorService pool(String name, int threads) {

@@ -246,6 +246,20 @@ class ProduceProtocolTest {
   }
 
   @Test
+  void aBatchThatIsSlowToDecompressIsNotOvertaken() {
+    var slow =
+        MemoryRecords.withRecords(Compression.zstd().build(), record(1, "x".repeat(3_000_000)));
+    socket.send(produceRequest(topic, slow, batch("a")), PRODUCE_VERSION);
+    socket.send(produceRequest(topic, batch("b"), batch("c")), PRODUCE_VERSION);
+
+    for (long offset = 0; offset < 2; offset++) {
+      assertThat(produced(socket, PRODUCE_VERSION))
+          .extracting(PartitionProduceResponse::baseOffset)
+          .containsExactly(offset, offset);
+    }
+  }
+
+  @Test
   void withoutAcksThereIsNoResponseAndAnErrorClosesTheConnection() throws IOException {
     socket.write(
         KafkaSocket.frame(
