@@ -124,6 +124,18 @@ class HostileConnectionTest {
   }
 
   @Test
+  void aReflectionRequestIsSmall() {
+    var call =
+        channel.newCall(ServerReflectionGrpc.getServerReflectionInfoMethod(), CallOptions.DEFAULT);
+    var request = ServerReflectionRequest.newBuilder().setListServices("x".repeat(4_096)).build();
+
+    assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(call, request))
+        .isInstanceOf(StatusRuntimeException.class)
+        .hasMessageContaining("at most 4096 bytes");
+    assertServes();
+  }
+
+  @Test
   void aReaderThatNeverReadsDoesNotFillTheMemory() throws Exception {
     var _ =
         TopicServiceGrpc.newBlockingStub(channel)

@@ -22,7 +22,8 @@ public final class LogApis {
             3,
             12,
             ProduceRequestData.class,
-            QuotaThrottling.produce(new ProduceHandler(node.broker(), node.executor())::handle)),
+            QuotaThrottling.produce(
+                new ProduceHandler(node.broker(), node.executor(), System::nanoTime)::handle)),
         KafkaApi.of(
             ApiKeys.FETCH,
             4,

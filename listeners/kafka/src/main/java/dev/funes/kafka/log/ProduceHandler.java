@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceResponseData;
@@ -42,8 +43,10 @@ final class ProduceHandler {
 
   private final Broker broker;
   private final Executor executor;
+  private final LongSupplier nanos;
 
-  ProduceHandler(Broker broker, Executor executor) {
+  ProduceHandler(Broker broker, Executor executor, LongSupplier nanos) {
+    this.nanos = nanos;
     this.broker = broker;
     this.executor = executor;
   }
@@ -83,9 +86,7 @@ final class ProduceHandler {
       this.pipeline =
           request.state(
               ProducePipeline.class,
-              () ->
-                  new ProducePipeline(
-                      broker.log().openAppender(local), local, executor, System::nanoTime));
+              () -> new ProducePipeline(broker.log().openAppender(local), local, executor, nanos));
       pipeline.use(local);
       this.acknowledged = data.acks() != 0;
       // Half of the timeout, so that the error arrives before the client gives up.
@@ -112,7 +113,7 @@ final class ProduceHandler {
     }
 
     void appendFrom(int first) {
-      long startNanos = System.nanoTime();
+      long startNanos = nanos.getAsLong();
       for (int i = first; i < batches.size(); i++) {
         int index = i;
         CompletableFuture<Void> queued = new CompletableFuture<>();
@@ -120,7 +121,7 @@ final class ProduceHandler {
             pipeline
                 .append(batches.get(i), retryMillis, anotherFollows[i], () -> queued.complete(null))
                 .thenAccept(result -> onResult(index, result));
-        if (!queued.isDone() || System.nanoTime() - startNanos > TURN_NANOS_MAX) {
+        if (!queued.isDone() || nanos.getAsLong() - startNanos > TURN_NANOS_MAX) {
           var _ = queued.thenRunAsync(() -> appendFrom(index + 1), executor);
           return;
         }

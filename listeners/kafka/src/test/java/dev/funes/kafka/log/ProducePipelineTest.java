@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.Appender;
+import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
@@ -14,10 +15,13 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
+import dev.funes.cluster.ClusterView;
+import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.security.Principal;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -130,6 +134,21 @@ class ProducePipelineTest {
   }
 
   @Test
+  void aRequestWithSlowBatchesYieldsItsThread() throws InterruptedException {
+    Broker broker = answering(Broker.class, Map.of("view", ClusterView.empty(null)));
+    var request = answering(KafkaRequest.class, Map.of("context", context(), "state", pipeline));
+    var handler = new ProduceHandler(broker, tasks::add, () -> calls.size() * 30_000_000L);
+
+    var _ =
+        handler.handle(
+            request, Messages.produceRequest("t", sequence(0), sequence(0), sequence(0)));
+
+    assertThat(calls).hasSize(2);
+    runTask();
+    assertThat(calls).hasSize(3);
+  }
+
+  @Test
   void reportsTheSequenceErrorOfTheFailedBatchItselfOrOfAProducerThatNeverResendsIt() {
     reported(sequence(4), NOT_LEADER);
     assertThat(reported(sequence(4), OUT_OF_ORDER)).isEqualTo(OUT_OF_ORDER);
@@ -204,5 +223,13 @@ class ProducePipelineTest {
 
     @Override
     public void close() {}
+  }
+
+  private static <T> T answering(Class<T> type, Map<String, Object> byMethod) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            type.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, _) -> byMethod.get(method.getName())));
   }
 }
