@@ -109,7 +109,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(9, 9));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(10, 10));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
@@ -131,7 +131,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 9");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 10");
       } finally {
         channel.shutdownNow();
       }
@@ -226,7 +226,7 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 9));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 10));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
@@ -296,7 +296,7 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 9));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 10));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
