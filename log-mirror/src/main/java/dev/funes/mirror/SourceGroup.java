@@ -139,22 +139,19 @@ record SourceGroup(
     }
   }
 
-  private static SourceGroup ofStartOffsets(
+  static SourceGroup ofStartOffsets(
       GroupListing listing,
       Map<org.apache.kafka.common.TopicPartition, SharePartitionOffsetInfo> starts,
       Map<TopicPartition, PartitionState> partitions) {
     Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
-    Set<TopicPartition> unstarted = new TreeSet<>();
     long finished = 0;
     for (var entry : starts.entrySet()) {
       PartitionState state = partitions.get(KafkaSource.fromKafka(entry.getKey()));
       SharePartitionOffsetInfo start = entry.getValue();
-      if (state == null) {
+      if (state == null || start == null) {
         continue;
       }
-      if (start == null) {
-        unstarted.add(state.partition());
-      } else if (start.lag().equals(Optional.of(0L))) {
+      if (start.lag().equals(Optional.of(0L))) {
         // Kafka's stored start offset can trail the last acknowledgements.
         offsets.put(state.partition(), new OffsetAndMetadata(END));
       } else {
@@ -163,6 +160,13 @@ record SourceGroup(
             start.lag().map(lag -> Math.max(0, state.end() - start.startOffset() - lag)).orElse(0L);
       }
     }
+    // Kafka does not list the partitions that were added since the group last ran.
+    Set<String> topics =
+        starts.keySet().stream().map(each -> each.topic()).collect(Collectors.toSet());
+    Set<TopicPartition> unstarted =
+        partitions.keySet().stream()
+            .filter(each -> topics.contains(each.topic()) && !offsets.containsKey(each))
+            .collect(Collectors.toCollection(TreeSet::new));
     return new SourceGroup(listing, offsets, unstarted, finished, null);
   }
 
