@@ -399,6 +399,22 @@ class MirrorCommandsTest {
     cli.run("topic", "fork", "history", "trial").failedWith(ExitCode.CONFLICT, "trial");
   }
 
+  @Test
+  void aForkNamesTheOffsetsBehindAnOpenTransaction() throws Exception {
+    target.create("held", 1, Map.of());
+    target.produce("held", 0, "a=before");
+    try (var producer = target.producer(Map.of("transactional.id", "held"))) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("held", "a", "open")).get();
+      target.produce("held", 0, "a=behind");
+
+      assertThat(cli.run("topic", "fork", "held", "held-trial").succeeded().err())
+          .contains("held-0: the fork ends at an open transaction", "the offsets 1 to 2");
+    }
+    assertThat(target.read("held-trial", 0)).hasSize(2).endsWith("end 1");
+  }
+
   /** A slow machine only takes longer, so the lower bound cannot fail by chance. */
   @Test
   @Tag("slow")

@@ -11,6 +11,7 @@ import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
 import dev.funes.client.Impact;
+import dev.funes.client.Isolation;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.ProposedChange;
@@ -71,7 +72,12 @@ public final class ForkCommand implements Callable<Integer> {
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
     try (Admin admin = connection.admin()) {
       TopicDetails original = TopicFinder.findDetails(admin, source);
+      // Read first, so that records which arrive in between do not look held back.
+      Cut written = position instanceof PositionArgument.End ? writtenEnd() : null;
       Cut end = cut(admin, position);
+      if (written != null) {
+        noteOpenTransactions(written, end);
+      }
       var positions = readers.prepare(admin, source, target, end);
       MirrorInfo fork =
           new TopicFork(
@@ -91,6 +97,28 @@ public final class ForkCommand implements Callable<Integer> {
         .getOut()
         .println("forked topic %s as %s: %s".formatted(source, target, progress.totals()));
     return ExitCode.OK;
+  }
+
+  private Cut writtenEnd() {
+    try (Admin admin =
+        Admin.open(connection.config().isolation(Isolation.READ_UNCOMMITTED).build())) {
+      return admin.cut(List.of(source), new LogPosition.End());
+    }
+  }
+
+  private void noteOpenTransactions(Cut written, Cut stable) {
+    written
+        .offsets()
+        .forEach(
+            (partition, end) -> {
+              if (stable.offset(partition) < end) {
+                spec.commandLine()
+                    .getErr()
+                    .println(
+                        "%s: the fork ends at an open transaction, and leaves out the offsets %d to %d"
+                            .formatted(partition, stable.offset(partition), end - 1));
+              }
+            });
   }
 
   private Cut cut(Admin admin, PositionArgument position) {
