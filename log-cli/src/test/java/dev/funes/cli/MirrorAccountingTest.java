@@ -168,6 +168,26 @@ class MirrorAccountingTest {
   }
 
   @Test
+  void recordsThatOnlyTheMirrorCompactedPreventPromotion() throws Exception {
+    source.create("prices", 1, Map.of());
+    source.produce("prices", 0, "a=1", "a=2");
+    mirror.copy("prices").succeeded();
+    admin.alterTopicConfigs(
+        "prices", Map.of("cleanup.policy", "compact", "segment.ms", "1000"), List.of());
+    await()
+        .atMost(MirrorSide.PATIENCE)
+        .until(() -> target.read("prices", 0).getFirst().startsWith("1 a=2"));
+    mirror.copy("prices").succeeded();
+
+    mirror.assertRejected("prices", "only the source has a record at offset 0; delete the mirror");
+
+    admin.deleteTopic("prices");
+    mirror.copy("prices").succeeded();
+    mirror.promote("prices").succeeded();
+    assertThat(target.read("prices", 0)).isEqualTo(source.read("prices", 0));
+  }
+
+  @Test
   void aShareGroupContinuesWhereItDoesOnTheSource() throws Exception {
     source.create("jobs", 1, Map.of());
     source.produce("jobs", 0, "a=0", "a=1", "a=2", "a=3");

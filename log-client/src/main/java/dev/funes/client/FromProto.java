@@ -68,7 +68,11 @@ final class FromProto {
             .collect(
                 Collectors.toMap(
                     Partition::getPartition,
-                    each -> new RemoteRecords(each.getLocalStartOffset(), each.getRemoteBytes()))));
+                    each -> new RemoteRecords(each.getLocalStartOffset(), each.getRemoteBytes()))),
+        response.getPartitionsList().stream()
+            .filter(Partition::getCompacted)
+            .map(Partition::getPartition)
+            .collect(Collectors.toSet()));
   }
 
   private static PartitionDescription partition(Partition partition) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +32,8 @@ class TopicLookupTest {
             "",
             ""),
         List.of(),
-        Map.of());
+        Map.of(),
+        Set.of());
   }
 
   private static TopicLookup lookup(TopicLookup.MetadataCall call) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** The cluster that holds the mirrors. Thread-safe. */
 public record MirrorTarget(ClientConfig config, Admin admin) {
@@ -26,6 +27,11 @@ public record MirrorTarget(ClientConfig config, Admin admin) {
   Map<String, TopicDetails> topics() {
     return admin.listTopicsWithDetails().stream()
         .collect(Collectors.toMap(each -> each.info().name(), each -> each));
+  }
+
+  Stream<TopicPartition> compactedPartitions(String topic) {
+    return admin.describeTopicWithDetails(topic).compactedPartitions().stream()
+        .map(each -> new TopicPartition(topic, each));
   }
 
   Cut offsets(Collection<TopicPartition> partitions, LogPosition position) {

@@ -139,14 +139,23 @@ public final class Promotion {
         : state.describeLag(extent.end());
   }
 
-  /** Only a complete comparison finds a tombstone that expired before it was copied. */
+  /**
+   * Only a complete comparison finds a tombstone that expired before it was copied, or records that
+   * only the mirror compacted before compaction was turned off.
+   */
   private void requireSameRecords(KafkaSource source, List<PartitionState> states) {
+    Set<TopicPartition> compactedHere =
+        states.stream()
+            .map(state -> state.partition().topic())
+            .distinct()
+            .flatMap(target::compactedPartitions)
+            .collect(Collectors.toSet());
     try (PairedReader reader = new PairedReader(source, target)) {
       states.forEach(
           state ->
               check(
                   state,
-                  state.compacted()
+                  state.compacted() || compactedHere.contains(state.partition())
                       ? new RecordComparison(reader, state, listener::compared).run()
                       : reader.divergence(state)));
     }

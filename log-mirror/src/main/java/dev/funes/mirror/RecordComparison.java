@@ -71,7 +71,7 @@ final class RecordComparison {
       unmatched.add(offset, record.key(), !onBothSides && record.value() != null);
     } else if (!onBothSides
         && (unmatched == null || copy == null)) { // Kafka's compaction drops records without a key.
-      return "only the %s has a record at offset %d"
+      return "only the %s has a record at offset %d; delete the mirror and copy it again"
           .formatted(copy == null ? "source" : "mirror", offset);
     }
     if (original != null && copy != null && !original.equals(copy)) {

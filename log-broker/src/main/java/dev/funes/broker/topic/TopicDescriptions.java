@@ -96,7 +96,8 @@ final class TopicDescriptions {
                 .setLogStartOffset(there.getLogStartOffset())
                 .setEndOffset(there.getEndOffset())
                 .setSizeBytes(there.getSizeBytes())
-                .setRemoteBytes(there.getRemoteBytes());
+                .setRemoteBytes(there.getRemoteBytes())
+                .setCompacted(there.getCompacted());
         if (there.hasLocalStartOffset()) {
           filled.setLocalStartOffset(there.getLocalStartOffset());
         }
@@ -133,7 +134,7 @@ final class TopicDescriptions {
       }
       long records = RecordCounts.stored(log, start, end);
       if (records < end - start) {
-        partition.setRecordCount(records);
+        partition.setRecordCount(records).setCompacted(log.lastGeneration() > 0);
       }
     }
     return partition.build();

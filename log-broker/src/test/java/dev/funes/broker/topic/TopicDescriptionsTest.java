@@ -8,6 +8,18 @@ import org.junit.jupiter.api.Test;
 
 class TopicDescriptionsTest {
   @Test
+  void learnsOfCompactionFromTheNodeWithTheReplica() {
+    var own = DescribeTopicResponse.newBuilder().addPartitions(Partition.getDefaultInstance());
+    var leader =
+        DescribeTopicResponse.newBuilder()
+            .addPartitions(Partition.newBuilder().setEndOffset(7).setCompacted(true));
+
+    TopicDescriptions.fill(own, leader.build());
+
+    assertThat(own.getPartitions(0).getCompacted()).isTrue();
+  }
+
+  @Test
   void ignoresPartitionsThatOnlyTheOtherNodeKnows() {
     var own = DescribeTopicResponse.newBuilder().addPartitions(Partition.getDefaultInstance());
     var newer =
