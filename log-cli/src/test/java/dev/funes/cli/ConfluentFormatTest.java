@@ -103,6 +103,29 @@ class ConfluentFormatTest {
   }
 
   @Test
+  void aCopyThroughJsonKeepsTheBytes() {
+    create("avro", "'string'", AVRO);
+    run("queue create NAME --topic NAME").succeeded();
+    run("produce NAME -K = -Z", "a={'id':1}\na=\n").succeeded();
+    run("produce NAME -K = -Z --no-encode-key", "b={'id':1}\nb=\n").succeeded();
+    run("produce NAME -K = --no-encode", "c={'id':1}\nc={'other':1}\n").succeeded();
+
+    assertCopies("consume NAME -e", 6);
+    for (String command :
+        List.of(
+            "consume -n 2", "replay --filter offset<2", "queue peek -n 2", "queue consume -n 2")) {
+      assertCopies(command + " NAME --decode", 2);
+    }
+  }
+
+  private void assertCopies(String command, int count) {
+    run("produce NAME -f json", run(command + " -f json").succeeded().text()).succeeded();
+    assertThat(run("consume NAME -e -f %k=%v; --tail " + count).succeeded().out())
+        .as(command)
+        .isEqualTo(run("consume NAME -f %k=%v; -n " + count).out());
+  }
+
+  @Test
   void aBinaryLongIsNotTakenForTheFrameOfAnUnrelatedSchema() {
     create("avro", "'int'", "'string'");
     run("produce NAME 'ab'").succeeded();

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param lineNumber its line in the input, from 1
  * @param partition null if unspecified
  * @param timestampMillis {@link #NOW} if unspecified
+ * @param isStored true if the key and value are the bytes of a record that was read from a topic
  */
 @SuppressWarnings("ArrayRecordComponent") // input records are never compared
 public record InputRecord(
@@ -18,7 +19,8 @@ public record InputRecord(
     long timestampMillis,
     byte @Nullable [] key,
     byte @Nullable [] value,
-    List<Header> headers) {
+    List<Header> headers,
+    boolean isStored) {
   /** The time at which the record is sent. */
   public static final long NOW = -1;
 }

@@ -26,9 +26,15 @@ public final class JsonRecordFormat implements RecordFormat {
   public static final String QUEUE_FIELD = "queue";
 
   static final String BASE64_SUFFIX = "_base64";
+  static final String DECODED_FIELD = "decoded";
 
+  private final boolean decoded;
   private @Nullable ByteSink lastOut;
   private @Nullable JsonGenerator lastGenerator;
+
+  JsonRecordFormat(boolean decoded) {
+    this.decoded = decoded;
+  }
 
   @Override
   public void write(String topic, int partition, LogRecord record, ByteSink out)
@@ -41,7 +47,7 @@ public final class JsonRecordFormat implements RecordFormat {
       throws IOException {
     JsonGenerator json = generator(out);
     json.writeStartObject();
-    writeFields(topic, partition, record, json);
+    writeFields(topic, partition, record, decoded, json);
     more.write(json);
     json.writeEndObject();
     json.writeRaw('\n');
@@ -49,7 +55,8 @@ public final class JsonRecordFormat implements RecordFormat {
   }
 
   /** Writes the fields of a record to an open object. */
-  public static void writeFields(String topic, int partition, LogRecord record, JsonGenerator json)
+  public static void writeFields(
+      String topic, int partition, LogRecord record, boolean decoded, JsonGenerator json)
       throws IOException {
     json.writeStringField("topic", topic);
     json.writeNumberField("partition", partition);
@@ -65,6 +72,9 @@ public final class JsonRecordFormat implements RecordFormat {
       json.writeEndObject();
     }
     json.writeEndArray();
+    if (decoded) {
+      json.writeBooleanField(DECODED_FIELD, true);
+    }
   }
 
   private JsonGenerator generator(ByteSink out) throws IOException {

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the output of {@code -f json}. All fields are optional. Topic and offset are ignored,
- * because the command names the topic and the log assigns the offset.
+ * Parses the output of {@code -f json}. All fields are optional. The command names the topic and
+ * the log assigns the offset, so an offset only shows that the record was stored.
  */
 public final class JsonSource implements RecordSource {
   private final JsonParser json;
@@ -50,11 +50,18 @@ public final class JsonSource implements RecordSource {
     byte[] key = null;
     byte[] value = null;
     List<Header> headers = List.of();
+    boolean hasOffset = false;
+    boolean decoded = false;
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       String name = json.currentName();
       json.nextToken();
       switch (name) {
-        case "topic", "offset" -> json.skipChildren();
+        case "topic" -> json.skipChildren();
+        case "offset" -> {
+          hasOffset = true;
+          json.skipChildren();
+        }
+        case JsonRecordFormat.DECODED_FIELD -> decoded = flag(name);
         case "partition" -> partition = partition();
         case "timestamp" -> timestampMillis = timestamp();
         case "key" -> key = text(name);
@@ -66,7 +73,8 @@ public final class JsonSource implements RecordSource {
         default -> throw bad("unknown field \"" + name + "\"");
       }
     }
-    return new InputRecord(line, partition, timestampMillis, key, value, headers);
+    return new InputRecord(
+        line, partition, timestampMillis, key, value, headers, hasOffset && !decoded);
   }
 
   private @Nullable Integer partition() throws IOException {
@@ -85,6 +93,13 @@ public final class JsonSource implements RecordSource {
       return InputRecord.NOW;
     }
     return number("timestamp");
+  }
+
+  private boolean flag(String name) throws IOException {
+    if (!json.currentToken().isBoolean()) {
+      throw bad("\"" + name + "\" must be true or false");
+    }
+    return json.getBooleanValue();
   }
 
   private long number(String name) throws IOException {

@@ -117,7 +117,7 @@ public final class LineSource implements RecordSource {
       }
     }
     byte[] value = Arrays.copyOfRange(bytes, valueStart, end);
-    return new InputRecord(lineNumber, null, InputRecord.NOW, key, value, List.of());
+    return new InputRecord(lineNumber, null, InputRecord.NOW, key, value, List.of(), false);
   }
 
   private static int indexOf(byte[] separator, byte[] bytes, int start, int end) {

@@ -17,8 +17,13 @@ public interface RecordFormat {
    * @throws IllegalArgumentException with one line for the user
    */
   static RecordFormat parse(String text) {
+    return parse(text, false);
+  }
+
+  /** JSON marks decoded records, so that {@code produce} encodes them again. */
+  static RecordFormat parse(String text, boolean decoded) {
     return switch (text) {
-      case "json" -> new JsonRecordFormat();
+      case "json" -> new JsonRecordFormat(decoded);
       case "raw" -> new RawFormat();
       default -> FormatString.parse(text);
     };

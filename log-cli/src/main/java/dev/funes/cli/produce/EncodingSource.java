@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * first one that does not match, and then fails. One thread calls it.
  *
  * <p>A topic that does not validate may have scripts that write bytes. So a value that is framed or
- * is not JSON stays unchanged there, together with its key.
+ * is not JSON stays unchanged there, together with its key. A copy of a stored record keeps its
+ * bytes, except for a value that the topic would reject.
  */
 final class EncodingSource implements RecordSource {
   private static final Pattern JSON_START = Pattern.compile("[\\s\\uFEFF]*+(\\{|\\[\\s*+(\\{|$))");
@@ -64,8 +65,8 @@ final class EncodingSource implements RecordSource {
   public @Nullable InputRecord next() throws IOException {
     while (records.hasNext() || readBatch()) {
       InputRecord record = records.next();
-      Result key = keys != null && isText(record.key()) ? keys.next() : null;
-      Result value = values != null && isDocument(record.value()) ? values.next() : null;
+      Result key = keys != null && encodesKey(record) ? keys.next() : null;
+      Result value = values != null && encodesValue(record) ? values.next() : null;
       if (!skipsBlankLines || !blank.test(record)) {
         return convert(record, key, value);
       }
@@ -78,14 +79,14 @@ final class EncodingSource implements RecordSource {
     if (keys != null) {
       keys.encode(
           batch.stream()
-              .filter(each -> isText(each.key()))
+              .filter(EncodingSource::encodesKey)
               .map(each -> requireNonNull(each.key()))
               .toList());
     }
     if (values != null) {
       values.encode(
           batch.stream()
-              .filter(each -> isDocument(each.value()))
+              .filter(this::encodesValue)
               .map(each -> requireNonNull(each.value()))
               .toList());
     }
@@ -95,6 +96,9 @@ final class EncodingSource implements RecordSource {
 
   private InputRecord convert(InputRecord record, @Nullable Result key, @Nullable Result value)
       throws BadInputException {
+    if (record.isStored() && isText(record.key())) {
+      warn("key", keys, record);
+    }
     byte[] given = record.value();
     byte[] encoded = value == null ? null : value.bytes();
     if (given != null && encoded == null) {
@@ -121,7 +125,8 @@ final class EncodingSource implements RecordSource {
         record.timestampMillis(),
         key == null ? record.key() : key.bytes(),
         encoded == null ? given : encoded,
-        record.headers());
+        record.headers(),
+        record.isStored());
   }
 
   private void warn(String part, @Nullable PartEncoder unused, InputRecord record) {
@@ -133,9 +138,14 @@ final class EncodingSource implements RecordSource {
     }
   }
 
-  private boolean isDocument(byte @Nullable [] value) {
+  private static boolean encodesKey(InputRecord record) {
+    return !record.isStored() && isText(record.key());
+  }
+
+  private boolean encodesValue(InputRecord record) {
+    byte[] value = record.value();
     return mode == null
-        ? isText(value)
+        ? !record.isStored() && isText(value)
         : value != null && (mode == SchemaMode.PLAIN || value.length == 0 || value[0] != 0);
   }
 

@@ -30,7 +30,8 @@ final class KeyedSource implements RecordSource {
         record.timestampMillis(),
         key == null ? defaultKey : key,
         orNull(record.value()),
-        record.headers());
+        record.headers(),
+        record.isStored());
   }
 
   private byte @Nullable [] orNull(byte @Nullable [] bytes) {

@@ -116,7 +116,8 @@ final class PeekCommand implements Callable<Integer> {
             JsonOut.print(
                 out,
                 json -> {
-                  JsonRecordFormat.writeFields(page.topic(), each.partition(), record, json);
+                  JsonRecordFormat.writeFields(
+                      page.topic(), each.partition(), record, decode.isGiven(), json);
                   json.writeFieldName(JsonRecordFormat.QUEUE_FIELD);
                   TraceJson.write(each.state(), json);
                 });

@@ -129,7 +129,8 @@ final class QueueConsumeCommand implements Callable<Integer> {
     if (exec.isGiven() && format != null) {
       throw new ParameterException(spec.commandLine(), "--format cannot be combined with --exec");
     }
-    RecordFormat recordFormat = RecordFormat.parse(format == null ? RecordFormat.DEFAULT : format);
+    RecordFormat recordFormat =
+        RecordFormat.parse(format == null ? RecordFormat.DEFAULT : format, decode.isGiven());
     QueueOptions options = options();
     ClientConfig config =
         connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();

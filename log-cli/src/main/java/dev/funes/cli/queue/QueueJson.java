@@ -133,7 +133,12 @@ final class QueueJson {
   }
 
   static void write(
-      String queue, String topic, DeadLetter letter, @Nullable LogRecord record, JsonGenerator json)
+      String queue,
+      String topic,
+      DeadLetter letter,
+      @Nullable LogRecord record,
+      boolean decoded,
+      JsonGenerator json)
       throws IOException {
     JsonRecordFormat.writeFields(
         topic,
@@ -141,6 +146,7 @@ final class QueueJson {
         record != null
             ? record
             : new LogRecord(letter.position().offset(), -1, null, null, List.of()),
+        decoded,
         json);
     json.writeObjectFieldStart(JsonRecordFormat.QUEUE_FIELD);
     json.writeStringField("name", queue);

@@ -187,7 +187,7 @@ public final class ReplayCommand implements Callable<Integer> {
     end.check();
     validateOptions(where, begin, end);
     ReplaySpeed pace = OptionValues.parse("--speed", speed, ReplaySpeed::parse);
-    RecordFormat recordFormat = RecordFormat.parse(format);
+    RecordFormat recordFormat = RecordFormat.parse(format, decode.isGiven());
     if (until != null) {
       StopExpression.check(until);
     }
