@@ -71,6 +71,22 @@ class SendBackTest {
   }
 
   @Test
+  void aMessageReturnsWithTheRouteThatItHad() {
+    text("queue create lost");
+    text("exchange bind amq.direct --queue lost --routing-key dead");
+    text(
+        "queue create paid --max-length 0 --dead-letters exchange:amq.direct --dead-letter-routing-key dead");
+    text("produce paid -H funes-exchange=events -H funes-routing-key=order.paid 1");
+    awaitReady("lost", 1);
+    text("queue alter paid --max-length unlimited");
+
+    text("queue redrive lost --to-source");
+
+    assertThat(text("queue consume paid -n 1 -f %h"))
+        .isEqualTo("funes-exchange=events,funes-routing-key=order.paid");
+  }
+
+  @Test
   void thoseThatDieAgainAreSentBackOnce() {
     text("queue create graves -p 3");
     text("queue create poison --max-length 0 --dead-letters queue:graves");

@@ -1,5 +1,7 @@
 package dev.funes.gateway.forward;
 
+import dev.funes.broker.DeathHistory;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.proto.v1.Author;
@@ -45,7 +47,7 @@ record QueueTransfers(ForwardContext node, Queue source) {
   /** A message starts a new life: with its history, it could not die in the same queues again. */
   CompletableFuture<Void> append(
       Author author, String transferId, Delivery delivery, Queue destination) {
-    Message message = Message.of(delivery.getRecord(), source.getName());
+    Message message = withRouteTo(destination, Message.of(delivery.getRecord(), source.getName()));
     List<Header> headers =
         new ArrayList<>(
             DeadMessage.isRouted(delivery.getRecord())
@@ -61,6 +63,25 @@ record QueueTransfers(ForwardContext node, Queue source) {
             message.value(),
             headers,
             TransferIds.ofMove(destination, transferId, delivery.getReceipt()));
+  }
+
+  /** Restores the exchange and routing key of a dead letter that returns to its queue. */
+  private static Message withRouteTo(Queue destination, Message message) {
+    return DeathHistory.of(message.headers()).deaths().stream()
+        .filter(
+            death ->
+                death.queue().equals(DeclaredQueue.of(destination).name())
+                    && !death.routingKeys().isEmpty())
+        .findFirst()
+        .map(
+            death ->
+                new Message(
+                    death.exchange(),
+                    death.routingKeys().getFirst(),
+                    message.key(),
+                    message.value(),
+                    message.headers()))
+        .orElse(message);
   }
 
   /** Returns false if a settlement may not have taken effect. */
