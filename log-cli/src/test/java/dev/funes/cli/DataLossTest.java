@@ -129,7 +129,28 @@ class DataLossTest {
             "- subscription x -> queue subscribed", "- queue subscribed", "- topic app-changelog");
     apply("exclude: {topic: [a]}", "--yes").failedWith(ExitCode.USAGE, "topic");
     apply("{queues: [], exclude: {topics: reply.1}}", "--prune --yes")
-        .failedWith(ExitCode.USAGE, "would also delete topic reply.1");
+        .failedWith(ExitCode.USAGE, "would also delete topic reply.1, which is excluded");
+  }
+
+  @Test
+  void subjectsNamedAfterATopicArePrunedOnlyWithIt() {
+    apply(
+            """
+        topics: [{name: t}]
+        schemas:
+          - {subject: t-key, versions: [{type: avro, schema: '"long"'}]}
+          - {subject: t-value, versions: [{type: avro, schema: '"long"'}]}
+        """,
+            "--yes")
+        .succeeded();
+
+    assertThat(
+            apply("{topics: [], schemas: [], exclude: {topics: t}}", "--prune --yes")
+                .succeeded()
+                .text())
+        .doesNotContain("- schema");
+    assertThat(apply("{topics: [], schemas: []}", "--prune --yes").succeeded().lines())
+        .contains("- schema t-key", "- schema t-value");
   }
 
   @Test

@@ -38,7 +38,11 @@ public enum RecordPart {
   }
 
   String subjectName(Topic topic) {
-    return topic.name() + "-" + word;
+    return subjectName(topic.name());
+  }
+
+  public String subjectName(String topic) {
+    return topic + "-" + word;
   }
 
   boolean isFramed(Topic topic) {

@@ -2,6 +2,7 @@ package dev.funes.server.definitions;
 
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.schema.RecordPart;
 import dev.funes.broker.schema.RegistryDraft;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
@@ -18,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -222,21 +222,27 @@ final class TopicSection extends Section<TopicDefinition> {
     if (topic != null && isOwned(topic) && !isUsed(name)) {
       if (isListed(name) || excludes(name)) {
         throw Plan.invalid(
-            "this would also delete topic %s, which is in the file but was created for a queue or exchange"
-                .formatted(name));
+            "this would also delete topic %s, which is %s but was created for a queue or exchange"
+                .formatted(name, isListed(name) ? "in the file" : "excluded"));
       }
       deleted.add(name);
     }
   }
 
+  /** The subjects of the topics that remain, including those that are only named after them. */
   Set<String> subjectsInUse() {
-    return Stream.concat(
-            defined.values().stream().map(TopicDefinition::configs),
-            cluster.view().topics().stream()
-                .filter(each -> !defined.containsKey(each.name()) && !deleted.contains(each.name()))
-                .map(Topic::configs))
-        .map(configs -> configs.getOrDefault(TopicDefinition.SUBJECT, ""))
-        .collect(Collectors.toSet());
+    Map<String, Map<String, String>> remaining = new HashMap<>();
+    cluster.view().topics().forEach(topic -> remaining.put(topic.name(), topic.configs()));
+    remaining.keySet().removeAll(deleted);
+    defined.forEach((name, topic) -> remaining.put(name, topic.configs()));
+    Set<String> subjects = new HashSet<>();
+    remaining.forEach(
+        (name, configs) -> {
+          subjects.add(RecordPart.KEY.subjectName(name));
+          subjects.add(
+              configs.getOrDefault(TopicDefinition.SUBJECT, RecordPart.VALUE.subjectName(name)));
+        });
+    return subjects;
   }
 
   static boolean isInternal(String name) {
