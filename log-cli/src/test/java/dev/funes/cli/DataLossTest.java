@@ -8,6 +8,8 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -184,6 +186,45 @@ class DataLossTest {
     await()
         .atMost(Duration.ofMinutes(1))
         .until(() -> run("queue purge q --dry-run").text().contains("1 message would be purged"));
+  }
+
+  @Test
+  void deadLettersThatAnExchangeMayNotRouteAreALoss() {
+    apply(
+            """
+        queues: [{name: q, max-length: 2}, {name: parked}]
+        exchanges: [{name: x, type: direct}]
+        bindings: [{exchange: x, queue: parked, routing-key: dead}]
+        """,
+            "--yes")
+        .succeeded();
+    write("q");
+    awaitRecords("queue dead-letters q", 1);
+
+    String alter = "queue alter q --max-length 0 --dead-letters exchange:x";
+    assertThat(refused(run(alter)).err())
+        .contains("up to 1 message would be dropped", "up to 2 messages would be dropped");
+    assertThat(run(alter + " --dead-letter-routing-key dead --dry-run").text())
+        .contains("no records would be deleted");
+
+    String file =
+        """
+        queues: [{name: q, max-length: 0, dead-letters: 'exchange:y'}]
+        exchanges: [{name: y, type: topic}]
+        bindings:
+        """
+            + IntStream.range(0, 50)
+                .mapToObj("- {exchange: y, queue: parked, routing-key: other%d}\n"::formatted)
+                .collect(Collectors.joining());
+    refused(apply(file, "--yes"));
+    apply(file + "- {exchange: y, queue: parked, routing-key: '#'}", "--yes").succeeded();
+    awaitRecords("queue peek parked", 3);
+  }
+
+  private void awaitRecords(String command, int count) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(() -> assertThat(run(command + " -f json").lines()).hasSize(count));
   }
 
   private static Cli.Result refused(Cli.Result result) {

@@ -31,6 +31,10 @@ public final class ReferenceGraph {
   /** The routing key is null if each message has its own. */
   private record Route(CatalogKey target, @Nullable String routingKey) {}
 
+  private interface BindingTest {
+    boolean matches(Exchange exchange, StoredBinding stored, @Nullable String routingKey);
+  }
+
   private final Map<CatalogKey, Queue> queues = new TreeMap<>();
   private final Map<CatalogKey, Exchange> exchanges = new TreeMap<>();
 
@@ -91,6 +95,14 @@ public final class ReferenceGraph {
           }
         });
     return List.copyOf(broken);
+  }
+
+  /** True if the queue sends its dead letters to an exchange that may not route all of them. */
+  public boolean mayDropDeadLetters(Queue queue) {
+    return queue.getSettings().getDeadLetters().getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
+        && deadLetters(queue)
+            .map(route -> ends(route, removed, 1, ReferenceGraph::alwaysMatches).isEmpty())
+            .orElse(true);
   }
 
   /**
@@ -162,6 +174,11 @@ public final class ReferenceGraph {
 
   /** Returns some of the queues that a route can lead to. */
   private Set<CatalogKey> ends(Route route, Set<CatalogKey> without, int endsMax) {
+    return ends(route, without, endsMax, ReferenceGraph::mayMatch);
+  }
+
+  private Set<CatalogKey> ends(
+      Route route, Set<CatalogKey> without, int endsMax, BindingTest test) {
     Set<CatalogKey> ends = new HashSet<>();
     Set<CatalogKey> seen = new HashSet<>();
     Deque<CatalogKey> pending = new ArrayDeque<>(List.of(route.target()));
@@ -173,7 +190,7 @@ public final class ReferenceGraph {
       Exchange exchange = exchanges.get(key);
       if (exchange != null) {
         bindingsFrom(key, without)
-            .filter(each -> mayMatch(exchange, each, route.routingKey()))
+            .filter(each -> test.matches(exchange, each, route.routingKey()))
             .forEach(each -> pending.add(ExchangeEntries.destination(each.getBinding())));
         alternate(exchange).ifPresent(pending::add);
       } else if (queues.containsKey(key)) {
@@ -205,6 +222,24 @@ public final class ReferenceGraph {
             : (routingKey + ".").startsWith(parts[0]);
       }
       default -> true;
+    };
+  }
+
+  /** Of the patterns, only {@code #} and those that end in it are evaluated. */
+  private static boolean alwaysMatches(
+      Exchange exchange, StoredBinding stored, @Nullable String routingKey) {
+    String bound = stored.getBinding().getRoutingKey();
+    return switch (exchange.getType()) {
+      case EXCHANGE_TYPE_FANOUT, EXCHANGE_TYPE_CONSISTENT_HASH ->
+          stored.getSubscriber().getFilterPolicy().isEmpty();
+      case EXCHANGE_TYPE_DIRECT -> bound.equals(routingKey);
+      case EXCHANGE_TYPE_TOPIC ->
+          bound.equals("#")
+              || bound.equals(routingKey)
+              || (routingKey != null
+                  && bound.endsWith(".#")
+                  && (routingKey + ".").startsWith(bound.substring(0, bound.length() - 1)));
+      default -> false;
     };
   }
 

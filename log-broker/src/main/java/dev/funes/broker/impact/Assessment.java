@@ -8,7 +8,10 @@ import dev.funes.proto.v1.AffectedResource;
 import dev.funes.proto.v1.AssessChangesResponse;
 import dev.funes.proto.v1.DescribeGroupResponse;
 import dev.funes.proto.v1.GroupPartition;
+import dev.funes.proto.v1.Queue;
 import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the response to one request. Not thread-safe. */
 final class Assessment {
@@ -29,12 +32,16 @@ final class Assessment {
     this.report = new ImpactReport(new VisibleNames(call.sources.authorizer(), call.caller, graph));
   }
 
-  AssessChangesResponse run() {
+  AssessChangesResponse run(@Nullable Predicate<Queue> mayDropDeadLetters) {
     addReferences();
     addRejection();
     changes.deletedGroups.values().forEach(this::addGroup);
     try {
-      new QueueLosses(changes, report).find(call);
+      new QueueLosses(
+              changes,
+              report,
+              mayDropDeadLetters == null ? graph::mayDropDeadLetters : mayDropDeadLetters)
+          .find(call);
       List<TopicLosses.Loss> losses = new TopicLosses(call, changes, report).find(forecasts);
       new TopicReaders(call, changes, report).addTo(losses);
     } catch (BrokerException e) {

@@ -8,12 +8,15 @@ import dev.funes.proto.v1.AssessChangesRequest;
 import dev.funes.proto.v1.AssessChangesResponse;
 import dev.funes.proto.v1.ForecastRetentionRequest;
 import dev.funes.proto.v1.ForecastRetentionResponse;
+import dev.funes.proto.v1.Queue;
 import dev.funes.replication.data.RetentionFloor;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Admits assessments, and runs each on a virtual thread. Thread-safe. */
 public final class ImpactOperations implements ImpactApi {
@@ -37,7 +40,9 @@ public final class ImpactOperations implements ImpactApi {
 
   @Override
   public CompletableFuture<AssessChangesResponse> assess(
-      RequestContext context, AssessChangesRequest request) {
+      RequestContext context,
+      AssessChangesRequest request,
+      @Nullable Predicate<Queue> mayDropDeadLetters) {
     if (request.getChangesCount() > CHANGES_MAX) {
       throw new BrokerException(
           BrokerErrors.invalid("changes", "changes must have at most " + CHANGES_MAX + " entries"));
@@ -49,7 +54,7 @@ public final class ImpactOperations implements ImpactApi {
         .authorizer()
         .ready(context)
         .thenCompose(_ -> sources.catalog().sync())
-        .thenCompose(_ -> start(context, request));
+        .thenCompose(_ -> start(context, request, mayDropDeadLetters));
   }
 
   @Override
@@ -58,7 +63,9 @@ public final class ImpactOperations implements ImpactApi {
   }
 
   private CompletableFuture<AssessChangesResponse> start(
-      RequestContext context, AssessChangesRequest request) {
+      RequestContext context,
+      AssessChangesRequest request,
+      @Nullable Predicate<Queue> mayDropDeadLetters) {
     if (!slots.tryAcquire()) {
       throw new BrokerException(
           BrokerErrors.retry(
@@ -69,7 +76,7 @@ public final class ImpactOperations implements ImpactApi {
             () -> {
               ImpactCall call = new ImpactCall(sources, context);
               return new Assessment(call, new ChangeSet(call, request.getChangesList()), forecasts)
-                  .run();
+                  .run(mayDropDeadLetters);
             },
             Thread.ofVirtual().name("funes-impact")::start)
         .whenComplete((_, _) -> slots.release());

@@ -15,6 +15,7 @@ enum LossCause {
   COMPACTION("would be deleted by compaction, which keeps the last of each key"),
   TTL("would expire and be discarded"),
   LENGTH_LIMIT("would exceed the length limit and be discarded"),
+  UNROUTABLE("would be dropped unless a binding of the dead-letter exchange matches"),
   FILTER("would be skipped by the new filter");
 
   private final String phrase;

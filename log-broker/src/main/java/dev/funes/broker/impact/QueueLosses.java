@@ -7,10 +7,11 @@ import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueueSettings;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the messages that deleted, purged and altered queues would never deliver. */
-record QueueLosses(ChangeSet changes, ImpactReport report) {
+record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayDropDeadLetters) {
   void find(ImpactCall call) {
     Stream<Queue> queues =
         call.sources.queueLookup().all().values().stream()
@@ -54,6 +55,9 @@ record QueueLosses(ChangeSet changes, ImpactReport report) {
   private void addAltered(DescribeQueueResponse state, QueueSettings before, QueueSettings after) {
     QueueFigures figures = state.getSummary().getFigures();
     boolean discards = after.getDeadLetters().getAction() == DeadLetterPolicy.Action.DISCARD;
+    if (hasNewRoute(before, after) && figures.getDead() > 0 && mayBeUnroutable(state)) {
+      lose(state, LossCause.UNROUTABLE, figures.getDead(), true);
+    }
     if (hasNewFilter(before, after)) {
       lose(state, LossCause.FILTER, waiting(figures), true);
     }
@@ -93,6 +97,8 @@ record QueueLosses(ChangeSet changes, ImpactReport report) {
       boolean discards) {
     if (discards) {
       lose(state, cause, count, upperBound);
+    } else if (count > 0 && mayBeUnroutable(state)) {
+      lose(state, LossCause.UNROUTABLE, count, true);
     } else if (count > 0) {
       report.note(
           report.names.queue(state.getSummary().getQueue()),
@@ -122,12 +128,24 @@ record QueueLosses(ChangeSet changes, ImpactReport report) {
     QueueSettings before = queue.getSettings();
     QueueSettings after = settingsAfter(queue);
     return hasNewFilter(before, after)
+        || hasNewRoute(before, after)
         || dropsMore(before, after)
         || OptionalLimits.isLower(after.getTtlMillis(), before.getTtlMillis());
   }
 
   private QueueSettings settingsAfter(Queue queue) {
     return changes.alteredQueues.getOrDefault(queue.getName(), queue).getSettings();
+  }
+
+  private boolean mayBeUnroutable(DescribeQueueResponse state) {
+    Queue queue = state.getSummary().getQueue();
+    return mayDropDeadLetters.test(changes.alteredQueues.getOrDefault(queue.getName(), queue));
+  }
+
+  /** The dead letters that a queue has kept are forwarded to its new target at once. */
+  private static boolean hasNewRoute(QueueSettings before, QueueSettings after) {
+    return after.getDeadLetters().getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
+        && !after.getDeadLetters().equals(before.getDeadLetters());
   }
 
   private static boolean hasNewFilter(QueueSettings before, QueueSettings after) {

@@ -7,6 +7,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.Reference;
+import dev.funes.broker.dependants.ReferenceGraph;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.proto.v1.AffectedReference;
 import dev.funes.proto.v1.ApplyDefinitionsResponse;
@@ -38,6 +39,8 @@ final class Plan {
     QUEUES,
     SETTINGS,
     BINDINGS,
+    /** After the bindings, because a queue may forward dead letters as soon as it is altered. */
+    DEAD_LETTER_EXCHANGES,
     UNBINDINGS,
     QUEUE_DELETIONS,
     QUEUE_DELETIONS_WITH_TOPICS,
@@ -57,6 +60,7 @@ final class Plan {
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<Step> steps = new ArrayList<>();
   private final AssessChangesRequest.Builder assessed = AssessChangesRequest.newBuilder();
+  private ReferenceGraph routes = new ReferenceGraph();
   private String place = "";
 
   Plan(String file) {
@@ -95,6 +99,11 @@ final class Plan {
     steps.add(new Step(phase, place, () -> ClusterAccess.await(call)));
   }
 
+  /** Sets the exchanges and bindings with which the impact is computed. */
+  void routeWith(ReferenceGraph graph) {
+    routes = graph;
+  }
+
   /** Adds a change to those whose impact is computed. */
   void assess(AssessedChange.Builder change) {
     assessed.addChanges(change);
@@ -107,7 +116,11 @@ final class Plan {
   AssessChangesResponse impact(Broker broker, RequestContext context) {
     var impact = AssessChangesResponse.newBuilder();
     ClusterAccess.await(
-        () -> broker.impact().assess(context, assessed.build()).thenAccept(impact::mergeFrom));
+        () ->
+            broker
+                .impact()
+                .assess(context, assessed.build(), routes::mayDropDeadLetters)
+                .thenAccept(impact::mergeFrom));
     List<AffectedReference> bindings =
         impact.getReferencesList().stream()
             .filter(each -> each.getRelation().equals(Reference.Relation.BINDING.label()))

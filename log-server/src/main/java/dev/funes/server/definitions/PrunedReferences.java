@@ -20,7 +20,8 @@ record PrunedReferences(
     QueueSection queues,
     BindingSection bindings,
     SubscriptionSection subscriptions) {
-  void check() {
+  /** Returns the references as the file would leave them. */
+  ReferenceGraph graph() {
     ReferenceGraph graph = ReferenceGraph.of(cluster.catalog(), cluster.broker().queueLookup());
     queues.listed().forEach(each -> graph.put(each.queue()));
     exchanges.listed().forEach(each -> graph.put(each.exchange()));
@@ -36,6 +37,11 @@ record PrunedReferences(
             subscriptions.pruned().map(PrunedReferences::stored))
         .forEach(each -> graph.remove(ExchangeEntries.key(each)));
 
+    return graph;
+  }
+
+  void check() {
+    ReferenceGraph graph = graph();
     VisibleNames names = new VisibleNames(cluster.broker().authorizer(), cluster.context(), graph);
     for (Reference reference : graph.broken()) {
       // A binding is deleted with its destination.

@@ -181,6 +181,7 @@ final class QueueSection extends Section<QueueDefinition> {
     if (forwardsToQueue(queue)) { // The target may not exist yet, and targets may form a cycle.
       request.getSettingsBuilder().clearDeadLetters().clearOverflow();
       addAlteration(
+          value,
           AlterQueueRequest.newBuilder()
               .setName(id(value))
               .setSettings(queue.getSettings())
@@ -220,7 +221,7 @@ final class QueueSection extends Section<QueueDefinition> {
         checkTarget(after);
       }
       plan.assess(AssessedChange.newBuilder().setAlterQueue(request));
-      addAlteration(request.build());
+      addAlteration(after, request.build());
     }
     if (before.storage() != null && after.storage() != null) {
       new TopicSteps(cluster, plan).alter(before.storage(), after.storage(), Plan.Phase.SETTINGS);
@@ -319,9 +320,13 @@ final class QueueSection extends Section<QueueDefinition> {
     cluster.require(Operation.READ, Resource.topic(queue.getTopic()));
   }
 
-  private void addAlteration(AlterQueueRequest request) {
+  private void addAlteration(QueueDefinition after, AlterQueueRequest request) {
     plan.step(
-        Plan.Phase.SETTINGS, () -> cluster.broker().queues().alter(cluster.context(), request));
+        after.queue().getSettings().getDeadLetters().getAction()
+                == DeadLetterPolicy.Action.TO_EXCHANGE
+            ? Plan.Phase.DEAD_LETTER_EXCHANGES
+            : Plan.Phase.SETTINGS,
+        () -> cluster.broker().queues().alter(cluster.context(), request));
   }
 
   private Stream<QueueDefinition> existing(Queue queue) {

@@ -75,10 +75,7 @@ final class Sections {
     planLists();
     lists.reversed().forEach(Section::prune);
     if (prune) {
-      plan.at(
-          0,
-          "pruning",
-          new PrunedReferences(cluster, exchanges, queues, bindings, subscriptions)::check);
+      plan.at(0, "pruning", references()::check);
     }
     if (prune && file.has(SchemaSection.KEY)) {
       schemas.prune(topics.subjectsInUse(), subjects);
@@ -90,5 +87,10 @@ final class Sections {
   private void planLists() {
     lists.forEach(Section::plan);
     new MissingTargets(cluster, plan, exchanges, queues).report();
+    plan.routeWith(references().graph());
+  }
+
+  private PrunedReferences references() {
+    return new PrunedReferences(cluster, exchanges, queues, bindings, subscriptions);
   }
 }

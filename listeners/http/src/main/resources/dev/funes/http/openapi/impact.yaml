@@ -69,7 +69,7 @@ components:
       required: [resource, cause, records, upperBound, sideEffect, unread, description]
       properties:
         resource: {$ref: "#/components/schemas/AffectedResource"}
-        cause: {type: string, description: "deletion, trim, purge, retention, expiry, compaction, ttl, length-limit or filter."}
+        cause: {type: string, description: "deletion, trim, purge, retention, expiry, compaction, ttl, length-limit, unroutable or filter."}
         records: {type: integer, format: int64}
         upperBound: {type: boolean}
         sideEffect: {type: boolean, description: "False for a deletion, a trim and a purge."}
