@@ -44,6 +44,9 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
 
   private static final long FULL_RETRY_NANOS_PER_RECORD = TimeUnit.MICROSECONDS.toNanos(200);
 
+  /** How long a target that was missing has to get its bindings: the time limit of an apply. */
+  private static final long BINDING_WAIT_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   private final DeadLetterTargets targets;
   private final ForwardContext node;
   private final ForwardMeters meters;
@@ -58,6 +61,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   private long keptBelow;
 
   private long keptSinceNanos = System.nanoTime();
+  private long bindingDeadlineNanos = System.nanoTime();
   private long keptForFullTarget;
   private boolean hasWarned;
   private boolean hasReported;
@@ -147,12 +151,13 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     if (source == null || !hasTarget(source)) {
       return;
     }
+    boolean awaitsBinding = System.nanoTime() - bindingDeadlineNanos < 0;
     List<CompletableFuture<DeadLetterResult>> results =
         letters.stream()
             .map(
                 letter ->
                     letter.hasRecord()
-                        ? targets.forward(source, letter)
+                        ? targets.forward(source, letter, awaitsBinding)
                         : completedFuture(DeadLetterResult.LOST))
             .toList();
     Map<DiscardReason, List<QueuePosition>> done = new EnumMap<>(DiscardReason.class);
@@ -210,7 +215,10 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
       return false;
     }
     Optional<String> problem = await(targets.problem(source));
-    problem.ifPresent(cause -> warn(source, cause));
+    if (problem.isPresent()) {
+      bindingDeadlineNanos = System.nanoTime() + BINDING_WAIT_NANOS;
+      warn(source, problem.get());
+    }
     return problem.isEmpty();
   }
 

@@ -6,6 +6,7 @@ import dev.funes.broker.InternalNames;
 import dev.funes.broker.PlainRecords;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.exchange.DeadLetterNames.ClientName;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
@@ -68,8 +69,13 @@ final class DeadLetterTargets implements OverflowTarget {
                             .getMessage()));
   }
 
-  /** Publishes a dead letter that has its record. Calls keep their order. */
-  CompletableFuture<DeadLetterResult> forward(DeclaredQueue source, DeadLetter letter) {
+  /**
+   * Publishes a dead letter that has its record. Calls keep their order.
+   *
+   * @param awaitsBinding true to fail with INVALID rather than drop one that no queue would get
+   */
+  CompletableFuture<DeadLetterResult> forward(
+      DeclaredQueue source, DeadLetter letter, boolean awaitsBinding) {
     return Futures.call(
         () -> {
           Author author = source.queue().getDeadLetterAuthor();
@@ -78,7 +84,8 @@ final class DeadLetterTargets implements OverflowTarget {
           DeadLetterPolicy policy = policy(source);
           ClientName name = source.deadLetterExchange(node.routes().catalog()).orElse(null);
           if (name != null) {
-            return publish(author, name, dead.to(name.name(), policy), dead.cycles());
+            return publish(
+                author, name, dead.to(name.name(), policy), dead.cycles(), awaitsBinding);
           }
           Queue target = node.broker().queueLookup().byName(policy.getTarget());
           if (target == null) {
@@ -112,7 +119,7 @@ final class DeadLetterTargets implements OverflowTarget {
             problem ->
                 problem.isPresent()
                     ? completedFuture(false)
-                    : forward(source, letter)
+                    : forward(source, letter, false)
                         .thenApply(result -> result == DeadLetterResult.FORWARDED))
         .exceptionally(
             failure -> {
@@ -134,10 +141,18 @@ final class DeadLetterTargets implements OverflowTarget {
   }
 
   private CompletableFuture<DeadLetterResult> publish(
-      Author author, ClientName exchange, Message message, Set<String> cycles) {
+      Author author,
+      ClientName exchange,
+      Message message,
+      Set<String> cycles,
+      boolean awaitsBinding) {
     Set<String> skipped = new HashSet<>();
     Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
     RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
+    if (awaitsBinding && reachesNobody(exchange, targets)) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID, "no binding of the new exchange matches them yet");
+    }
     targets.queues().keySet().removeIf(skip);
     targets.notified().removeIf(each -> skip.test(each.queue()));
     return node.dispatcher()
@@ -148,6 +163,20 @@ final class DeadLetterTargets implements OverflowTarget {
                 routed
                     ? DeadLetterResult.FORWARDED
                     : skipped.isEmpty() ? DeadLetterResult.UNROUTABLE : DeadLetterResult.CYCLE);
+  }
+
+  private boolean reachesNobody(ClientName exchange, RouteTargets targets) {
+    var topic =
+        node.broker()
+            .view()
+            .topic(ResourceNames.exchangeTopic(exchange.virtualHost(), exchange.name()));
+    return targets.isEmpty()
+        && targets.refusals().isEmpty()
+        && !targets.hasReaders()
+        && targets.sessionTopic() == null
+        && (topic == null
+            || node.broker().queueLookup().ofTopic(topic.topicId()).stream()
+                .allMatch(Queue::getInternal));
   }
 
   private CompletableFuture<DeadLetterResult> append(

@@ -32,6 +32,7 @@ import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.OpenConsumer;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueueSettings;
@@ -157,13 +158,30 @@ class ForwardingTest {
     client.queue("orphan", deadLetters(OptionalLong.of(1), "late", null));
     client.publish("", "orphan", "kept");
     await(() -> assertThat(figures("orphan").getDead()).isEqualTo(1));
+    awaitProblem("orphan", "no exchange");
 
     client.exchange("late", EXCHANGE_TYPE_FANOUT, false);
 
-    // Nothing is bound, so the message ends in the exchange's topic only.
-    await(() -> assertThat(figures("orphan").getDead()).isZero());
+    awaitProblem("orphan", "no binding");
+    assertThat(figures("orphan").getDead()).isEqualTo(1);
     create(CreateQueueRequest.newBuilder().setName("late.reader").setTopic("exchange.late"));
     assertThat(text(client.consume("late.reader").next())).isEqualTo("kept");
+    await(() -> assertThat(figures("orphan").getDead()).isZero());
+  }
+
+  private void awaitProblem(String queue, String text) {
+    var request = DescribeQueueRequest.newBuilder().setName(queue).build();
+    await(
+        () ->
+            assertThat(
+                    client
+                        .broker
+                        .queues()
+                        .describe(client.context, request)
+                        .join()
+                        .getPartitions(0)
+                        .toString())
+                .contains(text));
   }
 
   @Test
