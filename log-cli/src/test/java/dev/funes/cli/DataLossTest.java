@@ -129,6 +129,8 @@ class DataLossTest {
         .filteredOn(line -> line.startsWith("-"))
         .containsExactly(
             "- subscription x -> queue subscribed", "- queue subscribed", "- topic app-changelog");
+    apply("exclude:\n  topics: a, b", "--yes").failedWith(ExitCode.USAGE, "write a list");
+    apply("exclude: {topics: [*-changelog]}", "--yes").failedWith(ExitCode.USAGE, "in quotes");
     apply("exclude: {topic: [a]}", "--yes").failedWith(ExitCode.USAGE, "topic");
     apply("{queues: [], exclude: {topics: reply.1}}", "--prune --yes")
         .failedWith(ExitCode.USAGE, "would also delete topic reply.1, which is excluded");

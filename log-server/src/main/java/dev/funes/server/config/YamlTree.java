@@ -125,7 +125,7 @@ final class YamlTree {
     if (anchored == null) {
       throw problem(
           line,
-          "the alias *%s needs a complete value marked &%s before it"
+          "the alias *%s needs a complete value marked &%s before it; put text that starts with * in quotes"
               .formatted(visible(name), visible(name)));
     }
     count(line, depth + anchored.levels(), anchored.values(), anchored.chars());

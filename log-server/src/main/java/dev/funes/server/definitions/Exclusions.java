@@ -1,6 +1,7 @@
 package dev.funes.server.definitions;
 
 import dev.funes.server.config.ConfigSection;
+import dev.funes.server.config.YamlValue;
 import java.util.List;
 
 /** The names of one section that a file excludes from pruning. A star stands for any text. */
@@ -26,6 +27,12 @@ final class Exclusions {
       throw exclude.problem(
           section,
           "must have at most %d patterns of %d characters".formatted(PATTERNS_MAX, LENGTH_MAX));
+    }
+    if (patterns.size() == 1
+        && patterns.getFirst().matches("(?s).*[,;\\s].*")
+        && exclude.value(section) instanceof YamlValue.Scalar) {
+      throw exclude.problem(
+          section, "looks like several patterns; write a list, such as ['a', 'b']");
     }
     return new Exclusions(patterns);
   }
