@@ -32,7 +32,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.grpc.ServerInterceptors;
 import io.grpc.netty.NettyServerBuilder;
-import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -90,7 +89,7 @@ public final class GrpcListener implements Listener {
             .addTransportFilter(ClientConnection.filter(broker, newPeers))
             .intercept(new CallGate(broker, context.executor()))
             .addService(parsing.checking(health.service()))
-            .addService(ProtoReflectionServiceV1.newInstance())
+            .addService(ReflectionService.create())
             .addService(new DiskService(replica, unary))
             .addService(new NodeReportService(broker.topology(), unary))
             .addService(advertised);
