@@ -173,7 +173,8 @@ class ClusterCommandsTest {
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
         .endsWith("the cluster is already at feature level 10\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
-        .startsWith("{\"done\":false,\"previousFeatureLevel\":10,\"featureLevel\":10,\"nodeList\":[")
+        .startsWith(
+            "{\"done\":false,\"previousFeatureLevel\":10,\"featureLevel\":10,\"nodeList\":[")
         .contains("\"supportedFeatureLevel\":10");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
