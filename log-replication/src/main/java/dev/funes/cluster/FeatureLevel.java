@@ -108,8 +108,11 @@ public final class FeatureLevel {
   /** Adds leases that do not count as deliveries when they expire. */
   public static final int TRANSFER_LEASES = 10;
 
+  /** Adds Raft entries that carry the records of several appends once. */
+  public static final int SHARED_RECORDS = 11;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = COPIED_AGES;
+  public static final int SUPPORTED = SHARED_RECORDS;
 
   private FeatureLevel() {}
 
