@@ -71,6 +71,15 @@ public interface GatewayClient {
   CompletableFuture<PublishResult> publishAndLocate(Message message, List<String> moreRoutingKeys);
 
   /**
+   * Stores a message that has waited in another broker in one stored queue, even if that is full.
+   * The message keeps its exchange and routing keys, but is not routed by them. Requires ALTER on
+   * the cluster, because nothing verifies its origin. Otherwise like {@link #publish}.
+   *
+   * @return true; it fails with NOT_FOUND if there is no such queue
+   */
+  CompletableFuture<Boolean> importMessage(String queue, Message message);
+
+  /**
    * Completes when the client may publish more, within the limits on bytes in flight and its
    * produce quota. Call it after {@link #publish}, and read nothing until it is done, which it
    * usually is at once. Never fails.

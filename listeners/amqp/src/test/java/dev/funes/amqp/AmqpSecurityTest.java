@@ -125,6 +125,26 @@ class AmqpSecurityTest {
   }
 
   @Test
+  void aCutoverShovelNeedsAlterOnTheClusterAndWriteOnTheQueue() throws Exception {
+    Channel root = channel("admin");
+    String queue = queue(root);
+    var moved = CutoverShovelTest.shovelled(queue, Map.of()).userId("anna").build();
+    allow("writer", Operation.WRITE, ResourceType.TOPIC, queue);
+    allow("mover", Operation.ALTER, ResourceType.CLUSTER, "*");
+    for (String user : List.of("writer", "mover")) {
+      Channel denied = channel(user);
+      assertThat(error(denied, () -> denied.basicPublish("", queue, moved, new byte[1])))
+          .startsWith("channel 403");
+    }
+    assertThat(ready(root, queue)).isZero();
+
+    allow("mover", Operation.WRITE, ResourceType.TOPIC, queue);
+    channel("mover").basicPublish("orders", "new", moved, new byte[1]);
+
+    assertThat(get(root, queue).getProps().getUserId()).isEqualTo("anna");
+  }
+
+  @Test
   void rulesForMqttTopicsApplyToTheKeysOfAmqTopic() throws Exception {
     Channel root = channel("admin");
     String queue = queue(root);

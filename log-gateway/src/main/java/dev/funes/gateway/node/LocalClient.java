@@ -166,6 +166,11 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
+  public CompletableFuture<Boolean> importMessage(String queue, Message message) {
+    return closing ? isClosed() : Futures.call(() -> publisher.importMessage(queue, message));
+  }
+
+  @Override
   public CompletableFuture<Boolean> publishToEach(Message message) {
     return closing ? isClosed() : Futures.call(() -> publisher.publishToEach(message));
   }

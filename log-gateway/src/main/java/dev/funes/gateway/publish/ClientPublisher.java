@@ -124,7 +124,16 @@ public final class ClientPublisher {
         MessageDispatcher.Dispatched::located);
   }
 
-  private synchronized <T> CompletableFuture<T> publish(
+  /** See {@link dev.funes.gateway.GatewayClient#importMessage}. */
+  public CompletableFuture<Boolean> importMessage(String queue, Message message) {
+    PublishRecord record = dispatcher.record(message);
+    return inOrder(
+        record,
+        () -> importTargets(queue).thenApply(targets -> dispatchImport(record, targets)),
+        MessageDispatcher.Dispatched::committed);
+  }
+
+  private <T> CompletableFuture<T> publish(
       Message message,
       List<String> moreKeys,
       Author author,
@@ -132,20 +141,30 @@ public final class ClientPublisher {
       Function<MessageDispatcher.Dispatched, CompletableFuture<T>> result) {
     List<String> keys = keys(message, moreKeys);
     PublishRecord record = dispatcher.record(message);
-    long held = record.bytes() + MESSAGE_OVERHEAD_BYTES;
-    lastBytes = held;
-    pending.incrementAndGet();
-    quota.begin(held);
     ReplyAddress requester =
         message.exchange().isEmpty() && keys.size() == 1
             ? ReplyAddress.parse(message.routingKey())
             : null;
-    CompletableFuture<MessageDispatcher.Dispatched> dispatched =
-        requester != null
-            ? queued.thenCompose(_ -> reply(requester, message, record))
-            : queued
-                .thenCompose(_ -> route(message, keys, author))
-                .thenApply(targets -> dispatch(message, record, targets, acceptance));
+    return inOrder(
+        record,
+        () ->
+            requester != null
+                ? reply(requester, message, record)
+                : route(message, keys, author)
+                    .thenApply(targets -> dispatch(message, record, targets, acceptance)),
+        result);
+  }
+
+  /** Dispatches a record after the earlier ones, and charges it until it has a result. */
+  private synchronized <T> CompletableFuture<T> inOrder(
+      PublishRecord record,
+      Supplier<CompletableFuture<MessageDispatcher.Dispatched>> dispatch,
+      Function<MessageDispatcher.Dispatched, CompletableFuture<T>> result) {
+    long held = record.bytes() + MESSAGE_OVERHEAD_BYTES;
+    lastBytes = held;
+    pending.incrementAndGet();
+    quota.begin(held);
+    var dispatched = queued.thenCompose(_ -> dispatch.get());
     queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
     return dispatched
         .thenCompose(result)
@@ -211,6 +230,24 @@ public final class ClientPublisher {
     return byName && !caller.context().principal().isUnrestricted()
         ? found.thenCompose(targets -> authorizeQueues(keys, targets).thenApply(_ -> targets))
         : found;
+  }
+
+  private CompletableFuture<RouteTargets> importTargets(String queue) {
+    String resource = caller.queueResource(queue);
+    return caller
+        .require(Operation.ALTER, Resource.CLUSTER)
+        .thenCompose(_ -> routes.find(() -> dispatcher.authors().topicOf(resource)))
+        .thenApply(found -> found.orElseThrow(() -> caller.noQueue(queue)))
+        .thenCompose(
+            topic ->
+                caller
+                    .requireWriteToQueue(queue, topic.name())
+                    .thenApply(_ -> RouteTargets.ofImport(resource, topic)));
+  }
+
+  private MessageDispatcher.Dispatched dispatchImport(PublishRecord record, RouteTargets targets) {
+    return charge(
+        record, dispatcher.dispatch(listener(), sender, record, null, targets, AcceptanceRule.ALL));
   }
 
   private CompletableFuture<Void> authorizeExchange(String name, List<String> keys) {

@@ -157,10 +157,10 @@ final class MessageCopies {
     }
   }
 
-  /** The stored queues that get the copy now. */
+  /** The stored queues whose length limits apply to the copy now. */
   List<String> queuesOf(MessageCopy copy) {
     boolean isFallback = fallbacks.containsValue(copy) && !copies.contains(copy);
-    return isRoutedLater() || isFallback
+    return isRoutedLater() || isFallback || targets.ignoresLengthLimits()
         ? List.of()
         : queuesByTopic.getOrDefault(copy.topic().name(), List.of());
   }

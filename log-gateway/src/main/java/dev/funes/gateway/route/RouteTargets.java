@@ -39,6 +39,7 @@ public final class RouteTargets {
   private boolean reachesUrl;
   private boolean isOrdered;
   private boolean hasReaders;
+  private boolean ignoresLengthLimits;
   private @Nullable String sessionTopic;
   private final String router;
 
@@ -47,6 +48,18 @@ public final class RouteTargets {
    */
   public RouteTargets(String router) {
     this.router = router;
+  }
+
+  /** Returns the target of a message that its queue must take even if it is full. */
+  public static RouteTargets ofImport(String queue, Topic topic) {
+    RouteTargets targets = new RouteTargets("");
+    targets.queues.put(queue, topic);
+    targets.ignoresLengthLimits = true;
+    return targets;
+  }
+
+  public boolean ignoresLengthLimits() {
+    return ignoresLengthLimits;
   }
 
   public String router() {

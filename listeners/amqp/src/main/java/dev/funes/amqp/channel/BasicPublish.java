@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  * A valid {@code basic.publish}.
  *
  * @param returnable the message as it was sent; null unless it is mandatory
+ * @param importQueue the only queue that gets a message from a {@link CutoverShovel}; else null
  */
 record BasicPublish(
-    InboundAmqpMessage published, AmqpCommand.@Nullable Content returnable, int heapBytes) {
+    InboundAmqpMessage published,
+    AmqpCommand.@Nullable Content returnable,
+    int heapBytes,
+    @Nullable String importQueue) {
   /**
    * Validates a command.
    *
@@ -38,7 +42,10 @@ record BasicPublish(
               .formatted(bodyBytes, session.limits().recordBytesMax()));
     }
     Map<AmqpProperty, FieldValue> properties = content.header().properties();
-    checkUser(properties.get(AmqpProperty.USER_ID), session.user());
+    String importQueue = CutoverShovel.takeQueue(properties);
+    if (importQueue == null) {
+      checkUser(properties.get(AmqpProperty.USER_ID), session.user());
+    }
     FieldValue replyTo = properties.get(AmqpProperty.REPLY_TO);
     if (replyTo != null && replyTo.asString().equals(ChannelConsumers.REPLY_QUEUE)) {
       if (replyAddress == null) {
@@ -49,17 +56,22 @@ record BasicPublish(
     return new BasicPublish(
             InboundAmqpMessage.of(exchange, routingKey, properties, content.body()),
             flags.has(0) ? content : null,
-            command.heapBytes())
+            command.heapBytes(),
+            importQueue)
         .started(session);
   }
 
-  /** Starts the delay and the time to live, or starts them again. */
+  /**
+   * Starts the delay and the time to live, or starts them again. The delay of an imported message
+   * has passed.
+   */
   BasicPublish started(AmqpSession session) {
     boolean delays =
-        !session.ignoresDelay()
-            || session.gateway().isDelayedExchange(published.message().exchange());
+        importQueue == null
+            && (!session.ignoresDelay()
+                || session.gateway().isDelayedExchange(published.message().exchange()));
     return new BasicPublish(
-        published.startedAt(session.clock().millis(), delays), returnable, heapBytes);
+        published.startedAt(session.clock().millis(), delays), returnable, heapBytes, importQueue);
   }
 
   private static void checkUser(@Nullable FieldValue claimed, String user) {

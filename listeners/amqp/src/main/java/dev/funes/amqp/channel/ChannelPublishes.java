@@ -66,15 +66,10 @@ final class ChannelPublishes {
 
   /** Returns a future that completes when the channel may go on. */
   CompletableFuture<Void> send(BasicPublish publish) {
-    InboundAmqpMessage published = publish.published();
     Pending next =
         new Pending(
             usesConfirms() ? nextSequence++ : 0,
-            publish.returnable() == null
-                ? session.gateway().publish(published.message(), published.moreRoutingKeys())
-                : session
-                    .gateway()
-                    .publishMandatory(published.message(), published.moreRoutingKeys()),
+            store(publish),
             publish.returnable() == null ? null : publish);
     pending.add(next);
     heapBytes += next.heapBytes();
@@ -94,6 +89,16 @@ final class ChannelPublishes {
 
   long heapBytes() {
     return heapBytes;
+  }
+
+  private CompletableFuture<Boolean> store(BasicPublish publish) {
+    InboundAmqpMessage published = publish.published();
+    if (publish.importQueue() != null) {
+      return session.gateway().importMessage(publish.importQueue(), published.message());
+    }
+    return publish.returnable() == null
+        ? session.gateway().publish(published.message(), published.moreRoutingKeys())
+        : session.gateway().publishMandatory(published.message(), published.moreRoutingKeys());
   }
 
   private void watch(Pending first) {

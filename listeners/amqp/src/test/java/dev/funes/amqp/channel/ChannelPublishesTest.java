@@ -75,7 +75,7 @@ class ChannelPublishesTest {
   private void publish(int count) {
     InboundAmqpMessage message = InboundAmqpMessage.of("", "q", Map.of(), new byte[0]);
     for (int i = 0; i < count; i++) {
-      assertThat(publishes.send(new BasicPublish(message, null, 0))).isDone();
+      assertThat(publishes.send(new BasicPublish(message, null, 0, null))).isDone();
     }
   }
 
