@@ -18,6 +18,21 @@ public final class MessageHeaders {
   /** The exchange that the record was published to. Only records that were routed have it. */
   public static final String EXCHANGE = "funes-exchange";
 
+  /**
+   * Takes the place of {@link #EXCHANGE} in a record that waits in an exchange's topic until {@link
+   * #DELIVER_AT}. Only the gateway writes it.
+   */
+  public static final String SCHEDULED = "funes-scheduled";
+
+  /**
+   * Marks a delayed record that a producer wrote to {@code exchange.amq.topic}. Topic subscribers
+   * skip it, and get a copy when it is due.
+   */
+  public static final String DEFERRED = "funes-deferred";
+
+  /** The header in which AMQP and STOMP clients give a delay, in milliseconds. */
+  public static final String DELAY = "x-delay";
+
   /** The QoS with which topic subscribers get the record at most: 0, 1 or 2. The default is 1. */
   public static final String QOS = "funes-qos";
 
@@ -70,6 +85,11 @@ public final class MessageHeaders {
       }
     }
     return null;
+  }
+
+  /** Returns true if the record has the header {@link #SCHEDULED}. */
+  public static boolean isScheduled(List<Header> headers) {
+    return value(headers, SCHEDULED) != null;
   }
 
   /** Returns the {@link #DEDUP_ID}; null if it is missing or empty. */

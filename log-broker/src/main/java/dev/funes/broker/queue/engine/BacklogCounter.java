@@ -4,11 +4,12 @@ import dev.funes.record.LogRecord;
 
 /**
  * Counts the ready records of a partition for its length limits. Unread records count only if the
- * queue will deliver them at once, so they have to be read. Each is read once. Without a limit in
- * bytes, that happens only when the offsets alone suggest that the queue is too long.
+ * queue selects them and they are due, so they have to be read. Each is read once. Without a limit
+ * in bytes, that happens only when the offsets alone suggest that the queue is full.
  */
 final class BacklogCounter {
   private final QueuePartitionState state;
+  private final UnreadDelays delays = new UnreadDelays();
 
   /** The unread records before this offset have been counted. */
   private long countedTo;
@@ -21,22 +22,20 @@ final class BacklogCounter {
     this.state = state;
   }
 
-  /**
-   * The result must not depend on the time, because it is needed again when the record is passed.
-   */
-  static boolean counts(RecordRules rules, LogRecord selected) {
-    return rules.deliverAtMillis(selected) <= Math.max(0, selected.timestampMillis());
-  }
-
   void reset() {
     countedTo = 0;
     counted = 0;
     countedBytes = 0;
+    delays.clear();
   }
 
-  /** Records that the queue has read a record that {@link #counts}. */
-  void passed(long offset, RecordTraits traits) {
-    if (offset < countedTo) {
+  /**
+   * Records that the queue has read a record that it selects.
+   *
+   * @param readyMillis see {@link UnreadDelays#readyMillis}
+   */
+  void passed(long offset, RecordTraits traits, long readyMillis) {
+    if (offset < countedTo && !delays.remove(readyMillis, traits.valueBytes())) {
       counted--;
       countedBytes -= traits.valueBytes();
     }
@@ -52,11 +51,22 @@ final class BacklogCounter {
         : 0;
   }
 
-  /** Brings {@link #readyBytes} up to date. */
+  /** The unread records that are known not to be due. */
+  long unreadDelayed() {
+    return delays.records();
+  }
+
+  /** Brings {@link #readyBytes} and {@link #unreadDelayed} up to date. */
   void measure(QueueStep step) {
+    UnreadDelays.Total due = delays.takeReady(step.nowMillis());
+    counted += due.records();
+    countedBytes += due.bytes();
+    step.wakeAt(delays.nextMillis());
     measures = step.rules().limitsBytes();
     if (measures) {
       countBeyond(step, Long.MAX_VALUE);
+    } else if (step.rules().hasLengthLimit() && !step.rules().dropsHead()) {
+      var _ = exceeds(step, -1); // Publishers ask whether one more record fits.
     }
   }
 
@@ -91,11 +101,20 @@ final class BacklogCounter {
       if (record != null
           && state.isUnread(step, record)
           && !state.purged().tail().contains(found)
-          && counts(step.rules(), record)
           && QueueFilterCheck.wouldAdmit(step, state, record)) {
-        counted++;
-        countedBytes += step.rules().traits(record).valueBytes();
+        count(step, record);
       }
+    }
+  }
+
+  private void count(QueueStep step, LogRecord record) {
+    long bytes = step.rules().traits(record).valueBytes();
+    long readyMillis = UnreadDelays.readyMillis(step.rules(), record);
+    if (readyMillis > step.nowMillis() && delays.add(readyMillis, bytes)) {
+      step.wakeAt(readyMillis);
+    } else {
+      counted++;
+      countedBytes += bytes;
     }
   }
 }

@@ -89,8 +89,10 @@ final class FigureReader {
                 DropReason.REMOVED.label(),
                 progress.dropped().getOrDefault(DropReason.REMOVED, 0L) + trimmed);
       }
+      long delayed = Math.min(unread, snapshot.unreadDelayed());
       figures
-          .setReady(snapshot.readyBehind() + unread)
+          .setReady(snapshot.readyBehind() + unread - delayed)
+          .setDelayed(snapshot.delayed() + delayed)
           .setBehindTransaction(behind)
           .setRetainedBytes(bytesFrom(log, Math.max(start, snapshot.heldOffset())));
       if (figures.getReady() + figures.getLeased() > 0) {

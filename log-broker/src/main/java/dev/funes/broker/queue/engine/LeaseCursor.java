@@ -51,6 +51,10 @@ final class LeaseCursor {
     return backlog.readyBytes();
   }
 
+  long unreadDelayed() {
+    return backlog.unreadDelayed();
+  }
+
   /** A paused cursor reads and leases nothing. */
   void pause(boolean pause) {
     paused = pause;

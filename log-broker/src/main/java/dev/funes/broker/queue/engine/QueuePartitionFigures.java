@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param readyBehind the ready records before the next offset that have been read
  * @param scanned the unread records before the next offset
+ * @param unreadDelayed the unread records that a length limit has found not to be due
  * @param readyBytes 0 unless the queue has a limit in bytes
  * @param oldestOffset where the oldest ready or leased record is, if there is one
  * @param startOffset the lowest offset that is not settled
@@ -19,6 +20,7 @@ record QueuePartitionFigures(
     QueueProgress progress,
     long readyBehind,
     long scanned,
+    long unreadDelayed,
     long readyBytes,
     long firstUnread,
     long leased,
@@ -47,6 +49,7 @@ record QueuePartitionFigures(
         progress,
         state.readyBehind() - state.priorities().count(),
         state.priorities().count(),
+        state.cursor().unreadDelayed(),
         state.cursor().readyBytes(),
         state.firstUnread(),
         window.leased(),

@@ -147,9 +147,9 @@ final class RecordRules {
     return new RecordExpiry(expires, immediate || ttl == 0);
   }
 
-  /** Returns 0 for a record without a delay. */
+  /** Returns 0 for a record without a delay. A router delays only scheduled records. */
   long deliverAtMillis(LogRecord record) {
-    if (isRouter) {
+    if (isRouter && !MessageHeaders.isScheduled(record.headers())) {
       return 0;
     }
     long delay = settings.getDelayMillis();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnreadCursor {
   private record Checked(
-      UnsettledRange range, RecordExpiry expiry, boolean counted, int sizeBytes) {}
+      UnsettledRange range, RecordExpiry expiry, long readyMillis, int sizeBytes) {}
 
   private final QueuePartitionState state;
   private final BacklogCounter backlog;
@@ -86,9 +86,7 @@ final class UnreadCursor {
     Checked passed = requireNonNull(head);
     head = null;
     movePast(step, passed.range().from());
-    if (passed.counted()) {
-      backlog.passed(passed.range().from(), passed.range().traits());
-    }
+    backlog.passed(passed.range().from(), passed.range().traits(), passed.readyMillis());
     return passed.range();
   }
 
@@ -173,7 +171,7 @@ final class UnreadCursor {
         new Checked(
             UnsettledRange.unread(record.offset(), key, rules.traits(record)),
             expiry,
-            BacklogCounter.counts(rules, record),
+            UnreadDelays.readyMillis(rules, record),
             LeaseGrant.sizeBytes(record));
     if (delayed) {
       state.delay(pass(step), Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));

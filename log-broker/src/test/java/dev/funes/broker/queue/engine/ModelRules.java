@@ -101,7 +101,9 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
                 && state.isUnread(test.last, each.record);
         scanned += unread && each.offset() < state.next() ? 1 : 0;
         if (unread
-            ? each.selected && each.notBeforeMillis <= each.record.timestampMillis()
+            ? each.selected
+                && UnreadDelays.readyMillis(each.notBeforeMillis, each.record.timestampMillis())
+                    <= test.now
             : hasReadyRow(state, each.offset())) {
           bytes += each.record.value().length;
         }
