@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.Exchange;
@@ -32,6 +33,21 @@ public interface DeclarationRules {
 
   /** Returns the request that an AMQP client's declaration would cause. */
   CreateQueueRequest queue(String virtualHost, Map<String, ?> declaration);
+
+  /** Like {@link #queue}, with the defaults that applied when the queue was created. */
+  CreateQueueRequest redeclaration(Queue queue, String virtualHost, Map<String, ?> declaration);
+
+  /** The arguments of a queue that cannot change, without those that repeat a default. */
+  Map<String, Object> comparedArguments(Queue queue);
+
+  /** The arguments of an exchange that have no effect. */
+  Map<String, Object> otherArguments(Exchange exchange);
+
+  /** Returns the stored form of such arguments. */
+  String otherArguments(Map<String, ?> arguments);
+
+  /** Empty unless one table with types gives the binding, together with its present headers. */
+  Optional<Map<String, Object>> typedArguments(Binding binding);
 
   /** The arguments of a queue that have no effect. */
   Set<String> ignoredArguments(Map<String, ?> declaration);

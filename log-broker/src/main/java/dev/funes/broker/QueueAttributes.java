@@ -10,6 +10,9 @@ public final class QueueAttributes {
   /** The attribute with the virtual host of such a declaration. */
   public static final String VIRTUAL_HOST = "gateway.virtual-host";
 
+  /** The attribute of a queue that was declared as a quorum queue at feature level 11 or later. */
+  public static final String QUORUM = "gateway.quorum";
+
   /** The attribute with the Kafka share group that the queue was created for. */
   public static final String SHARE_GROUP = "kafka.share-group";
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the arguments of queues, exchanges and consumers. An argument that affects delivery in
- * RabbitMQ takes effect or is rejected. Others are ignored, as they are there.
+ * RabbitMQ takes effect or is rejected. Others are only stored, as they are there.
  */
 public final class DeclarationArguments {
   public static final String ALTERNATE_EXCHANGE = "alternate-exchange";
@@ -25,6 +25,7 @@ public final class DeclarationArguments {
   public static final String CONSUMER_TIMEOUT = "x-consumer-timeout";
   public static final String DEAD_LETTER_EXCHANGE = "x-dead-letter-exchange";
   public static final String DEAD_LETTER_ROUTING_KEY = "x-dead-letter-routing-key";
+  public static final String DEAD_LETTER_STRATEGY = "x-dead-letter-strategy";
   public static final String SINGLE_ACTIVE_CONSUMER = "x-single-active-consumer";
 
   public static final String MAX_LENGTH_BYTES = "x-max-length-bytes";
@@ -37,6 +38,8 @@ public final class DeclarationArguments {
   static final List<String> OVERFLOWS =
       List.of("drop-head", "reject-publish", "reject-publish-dlx");
 
+  static final String AT_LEAST_ONCE = "at-least-once";
+
   private static final String DELAYED_TYPE = "x-delayed-type";
   private static final String HASH_PROPERTY = "hash-property";
   private static final Set<String> UNSUPPORTED =
@@ -46,7 +49,8 @@ public final class DeclarationArguments {
   private final String subject;
 
   /**
-   * Takes ownership of the table, in which integers are of type Long. The methods throw INVALID.
+   * Takes ownership of the table, in which integers are of type Long. The methods throw INVALID, or
+   * LIMIT for a table that is too large to store.
    *
    * @param subject such as {@code queue 'orders' in vhost '/'}
    */
@@ -56,13 +60,18 @@ public final class DeclarationArguments {
   }
 
   public QueueArguments ofQueue() {
-    OptionalLong redeliveries = number(DELIVERY_LIMIT, -1, Integer.MAX_VALUE - 1);
+    ArgumentTable table = ArgumentTable.of(unread);
+    OptionalLong redeliveries = number(DELIVERY_LIMIT, Long.MIN_VALUE, Long.MAX_VALUE);
+    var _ = choice(DEAD_LETTER_STRATEGY, List.of("at-most-once", AT_LEAST_ONCE));
     QueueArguments queue =
         new QueueArguments(
             number(MESSAGE_TTL, 0, Long.MAX_VALUE),
             number(MAX_LENGTH, 0, Long.MAX_VALUE),
             number(EXPIRES, 1, Long.MAX_VALUE),
-            redeliveries.stream().filter(limit -> limit >= 0).map(limit -> limit + 1).findAny(),
+            redeliveries.stream()
+                .filter(limit -> limit >= 0)
+                .map(limit -> Math.min(limit, Integer.MAX_VALUE - 1) + 1)
+                .findAny(),
             number(CONSUMER_TIMEOUT, 0, Long.MAX_VALUE),
             string(DEAD_LETTER_EXCHANGE),
             string(DEAD_LETTER_ROUTING_KEY),
@@ -70,7 +79,8 @@ public final class DeclarationArguments {
             number(MAX_LENGTH_BYTES, 0, Long.MAX_VALUE),
             OverflowPolicy.forNumber(OVERFLOWS.indexOf(choice(OVERFLOW, OVERFLOWS))),
             (int) number(MAX_PRIORITY, 0, 255).orElse(0),
-            choice(QUEUE_TYPE, List.of("classic", "quorum")).equals("quorum"));
+            choice(QUEUE_TYPE, List.of("classic", "quorum", "undefined")).equals("quorum"),
+            table);
     if (queue.deadLetterRoutingKey().isPresent() && queue.deadLetterExchange().isEmpty()) {
       throw invalid(DEAD_LETTER_ROUTING_KEY, "it requires " + DEAD_LETTER_EXCHANGE);
     }
@@ -103,16 +113,18 @@ public final class DeclarationArguments {
       throw invalid(
           HASH_PROPERTY, "expected message_id, correlation_id or timestamp, and no hash-header");
     }
+    Optional<String> alternate = string(ALTERNATE_EXCHANGE);
     return new ExchangeSpec(
         name,
         routing,
         durable,
         autoDelete,
         internal,
-        string(ALTERNATE_EXCHANGE),
+        alternate,
         type == null,
         header,
-        property);
+        property,
+        ArgumentTable.of(unread));
   }
 
   public ConsumerOptions ofConsumer(boolean exclusive) {
@@ -127,8 +139,8 @@ public final class DeclarationArguments {
       return OptionalLong.empty();
     }
     if (!(field instanceof Long number) || number < min || number > max) {
-      String range = max == Long.MAX_VALUE ? "of at least " + min : "from " + min + " to " + max;
-      throw invalid(name, "expected an integer " + range);
+      String range = max == Long.MAX_VALUE ? " of at least " + min : " from " + min + " to " + max;
+      throw invalid(name, "expected an integer" + (min == Long.MIN_VALUE ? "" : range));
     }
     return OptionalLong.of(number);
   }

@@ -33,6 +33,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   private static final String PREFIX = "gateway.";
   private static final String VIRTUAL_HOST = QueueAttributes.VIRTUAL_HOST;
   private static final String NAME = QueueAttributes.DECLARED_NAME;
+  private static final String ARGUMENTS = PREFIX + "arguments";
   private static final String OWNER = PREFIX + "owner";
   private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
 
@@ -53,37 +54,11 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
       String virtualHost, QueueSpec spec, Owner owner, int featureLevel) {
     boolean hasPolicies = featureLevel >= FeatureLevel.QUEUE_POLICIES;
     QueueArguments arguments = spec.arguments();
-    QueueSettings.Builder settings =
-        QueueSettings.newBuilder()
-            .setLeaseMillis(arguments.leaseMillis().orElse(LEASE_MILLIS))
-            .setDeliveriesMax(
-                (int) Math.min(arguments.deliveriesMax().orElse(-1), Integer.MAX_VALUE))
-            .setSingleActiveConsumer(arguments.singleActiveConsumer());
-    arguments.ttlMillis().ifPresent(settings::setTtlMillis);
-    arguments.lengthMax().ifPresent(settings::setLengthMax);
-    arguments.lengthBytesMax().ifPresent(settings::setLengthBytesMax);
-    if (arguments.rejectsWhenFull()) {
-      settings.setOverflow(arguments.overflow());
-    }
-    if (arguments.priorityMax() > 0) {
-      settings.setPriorityMax(arguments.priorityMax());
-    } else if (arguments.quorum() && hasPolicies) {
-      settings.setFairPriorities(true);
-    }
-    DeadLetterPolicy.Builder policy =
-        settings.getDeadLettersBuilder().setAction(DeadLetterPolicy.Action.DISCARD);
-    arguments
-        .deadLetterExchange()
-        .ifPresent(
-            exchange ->
-                policy
-                    .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
-                    .setTarget(DeadLetterNames.exchangeTarget(virtualHost, exchange)));
-    arguments.deadLetterRoutingKey().ifPresent(policy::setRoutingKey);
+
     CreateQueueRequest.Builder request =
         CreateQueueRequest.newBuilder()
             .setName(ResourceNames.queue(virtualHost, spec.name()))
-            .setSettings(settings)
+            .setSettings(DeclaredSettings.of(virtualHost, arguments, featureLevel))
             .setClaimTopic(true)
             .putAttributes(VIRTUAL_HOST, virtualHost)
             .putAttributes(NAME, spec.name());
@@ -93,6 +68,12 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
           .leaseMillis()
           .ifPresent(
               millis -> request.putAttributes(attribute(Setting.LEASE), Long.toString(millis)));
+    }
+    if (featureLevel >= FeatureLevel.DECLARED_ARGUMENTS) {
+      request.putAttributes(ARGUMENTS, arguments.table().toString());
+      if (arguments.quorum()) {
+        request.putAttributes(QueueAttributes.QUORUM, "true");
+      }
     }
     if (spec.exclusive()) {
       request.putAttributes(OWNER, owner.node() + "/" + owner.incarnation() + "/" + owner.client());
@@ -152,6 +133,26 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
       current.ifPresent(text -> expected.put(setting, text));
     }
     return expected;
+  }
+
+  /** The arguments as they were declared. Empty for a queue from before feature level 11. */
+  public Optional<ArgumentTable> storedArguments() {
+    return isNative
+        ? Optional.empty()
+        : ArgumentTable.parse(queue.getAttributesOrDefault(ARGUMENTS, ""));
+  }
+
+  /** The level at which this queue's arguments give its settings, so that an upgrade keeps them. */
+  public int featureLevel(int clusterLevel) {
+    return storedArguments().isPresent()
+        ? clusterLevel
+        : Math.min(clusterLevel, FeatureLevel.DECLARED_ARGUMENTS - 1);
+  }
+
+  /** True for the type that was declared, or for a native queue with that type's priorities. */
+  public boolean isQuorum() {
+    return queue.containsAttributes(QueueAttributes.QUORUM)
+        || queue.getSettings().getFairPriorities();
   }
 
   /** How long a consumer may hold a message. The lease of a native queue can only raise that. */

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param alternateExchange receives the messages that no binding matches
  * @param delayed true if it was declared as {@code x-delayed-message}
  * @param hashHeader what a consistent hash uses instead of the routing key; likewise the property
+ * @param otherArguments the declared arguments that have no effect
  */
 public record ExchangeSpec(
     String name,
@@ -21,7 +22,8 @@ public record ExchangeSpec(
     Optional<String> alternateExchange,
     boolean delayed,
     Optional<String> hashHeader,
-    Optional<String> hashProperty) {
+    Optional<String> hashProperty,
+    ArgumentTable otherArguments) {
 
   /** Describes an exchange of one of the standard types. */
   public ExchangeSpec(
@@ -40,6 +42,7 @@ public record ExchangeSpec(
         alternateExchange,
         false,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        ArgumentTable.EMPTY);
   }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param overflow what happens at either limit
  * @param priorityMax 0 if priorities have no effect
  * @param quorum true for the priorities of RabbitMQ's quorum queues, unless priorityMax is set
+ * @param table all arguments as they were declared, including those without an effect
  */
 public record QueueArguments(
     OptionalLong ttlMillis,
@@ -33,7 +34,8 @@ public record QueueArguments(
     OptionalLong lengthBytesMax,
     OverflowPolicy overflow,
     int priorityMax,
-    boolean quorum) {
+    boolean quorum,
+    ArgumentTable table) {
   public static final QueueArguments NONE =
       new QueueArguments(
           OptionalLong.empty(),
@@ -46,7 +48,8 @@ public record QueueArguments(
           false);
 
   /**
-   * Creates the arguments of a classic queue without priorities, which drops its head when full.
+   * Creates the arguments of a classic queue without priorities, which drops its head when full. It
+   * has no table, so its arguments read back from its settings.
    */
   public QueueArguments(
       OptionalLong ttlMillis,
@@ -69,10 +72,23 @@ public record QueueArguments(
         OptionalLong.empty(),
         OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD,
         0,
-        false);
+        false,
+        ArgumentTable.EMPTY);
   }
 
-  /** True if nothing is set but the type of the queue. */
+  /** True if the delivery limit is negative, which overrides the default of a quorum queue. */
+  public boolean disablesDeliveryLimit() {
+    return deliveriesMax.isEmpty() && table.has(DeclarationArguments.DELIVERY_LIMIT);
+  }
+
+  public boolean deadLettersAtLeastOnce() {
+    return table
+        .text(DeclarationArguments.DEAD_LETTER_STRATEGY)
+        .filter(DeclarationArguments.AT_LEAST_ONCE::equals)
+        .isPresent();
+  }
+
+  /** True if nothing that has an effect is set but the type of the queue. */
   public boolean isEmpty() {
     return Stream.of(
                 ttlMillis, lengthMax, expiresMillis, deliveriesMax, leaseMillis, lengthBytesMax)

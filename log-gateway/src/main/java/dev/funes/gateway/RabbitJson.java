@@ -85,7 +85,8 @@ public final class RabbitJson {
       }
     }
     return new BindingSpec(
-        source, destination, toExchange, fields.text("routing_key", ""), values, present);
+            source, destination, toExchange, fields.text("routing_key", ""), values, present)
+        .withTypes(fields.child("arguments").values());
   }
 
   /** Reads a binding of a definitions file, which names its own ends. */
@@ -110,30 +111,56 @@ public final class RabbitJson {
     }
   }
 
-  /** The arguments are those that a repeated declaration must have. */
   public static ObjectNode definition(DeclaredQueue queue) {
     Map<Setting, String> declared = queue.expectedOf(Map.of());
-    ObjectNode arguments =
-        JsonNodeFactory.instance.objectNode().put(DeclarationArguments.QUEUE_TYPE, type(queue));
-    ARGUMENTS.forEach(
-        (setting, name) ->
-            Optional.ofNullable(declared.get(setting))
-                .ifPresent(text -> arguments.set(name, argument(setting, text))));
-    long timeout = queue.consumerTimeoutMillis(-1);
-    if (!queue.isNative() && timeout >= 0) {
-      arguments.put(DeclarationArguments.CONSUMER_TIMEOUT, timeout);
-    }
     return JsonNodeFactory.instance
         .objectNode()
         .put("name", queue.name())
         .put("vhost", queue.virtualHost())
         .put("durable", queue.isNative() || Boolean.parseBoolean(declared.get(Setting.DURABLE)))
         .put("auto_delete", queue.isAutoDelete())
-        .set("arguments", arguments);
+        .set("arguments", arguments(queue));
+  }
+
+  /**
+   * Returns the arguments as they were declared, and always the type. A queue from before feature
+   * level 11 has only those with an effect.
+   */
+  public static ObjectNode arguments(DeclaredQueue queue) {
+    ObjectNode arguments =
+        queue
+            .storedArguments()
+            .filter(table -> !table.isEmpty())
+            .map(ArgumentTable::json)
+            .orElse(null);
+    if (arguments == null) {
+      arguments = comparedArguments(queue);
+      long timeout = queue.consumerTimeoutMillis(-1);
+      if (!queue.isNative() && queue.storedArguments().isEmpty() && timeout >= 0) {
+        arguments.put(DeclarationArguments.CONSUMER_TIMEOUT, timeout);
+      }
+    }
+    return arguments.put(DeclarationArguments.QUEUE_TYPE, type(queue));
+  }
+
+  /** Returns the arguments that cannot change, without those that repeat a default. */
+  public static ObjectNode comparedArguments(DeclaredQueue queue) {
+    Map<Setting, String> declared = queue.expectedOf(Map.of());
+    ObjectNode arguments =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put(
+                DeclarationArguments.QUEUE_TYPE,
+                queue.queue().getSettings().getFairPriorities() ? "quorum" : "classic");
+    ARGUMENTS.forEach(
+        (setting, name) ->
+            Optional.ofNullable(declared.get(setting))
+                .ifPresent(text -> arguments.set(name, argument(setting, text))));
+    return arguments;
   }
 
   public static String type(DeclaredQueue queue) {
-    return queue.queue().getSettings().getFairPriorities() ? "quorum" : "classic";
+    return queue.isQuorum() ? "quorum" : "classic";
   }
 
   private static JsonNode argument(Setting setting, String text) {

@@ -34,6 +34,29 @@ class DeclaredQueueTest {
     }
   }
 
+  @Test
+  void onlyNewQuorumQueuesHaveADefaultDeliveryLimit() {
+    int now = FeatureLevel.DECLARED_ARGUMENTS;
+    Map<String, Object> quorum = Map.of("x-queue-type", "quorum");
+    DeclaredQueue fresh = declare(quorum, now);
+    DeclaredQueue old = declare(quorum, now - 1);
+
+    assertThat(fresh.queue().getSettings().getDeliveriesMax()).isEqualTo(21);
+    assertThat(fresh.queue().getSettings().getKeepAtDeliveryLimit()).isTrue();
+    assertThat(old.queue().getSettings().getDeliveriesMax()).isEqualTo(-1);
+    assertThat(DeclaredSettings.of("/", spec(quorum).arguments(), old.featureLevel(now)))
+        .isEqualTo(old.queue().getSettings());
+    assertThat(old.expectedOf(DeclaredQueue.settings(spec(quorum))))
+        .isEqualTo(DeclaredQueue.settings(spec(quorum)));
+    assertThat(declare(Map.of(), now).queue().getSettings().getDeliveriesMax()).isEqualTo(-1);
+    assertThat(
+            declare(Map.of("x-queue-type", "quorum", "x-delivery-limit", -5L), now)
+                .queue()
+                .getSettings()
+                .getDeliveriesMax())
+        .isEqualTo(-1);
+  }
+
   private static QueueSpec spec(Map<String, Object> arguments) {
     return new QueueSpec(
         "q", true, false, false, new DeclarationArguments(new HashMap<>(arguments), "q").ofQueue());

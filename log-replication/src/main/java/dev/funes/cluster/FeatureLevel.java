@@ -111,6 +111,12 @@ public final class FeatureLevel {
   /** Adds Raft entries that carry the records of several appends once. */
   public static final int SHARED_RECORDS = 11;
 
+  /** Adds stored argument tables, and RabbitMQ's handling of poison messages in quorum queues. */
+  public static final int DECLARED_ARGUMENTS = 11;
+
+  /** Adds the earlier delays of a queue, so that a change spares the records that it has. */
+  public static final int EARLIER_DELAYS = 11;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = SHARED_RECORDS;
 

@@ -25,6 +25,7 @@ import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeChangeResponse;
 import dev.funes.proto.v1.Subscriber;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -220,13 +221,20 @@ record AdminDeclarations(Broker broker, Gateway gateway)
       throw new BrokerException(
           BrokerErrors.invalid("destination_type", "destination_type must be QUEUE or EXCHANGE"));
     }
-    return new BindingSpec(
-        request.getExchange(),
-        binding.getDestination(),
-        toExchange,
-        binding.getRoutingKey(),
-        binding.getArgumentsMap(),
-        Set.copyOf(binding.getPresentHeadersList()));
+    BindingSpec spec = BindingSpec.of(request.getExchange(), binding).getFirst();
+    Set<String> names = new HashSet<>(spec.arguments().keySet());
+    names.addAll(spec.presentHeaders());
+    if (binding.getTypedArgumentsCount() > 0
+        && (binding.getTypedArgumentsCount() > 1
+            || spec.typed().isEmpty()
+            || !spec.typed().without(names).isEmpty()
+            || !names.stream().allMatch(spec.typed()::has))) {
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "typed_arguments",
+              "typed_arguments must be one JSON object with the names of arguments and present_headers"));
+    }
+    return spec;
   }
 
   private static CatalogKey key(String host, String name) {

@@ -9,6 +9,7 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BindingRules;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BrokerCalls;
@@ -115,15 +116,23 @@ public final class ClientBindings {
         .thenApply(found -> found.orElseThrow(() -> caller.noExchange(name)));
   }
 
-  private CompletableFuture<Void> add(StoredBinding binding, long destinationId) {
+  private CompletableFuture<Void> add(StoredBinding declared, long destinationId) {
     Catalog catalog = routes.catalog();
-    CatalogKey key = ExchangeEntries.key(binding);
+    CatalogKey key = ExchangeEntries.key(declared);
     CatalogEntry existing = catalog.get(key);
+    StoredBinding current = existing == null ? null : ExchangeEntries.binding(existing);
+    StoredBinding binding =
+        current == null
+            ? declared
+            : declared.toBuilder()
+                .setBinding(BindingTypes.with(current.getBinding(), declared.getBinding()))
+                .build();
     // Repeating a binding whose author has lost a permission replaces the author.
-    if (existing != null
-        && (ExchangeEntries.binding(existing).equals(binding)
+    if (current != null
+        && current.getBinding().equals(binding.getBinding())
+        && (current.equals(binding)
             || new DeclarationAuthors(caller.broker(), caller.context()::connection)
-                .allows(ExchangeEntries.binding(existing)))) {
+                .allows(current))) {
       return completedFuture(null);
     }
     CatalogEntry from = catalog.get(CatalogKind.EXCHANGE, binding.getSourceTopic());
@@ -156,10 +165,22 @@ public final class ClientBindings {
     return routes
         .find(() -> routes.catalog().get(ExchangeEntries.key(binding)))
         .thenCompose(
-            entry ->
-                entry.isEmpty()
-                    ? completedFuture(null)
-                    : audited("Unbind", binding, removals.delete(entry.get())));
+            entry -> entry.isEmpty() ? completedFuture(null) : remove(binding, entry.get()));
+  }
+
+  private CompletableFuture<Void> remove(StoredBinding binding, CatalogEntry entry) {
+    StoredBinding current = ExchangeEntries.binding(entry);
+    List<String> others = BindingTypes.others(current.getBinding(), binding.getBinding());
+    if (others.isEmpty()) {
+      return audited("Unbind", binding, removals.delete(entry));
+    }
+    StoredBinding.Builder rest = current.toBuilder();
+    rest.getBindingBuilder().clearTypedArguments().addAllTypedArguments(others);
+    return audited(
+        "Unbind",
+        binding,
+        definitions.change(
+            CatalogChange.NONE.put(entry.key(), entry.version(), rest.build().toByteArray())));
   }
 
   private CompletableFuture<Void> audited(
@@ -169,10 +190,14 @@ public final class ClientBindings {
   }
 
   private StoredBinding stored(BindingSpec spec, Destination destination) {
+    Binding.Builder binding = binding(spec, destination.type()).setResource(destination.resource());
+    if (caller.broker().view().featureLevel() < FeatureLevel.DECLARED_ARGUMENTS) {
+      binding.clearTypedArguments();
+    }
     return StoredBinding.newBuilder()
         .setAuthor(caller.author())
         .setSourceTopic(caller.exchangeTopic(spec.exchange()))
-        .setBinding(binding(spec, destination.type()).setResource(destination.resource()))
+        .setBinding(binding)
         .build();
   }
 
@@ -202,6 +227,7 @@ public final class ClientBindings {
         .setDestination(spec.destination())
         .setRoutingKey(spec.routingKey())
         .putAllArguments(spec.arguments())
+        .addAllTypedArguments(spec.typed().isEmpty() ? List.of() : List.of(spec.typed().toString()))
         .addAllPresentHeaders(new TreeSet<>(spec.presentHeaders()));
   }
 }

@@ -172,6 +172,9 @@ public final class ClientExchanges {
 
   Exchange exchange(ExchangeSpec spec) {
     Exchange exchange = exchange(caller.virtualHost(), spec);
+    if (caller.broker().view().featureLevel() < FeatureLevel.DECLARED_ARGUMENTS) {
+      exchange = exchange.toBuilder().clearOtherArguments().build();
+    }
     return exchange.hasAlternateExchange()
         ? exchange.toBuilder().setAlternateAuthor(caller.author()).build()
         : exchange;
@@ -193,6 +196,9 @@ public final class ClientExchanges {
             .setAutoDelete(spec.autoDelete())
             .setInternal(spec.internal())
             .setDelayed(spec.delayed());
+    if (!spec.otherArguments().isEmpty()) {
+      exchange.setOtherArguments(spec.otherArguments().toString());
+    }
     spec.hashHeader().ifPresent(exchange::setHashHeader);
     spec.hashProperty().ifPresent(exchange::setHashProperty);
     spec.alternateExchange()

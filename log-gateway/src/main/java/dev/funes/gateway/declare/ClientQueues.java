@@ -4,9 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
@@ -159,6 +157,15 @@ public final class ClientQueues {
           case StoredQueue stored -> stored.declared().expectedOf(received);
           case TransientQueueHandle transientQueue -> DeclaredQueue.settings(transientQueue.spec());
         });
+    if (queue instanceof StoredQueue stored) {
+      stored
+          .declared()
+          .storedArguments()
+          .ifPresent(
+              current ->
+                  DeclarationEquivalence.requireSameHandling(
+                      caller.queue(spec.name()), spec.arguments(), current));
+    }
     return use(queue)
         .exceptionallyCompose(
             failure -> isNotFound(failure) ? definitions.conflict() : failedFuture(failure));
@@ -200,13 +207,7 @@ public final class ClientQueues {
           Kind.INVALID,
           "an x-message-ttl of 0 requires feature level " + FeatureLevel.QUEUE_POLICIES);
     }
-    var request = DeclaredQueue.request(virtualHost, spec, owner, level).toBuilder();
-    long lease = request.getSettings().getLeaseMillis();
-    request
-        .getSettingsBuilder()
-        .setLeaseMillis(
-            Math.clamp(lease, QueueRules.LEASE_MILLIS_MIN, QueueTimeLimits.LEASE_MILLIS_MAX));
-    return request.build();
+    return DeclaredQueue.request(virtualHost, spec, owner, level);
   }
 
   private CompletableFuture<QueueStatus> created(Queue queue, QueueStatus empty) {

@@ -1,9 +1,16 @@
 package dev.funes.gateway.declare;
 
+import static dev.funes.gateway.DeclarationArguments.DEAD_LETTER_STRATEGY;
+import static dev.funes.gateway.DeclarationArguments.DELIVERY_LIMIT;
+import static dev.funes.gateway.DeclarationArguments.QUEUE_TYPE;
+
+import dev.funes.gateway.ArgumentTable;
+import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeTypes;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayException.Difference;
 import dev.funes.gateway.GatewayException.Setting;
+import dev.funes.gateway.QueueArguments;
 import dev.funes.proto.v1.Exchange;
 import java.util.EnumMap;
 import java.util.Locale;
@@ -35,6 +42,32 @@ final class DeclarationEquivalence {
     }
   }
 
+  /**
+   * Throws INEQUIVALENT if a queue would handle poison messages or dead letters otherwise than a
+   * declaration asks. One without a type fits both, because a virtual host's default may have set
+   * it.
+   */
+  static void requireSameHandling(String subject, QueueArguments received, ArgumentTable stored) {
+    QueueArguments current = new DeclarationArguments(stored.values(), subject).ofQueue();
+    boolean hasType =
+        received.table().text(QUEUE_TYPE).filter(type -> !type.equals("undefined")).isPresent();
+    String name;
+    if (hasType && received.quorum() != current.quorum()) {
+      name = QUEUE_TYPE;
+    } else if (received.deadLettersAtLeastOnce() != current.deadLettersAtLeastOnce()) {
+      name = DEAD_LETTER_STRATEGY;
+    } else if (current.quorum()
+        && received.disablesDeliveryLimit() != current.disablesDeliveryLimit()) {
+      name = DELIVERY_LIMIT;
+    } else {
+      return;
+    }
+    throw new GatewayException(
+        GatewayException.Kind.INEQUIVALENT,
+        "inequivalent arg '%s' for %s: received %s but current is %s"
+            .formatted(name, subject, shown(received.table(), name), shown(stored, name)));
+  }
+
   static Map<Setting, String> settings(Exchange exchange) {
     Map<Setting, String> settings = new EnumMap<>(Setting.class);
     settings.put(Setting.TYPE, ExchangeTypes.name(exchange));
@@ -45,6 +78,10 @@ final class DeclarationEquivalence {
       settings.put(Setting.ALTERNATE_EXCHANGE, exchange.getAlternateExchange());
     }
     return settings;
+  }
+
+  private static String shown(ArgumentTable table, String name) {
+    return shown(Optional.ofNullable(table.values().get(name)).map(Object::toString));
   }
 
   private static String shown(Optional<String> value) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.broker.Broker;
 import dev.funes.broker.DeclarationRules;
 import dev.funes.cluster.TopicConfigs;
+import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BuiltInExchanges;
 import dev.funes.gateway.DeclarationArguments;
@@ -50,6 +51,7 @@ record GatewayRules(Broker broker) implements DeclarationRules {
           }
           var _ = ClientExchanges.exchange(exchange.getVirtualHost(), spec);
           validateHash(spec);
+          validateOtherArguments(exchange, spec);
           SubscriberDefinitions.requireSize(exchange.getAttributesMap());
           require(
               !exchange.getOrdered() || isSnsTopic(exchange),
@@ -112,13 +114,57 @@ record GatewayRules(Broker broker) implements DeclarationRules {
 
   @Override
   public CreateQueueRequest queue(String virtualHost, Map<String, ?> declaration) {
+    return queue(virtualHost, declaration, broker.view().featureLevel());
+  }
+
+  @Override
+  public CreateQueueRequest redeclaration(
+      Queue queue, String virtualHost, Map<String, ?> declaration) {
+    return queue(
+        virtualHost,
+        declaration,
+        DeclaredQueue.of(queue).featureLevel(broker.view().featureLevel()));
+  }
+
+  @Override
+  public Map<String, Object> comparedArguments(Queue queue) {
+    return new JsonFields(RabbitJson.comparedArguments(DeclaredQueue.of(queue)), "").values();
+  }
+
+  @Override
+  public Map<String, Object> otherArguments(Exchange exchange) {
+    return spec(exchange).otherArguments().values();
+  }
+
+  @Override
+  public String otherArguments(Map<String, ?> arguments) {
+    return arguments.isEmpty()
+        ? ""
+        : convert(() -> ArgumentTable.of(fields(arguments).values()).toString());
+  }
+
+  @Override
+  public Optional<Map<String, Object>> typedArguments(Binding binding) {
+    BindingSpec spec = BindingSpec.of("", binding).getFirst();
+    Map<String, Object> values = spec.typed().values();
+    // An AMQP decimal such as 1.50 has another text than the number that it is stored as.
+    boolean isExact =
+        binding.getTypedArgumentsCount() == 1
+            && RabbitJson.binding("", "", false, fields(Map.of("arguments", values)))
+                .arguments()
+                .equals(spec.arguments());
+    return isExact ? Optional.of(values) : Optional.empty();
+  }
+
+  private static CreateQueueRequest queue(
+      String virtualHost, Map<String, ?> declaration, int featureLevel) {
     JsonFields fields = fields(declaration);
     return convert(
         () -> {
           QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
           requireNames(virtualHost, spec.name());
           ClientQueues.validate(spec);
-          return ClientQueues.request(virtualHost, spec, NO_OWNER, broker.view().featureLevel());
+          return ClientQueues.request(virtualHost, spec, NO_OWNER, featureLevel);
         });
   }
 
@@ -172,7 +218,24 @@ record GatewayRules(Broker broker) implements DeclarationRules {
         Optional.of(exchange.getAlternateExchange()).filter(_ -> exchange.hasAlternateExchange()),
         exchange.getDelayed(),
         Optional.of(exchange.getHashHeader()).filter(_ -> exchange.hasHashHeader()),
-        Optional.of(exchange.getHashProperty()).filter(_ -> exchange.hasHashProperty()));
+        Optional.of(exchange.getHashProperty()).filter(_ -> exchange.hasHashProperty()),
+        ArgumentTable.parse(exchange.getOtherArguments()).orElse(ArgumentTable.EMPTY));
+  }
+
+  private static void validateOtherArguments(Exchange exchange, ExchangeSpec spec) {
+    require(
+        exchange.getOtherArguments().isEmpty()
+            || ArgumentTable.parse(exchange.getOtherArguments()).isPresent(),
+        "the other arguments must be a JSON object of at most %d bytes, nested at most %d levels deep"
+            .formatted(ArgumentTable.BYTES_MAX, ArgumentTable.DEPTH_MAX));
+    ArgumentTable others = spec.otherArguments();
+    var read =
+        new DeclarationArguments(others.values(), "the exchange")
+            .ofExchange(spec.name(), spec.type(), true, false, false);
+    require(
+        read.otherArguments().values().equals(others.values())
+            && !(spec.delayed() && others.has("x-delayed-type")),
+        "the other arguments must not include one that has an effect, such as alternate-exchange");
   }
 
   private static void validateHash(ExchangeSpec spec) {

@@ -10,7 +10,9 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.server.config.ConfigSection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -49,20 +51,36 @@ final class BindingSection extends Section<BindingRequest> {
   BindingRequest parse(ConfigSection entry) {
     String source = FileValues.name(entry, "exchange");
     String destination = FileValues.oneOf(entry, List.of("queue", "to-exchange"));
-    return request(
-        FileValues.host(entry),
-        source,
+    Binding.Builder binding =
         Binding.newBuilder()
             .setDestinationType(
                 destination.equals("queue") ? DestinationType.QUEUE : DestinationType.EXCHANGE)
             .setDestination(FileValues.name(entry, destination))
             .setRoutingKey(FileValues.text(entry, "routing-key").orElse(""))
-            .putAllArguments(FileValues.texts(entry, "arguments"))
             .addAllPresentHeaders(
                 entry.has("present-headers")
                     ? new TreeSet<>(FileValues.list(entry, "present-headers"))
-                    : List.of())
-            .build());
+                    : List.of());
+    if (entry.flag("typed", false)) {
+      addTypedArguments(entry, binding);
+    } else {
+      binding.putAllArguments(FileValues.texts(entry, "arguments"));
+    }
+    return request(FileValues.host(entry), source, binding.build());
+  }
+
+  private void addTypedArguments(ConfigSection entry, Binding.Builder binding) {
+    var arguments = FileValues.typed(entry.section("arguments").mapping());
+    binding.getPresentHeadersList().forEach(name -> arguments.put(name, null));
+    Map<String, ?> declaration =
+        Map.of(
+            "source", "", "destination", "", "destination_type", "queue", "arguments", arguments);
+    Binding typed = cluster.rules().binding("", declaration).getBinding();
+    binding
+        .putAllArguments(typed.getArgumentsMap())
+        .clearPresentHeaders()
+        .addAllPresentHeaders(typed.getPresentHeadersList())
+        .addAllTypedArguments(typed.getTypedArgumentsList());
   }
 
   @Override
@@ -95,9 +113,12 @@ final class BindingSection extends Section<BindingRequest> {
             .label("exchange", value.getExchange())
             .host(value.getVirtualHost())
             .label(toExchange(binding) ? "to-exchange" : "queue", binding.getDestination());
+    Optional<Map<String, Object>> typed =
+        cluster.rules().typedArguments(binding).filter(values -> !values.isEmpty());
     new Fields()
         .put("routing-key", binding.getRoutingKey(), "")
-        .putAll("arguments", binding.getArgumentsMap())
+        .putAll("arguments", typed.isPresent() ? typed.get() : binding.getArgumentsMap())
+        .put("typed", typed.isPresent(), false)
         .put("present-headers", List.copyOf(binding.getPresentHeadersList()), List.of())
         .written()
         .forEach(fields::label);

@@ -17,6 +17,7 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.server.config.ConfigSection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +67,10 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
             .setInternal(entry.flag("internal", false))
             .setDelayed(entry.flag("delayed", false))
             .setOrdered(entry.flag("ordered", false))
+            .setOtherArguments(
+                cluster
+                    .rules()
+                    .otherArguments(FileValues.typed(entry.section("arguments").mapping())))
             .putAllAttributes(FileValues.texts(entry, "attributes"));
     FileValues.text(entry, "alternate-exchange").ifPresent(exchange::setAlternateExchange);
     FileValues.text(entry, "hash-header").ifPresent(exchange::setHashHeader);
@@ -99,21 +104,27 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
   @Override
   Fields fields(Definition value) {
     Exchange exchange = value.exchange();
-    return new Fields()
-        .label("name", exchange.getName())
-        .host(exchange.getVirtualHost())
-        .put("type", FileValues.word(exchange.getType()))
-        .put("durable", exchange.getDurable(), true)
-        .put("auto-delete", exchange.getAutoDelete(), false)
-        .put("internal", exchange.getInternal(), false)
-        .put("delayed", exchange.getDelayed(), false)
-        .put("ordered", exchange.getOrdered(), false)
-        .put(
-            "alternate-exchange",
-            exchange.hasAlternateExchange() ? exchange.getAlternateExchange() : null)
-        .put("hash-header", exchange.hasHashHeader() ? exchange.getHashHeader() : null)
-        .put("hash-property", exchange.hasHashProperty() ? exchange.getHashProperty() : null)
-        .fix()
+    Fields fields =
+        new Fields()
+            .label("name", exchange.getName())
+            .host(exchange.getVirtualHost())
+            .put("type", FileValues.word(exchange.getType()))
+            .put("durable", exchange.getDurable(), true)
+            .put("auto-delete", exchange.getAutoDelete(), false)
+            .put("internal", exchange.getInternal(), false)
+            .put("delayed", exchange.getDelayed(), false)
+            .put("ordered", exchange.getOrdered(), false)
+            .put(
+                "alternate-exchange",
+                exchange.hasAlternateExchange() ? exchange.getAlternateExchange() : null)
+            .put("hash-header", exchange.hasHashHeader() ? exchange.getHashHeader() : null)
+            .put("hash-property", exchange.hasHashProperty() ? exchange.getHashProperty() : null)
+            .fix();
+    Map<String, Object> arguments = cluster.rules().otherArguments(exchange);
+    if (!arguments.isEmpty()) {
+      fields.label("arguments", arguments);
+    }
+    return fields
         .putAll("attributes", exchange.getAttributesMap())
         .nest(
             TopicSection.STORAGE,

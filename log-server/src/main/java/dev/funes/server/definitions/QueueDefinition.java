@@ -26,7 +26,6 @@ record QueueDefinition(
     QueueSettings base,
     boolean claimsTopic,
     @Nullable TopicDefinition storage) {
-  private static final String TIMEOUT = "x-consumer-timeout";
 
   static QueueDefinition of(
       ClusterAccess cluster, Queue queue, boolean claimsTopic, @Nullable TopicDefinition storage) {
@@ -78,7 +77,7 @@ record QueueDefinition(
             .host(host())
             .put("topic", queue.getTopic(), queue.getName());
     if (!declaration.isEmpty()) {
-      fields.nest("amqp", amqp());
+      fields.nest("amqp", amqp(cluster));
     } else if (claimsTopic) {
       fields.label("claim-topic", true);
     }
@@ -98,15 +97,18 @@ record QueueDefinition(
     return fields.nest(TopicSection.STORAGE, storage.addTo(own));
   }
 
-  private Fields amqp() {
+  /** Other arguments are not compared: they have no effect, or one on a setting that can change. */
+  private Fields amqp(ClusterAccess cluster) {
+    Map<String, Object> compared = cluster.rules().comparedArguments(queue);
     Fields arguments = new Fields();
     ((Map<?, ?>) declaration.getOrDefault("arguments", Map.of()))
         .forEach(
-            (key, value) -> {
-              if (key.equals(TIMEOUT)) {
-                arguments.label(TIMEOUT, value); // It is compared as the lease, which can change.
-              } else {
-                arguments.put(key.toString(), value, key.equals("x-queue-type") ? "classic" : null);
+            (name, value) -> {
+              String key = name.toString();
+              String absent = key.equals("x-queue-type") ? "classic" : null;
+              arguments.put(key, compared.get(key), absent);
+              if (!value.equals(absent)) {
+                arguments.label(key, value);
               }
             });
     return new Fields()

@@ -37,6 +37,9 @@ final class QueueKeys {
             .setFilter(FileValues.text(entry, "filter").orElse(base.getFilter()))
             .setSingleActiveConsumer(
                 entry.flag("single-active-consumer", base.getSingleActiveConsumer()))
+            .setKeepAtDeliveryLimit(
+                entry.flag("keep-at-delivery-limit", base.getKeepAtDeliveryLimit()))
+            .setKeepUnroutable(entry.flag("keep-unroutable", base.getKeepUnroutable()))
             .setDeadLetters(DeadLetterKeys.parse(entry, base.getDeadLetters()))
             .build());
   }
@@ -58,6 +61,8 @@ final class QueueKeys {
     put.accept("overflow", each -> FileValues.word(each.getOverflow()));
     put.accept("filter", QueueSettings::getFilter);
     put.accept("single-active-consumer", QueueSettings::getSingleActiveConsumer);
+    put.accept("keep-at-delivery-limit", QueueSettings::getKeepAtDeliveryLimit);
+    put.accept("keep-unroutable", QueueSettings::getKeepUnroutable);
     return fields;
   }
 }

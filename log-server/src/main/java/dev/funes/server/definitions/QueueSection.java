@@ -294,7 +294,10 @@ final class QueueSection extends Section<QueueDefinition> {
                 plan.note(
                     "line %d: the argument %s has no effect"
                         .formatted(amqp.mapping().line(), key)));
-    return cluster.rules().queue(host, declaration);
+    QueueDefinition existing = current().get(ResourceNames.queue(host, name));
+    return existing == null
+        ? cluster.rules().queue(host, declaration)
+        : cluster.rules().redeclaration(existing.queue(), host, declaration);
   }
 
   private void checkTarget(QueueDefinition value) {

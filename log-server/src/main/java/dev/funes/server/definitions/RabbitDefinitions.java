@@ -176,7 +176,9 @@ final class RabbitDefinitions {
               .ignoredArguments(fields)
               .forEach(
                   key ->
-                      skip(entry, "argument " + key + " of " + shown, "it has no effect in Funes"));
+                      plan.note(
+                          "line %d: the argument %s of %s has no effect"
+                              .formatted(entry.mapping().line(), key, shown)));
           return queue;
         });
   }

@@ -4,6 +4,7 @@ import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
@@ -32,8 +33,11 @@ final class YamlWriter {
     return text.toString();
   }
 
-  private static Node node(Object value) {
+  private static Node node(@Nullable Object value) {
     return switch (value) {
+      case null -> new ScalarNode(Tag.NULL, "null", null, null, ScalarStyle.PLAIN);
+      case Double number ->
+          new ScalarNode(Tag.FLOAT, number.toString(), null, null, ScalarStyle.PLAIN);
       case Map<?, ?> map ->
           new MappingNode(
               Tag.MAP,

@@ -176,6 +176,11 @@ final class ChannelDeclarations {
             values.put(name, FieldText.text(field));
           }
         });
-    return new BindingSpec(exchange, destination, toExchange, routingKey, values, present);
+    try {
+      return new BindingSpec(exchange, destination, toExchange, routingKey, values, present)
+          .withTypes(AmqpArguments.values(table));
+    } catch (GatewayException e) {
+      throw AmqpFailures.of(e);
+    }
   }
 }

@@ -7,8 +7,12 @@ import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +46,28 @@ public final class FieldText {
               .map(entry -> quote(entry.getKey()) + ":" + json(entry.getValue()))
               .collect(joining(",", "{", "}"));
       default -> Long.toString(field.asLong());
+    };
+  }
+
+  /** Returns the value with the types of JSON. Integers and timestamps are of type Long. */
+  public static @Nullable Object value(FieldValue field) {
+    return switch (field.type()) {
+      case 'V' -> null;
+      case 'S', 'x' -> field.asString();
+      case 't' -> field.isTrue();
+      case 'f', 'd' -> Double.valueOf(text(field));
+      case 'D' -> field.asDecimal();
+      case 'A' -> {
+        List<@Nullable Object> list = new ArrayList<>();
+        field.asArray().forEach(each -> list.add(value(each)));
+        yield list;
+      }
+      case 'F' -> {
+        Map<String, @Nullable Object> map = new LinkedHashMap<>();
+        field.asTable().forEach((name, each) -> map.put(name, value(each)));
+        yield map;
+      }
+      default -> field.asLong();
     };
   }
 

@@ -10,7 +10,6 @@ import dev.funes.gateway.AmqpMapping;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +53,7 @@ public final class PlainValueMapping implements AmqpMapping {
         .properties()
         .forEach(
             (property, field) ->
-                properties.put(name(property), Objects.requireNonNull(plain(field))));
+                properties.put(name(property), Objects.requireNonNull(FieldText.value(field))));
     return properties;
   }
 
@@ -93,27 +92,6 @@ public final class PlainValueMapping implements AmqpMapping {
         yield FieldValue.table(table);
       }
       default -> FieldValue.of(value.toString());
-    };
-  }
-
-  private static @Nullable Object plain(FieldValue field) {
-    return switch (field.type()) {
-      case 'V' -> null;
-      case 'S', 'x' -> field.asString();
-      case 't' -> field.isTrue();
-      case 'f', 'd' -> Double.valueOf(FieldText.text(field));
-      case 'D' -> field.asDecimal();
-      case 'A' -> {
-        List<@Nullable Object> list = new ArrayList<>();
-        field.asArray().forEach(each -> list.add(plain(each)));
-        yield list;
-      }
-      case 'F' -> {
-        Map<String, @Nullable Object> map = new LinkedHashMap<>();
-        field.asTable().forEach((name, each) -> map.put(name, plain(each)));
-        yield map;
-      }
-      default -> field.asLong();
     };
   }
 

@@ -101,6 +101,9 @@ record BindingResource(boolean toExchange) {
   }
 
   private static ObjectNode arguments(BindingSpec spec) {
+    if (!spec.typed().isEmpty()) {
+      return spec.typed().json();
+    }
     ObjectNode arguments = object();
     new TreeMap<>(spec.arguments()).forEach(arguments::put);
     new TreeSet<>(spec.presentHeaders()).forEach(arguments::putNull);

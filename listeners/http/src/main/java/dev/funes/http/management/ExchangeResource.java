@@ -3,6 +3,7 @@ package dev.funes.http.management;
 import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.ExchangeTypes;
@@ -47,6 +48,8 @@ final class ExchangeResource {
     if (exchange.hasHashProperty()) {
       arguments.put("hash-property", exchange.getHashProperty());
     }
+    ArgumentTable.parse(exchange.getOtherArguments())
+        .ifPresent(others -> arguments.setAll(others.json()));
     return object()
         .put("name", exchange.getName())
         .put("vhost", exchange.getVirtualHost())

@@ -3,6 +3,7 @@ package dev.funes.http.management;
 import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.QueueRates.Measured;
@@ -48,7 +49,9 @@ final class QueueJson {
         .put("exclusive", true)
         .put("type", "classic")
         .put("state", "running")
-        .set("arguments", object());
+        .set(
+            "arguments",
+            ArgumentTable.parse(queue.getArguments()).orElse(ArgumentTable.EMPTY).json());
   }
 
   static ObjectNode depth(List<Measured> queues) {

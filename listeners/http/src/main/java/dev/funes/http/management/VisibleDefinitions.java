@@ -12,7 +12,6 @@ import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BuiltInExchanges;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.http.web.WebRequest;
-import dev.funes.proto.v1.Binding.DestinationType;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
@@ -138,17 +137,8 @@ final class VisibleDefinitions {
         .filter(stored -> !stored.hasSubscriber())
         .map(StoredBinding::getBinding)
         .filter(binding -> ShownBindings.isVisible(broker.authorizer(), request.context(), binding))
-        .map(
-            binding ->
-                new HostBinding(
-                    source.getVirtualHost(),
-                    new BindingSpec(
-                        source.getName(),
-                        binding.getDestination(),
-                        binding.getDestinationType() == DestinationType.EXCHANGE,
-                        binding.getRoutingKey(),
-                        binding.getArgumentsMap(),
-                        Set.copyOf(binding.getPresentHeadersList()))));
+        .flatMap(binding -> BindingSpec.of(source.getName(), binding).stream())
+        .map(spec -> new HostBinding(source.getVirtualHost(), spec));
   }
 
   private Stream<HostBinding> defaultBindings() {

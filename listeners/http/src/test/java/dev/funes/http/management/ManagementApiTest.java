@@ -1,9 +1,12 @@
 package dev.funes.http.management;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
@@ -86,7 +89,7 @@ class ManagementApiTest {
             get(
                 "queues/m/jobs?columns=type,delivery_limit,effective_policy_definition,message_stats.publish_details"))
         .isEqualTo(
-            "{'type':'quorum','delivery_limit':'unlimited','effective_policy_definition':{},'message_stats':{'publish_details':{'rate':0.0}}}");
+            "{'type':'quorum','delivery_limit':20,'effective_policy_definition':{},'message_stats':{'publish_details':{'rate':0.0}}}");
     String properties =
         "{'content_type':'t','headers':{'a':1,'b':[1.5,'x',true,null],'c':{'d':'e'}},'delivery_mode':2,'timestamp':5}";
     String publish =
@@ -159,6 +162,74 @@ class ManagementApiTest {
     expect(admin, "204 POST definitions/i " + file);
     expect(admin, "204 POST definitions " + get("definitions"));
     assertThat(get("definitions/i?columns=queues,exchanges,bindings")).isEqualTo(file);
+  }
+
+  @Test
+  void argumentsReadBackWithTheirTypesAlsoAfterAnExportAndApply() throws Exception {
+    String other = "'mine':{'z':[1,2.5,'3',true,null],'a':{}},'off':false,'seven':'7'";
+    String queue =
+        "{'x-queue-type':'quorum','x-quorum-initial-group-size':3,'x-overflow':'drop-head','x-delivery-limit':-1,"
+            + "'x-dead-letter-strategy':'at-least-once','x-dead-letter-exchange':'e',"
+            + other
+            + "}";
+    String exchange = "{'alternate-exchange':'amq.fanout'," + other + "}";
+    String binding = "{'x-match':'any'," + other + ",'there':null}";
+    expect(
+        admin,
+        """
+        201 PUT queues/t/q {'durable':true,'arguments':%s}
+        201 PUT exchanges/t/e {'type':'headers','arguments':%s}
+        201 POST bindings/t/e/e/q/q {'arguments':%s}
+        """
+            .formatted(queue, exchange, binding));
+    Runnable check =
+        () -> {
+          assertThat(arguments("queues/t/q", "")).isEqualTo(json(queue));
+          assertThat(arguments("exchanges/t/e", "")).isEqualTo(json(exchange));
+          assertThat(arguments("bindings/t/e/e/q/q", "/0")).isEqualTo(json(binding));
+        };
+    String deletions = "204 DELETE queues/t/q\n204 DELETE exchanges/t/e";
+    check.run();
+
+    String definitions = get("definitions/t");
+    expect(admin, deletions + "\n204 POST definitions/t " + definitions);
+    check.run();
+
+    try (Admin client = TestHttp.admin(CLUSTER)) {
+      byte[] file = client.definitions().export().yaml().getBytes(UTF_8);
+      assertThat(client.definitions().plan("f", file, false).changes()).isEmpty();
+      expect(admin, deletions);
+      client.definitions().apply(client.definitions().plan("f", file, false));
+      check.run();
+    }
+  }
+
+  @Test
+  void argumentsHaveLimitsAndThoseWithAnEffectMustAgree() {
+    expect(
+        admin,
+        """
+        400 PUT queues/l/q {'arguments':{'long':'%1$s'}}
+        400 PUT exchanges/l/e {'arguments':{'long':'%1$s'}}
+        400 PUT queues/l/q {'arguments':{'deep':%2$s}}
+        400 PUT queues/l/q {'arguments':{'x-dead-letter-strategy':'twice'}}
+        404 GET queues/l/q
+        201 PUT queues/l/q {'arguments':{'x-queue-type':'quorum'}}
+        204 PUT queues/l/q {'arguments':{'mine':1}}
+        400 PUT queues/l/q {'arguments':{'x-queue-type':'classic'}}
+        400 PUT queues/l/q {'arguments':{'x-delivery-limit':-1}}
+        400 PUT queues/l/q {'arguments':{'x-dead-letter-strategy':'at-least-once'}}
+        201 POST bindings/l/e/amq.headers/q/q {'arguments':{'n':1}}
+        201 POST bindings/l/e/amq.headers/q/q {'arguments':{'n':'1'}}
+        201 POST bindings/l/e/amq.headers/q/q {'arguments':{'n':1}}
+        """
+            .formatted("x".repeat(8 << 10), "[".repeat(11) + "]".repeat(11)));
+    String bindings = "bindings/l/e/amq.headers/q/q";
+    assertThat(get(bindings + "?columns=arguments"))
+        .isEqualTo("[{'arguments':{'n':1}},{'arguments':{'n':'1'}}]");
+    String key = send(admin, "GET " + bindings).ok().at("/0/properties_key").asText();
+    expect(admin, "204 DELETE " + bindings + "/" + key);
+    assertThat(get(bindings + "?columns=arguments")).isEqualTo("[{'arguments':{'n':'1'}}]");
   }
 
   @Test
@@ -298,6 +369,14 @@ class ManagementApiTest {
 
   private static String get(String path) {
     return text(send(admin, "GET " + path).ok());
+  }
+
+  private static JsonNode arguments(String path, String pointer) {
+    return send(admin, "GET " + path).ok().at(pointer + "/arguments");
+  }
+
+  private static JsonNode json(String text) {
+    return assertDoesNotThrow(() -> new ObjectMapper().readTree(text.replace('\'', '"')));
   }
 
   private static String text(JsonNode json) {

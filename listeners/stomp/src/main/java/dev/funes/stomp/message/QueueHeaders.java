@@ -13,7 +13,9 @@ import java.util.Set;
 public final class QueueHeaders {
   private static final Set<String> TEXTS =
       Set.of(
-          DeclarationArguments.DEAD_LETTER_EXCHANGE, DeclarationArguments.DEAD_LETTER_ROUTING_KEY);
+          DeclarationArguments.DEAD_LETTER_EXCHANGE,
+          DeclarationArguments.DEAD_LETTER_ROUTING_KEY,
+          DeclarationArguments.DEAD_LETTER_STRATEGY);
 
   /** Some are listed so that they are rejected instead of ignored. */
   private static final Set<String> OTHERS =

@@ -198,6 +198,13 @@ public final class QueueDefinitions {
 
   private QueueSettings override(QueueSettings settings, QueueSettings given) {
     QueueSettings merged = QueueRules.override(settings, given);
+    if (merged.getKeepAtDeliveryLimit() || merged.getKeepUnroutable()) {
+      routing
+          .features()
+          .requireApplied(
+              FeatureLevel.DECLARED_ARGUMENTS,
+              merged.getKeepUnroutable() ? "keep_unroutable" : "keep_at_delivery_limit");
+    }
     QueueRules.beyondLevel(merged, routing.replica().view().featureLevel())
         .ifPresent(
             setting -> routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, setting));

@@ -43,13 +43,15 @@ public final class QueueRules {
   static final int ATTRIBUTES_MAX = 100;
   static final int ATTRIBUTE_BYTES_MAX = 16 << 10;
 
-  /** The defaults of the settings that need {@link FeatureLevel#QUEUE_POLICIES}. */
+  /** The defaults of the settings that need {@link FeatureLevel#QUEUE_POLICIES} or more. */
   private static final QueueSettings POLICY_DEFAULTS =
       QueueSettings.newBuilder()
           .setPriorityMax(0)
           .setFairPriorities(false)
           .setLengthBytesMax(NO_LIMIT)
           .setOverflow(OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD)
+          .setKeepAtDeliveryLimit(false)
+          .setKeepUnroutable(false)
           .build();
 
   public static final QueueSettings DEFAULTS =

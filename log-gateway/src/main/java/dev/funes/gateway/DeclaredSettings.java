@@ -1,0 +1,73 @@
+package dev.funes.gateway;
+
+import dev.funes.broker.exchange.DeadLetterNames;
+import dev.funes.broker.queue.catalog.QueueRules;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.QueueSettings;
+
+/** Maps the arguments of a queue to its settings. The mapping is a pure function. */
+public final class DeclaredSettings {
+  /** RabbitMQ's default for quorum queues is 20 redeliveries. */
+  private static final int QUORUM_DELIVERIES_MAX = 21;
+
+  private DeclaredSettings() {}
+
+  /**
+   * Returns the settings that the arguments give. Those that are absent have their defaults.
+   *
+   * @param featureLevel the cluster's for a new queue, and otherwise {@link
+   *     DeclaredQueue#featureLevel}
+   */
+  public static QueueSettings of(String virtualHost, QueueArguments arguments, int featureLevel) {
+    boolean hasQuorumRules = featureLevel >= FeatureLevel.DECLARED_ARGUMENTS;
+    boolean isQuorum = hasQuorumRules && arguments.quorum();
+    long lease = arguments.leaseMillis().orElse(DeclaredQueue.LEASE_MILLIS);
+    long deliveries =
+        arguments
+            .deliveriesMax()
+            .orElse(
+                isQuorum && !arguments.disablesDeliveryLimit()
+                    ? QUORUM_DELIVERIES_MAX
+                    : QueueRules.NO_LIMIT);
+    QueueSettings.Builder settings =
+        QueueSettings.newBuilder()
+            .setLeaseMillis(
+                Math.clamp(lease, QueueRules.LEASE_MILLIS_MIN, QueueRules.LEASE_MILLIS_MAX))
+            .setDeliveriesMax((int) Math.min(deliveries, Integer.MAX_VALUE))
+            .setSingleActiveConsumer(arguments.singleActiveConsumer())
+            .setDeadLetters(deadLetters(virtualHost, arguments));
+    arguments.ttlMillis().ifPresent(settings::setTtlMillis);
+    arguments.lengthMax().ifPresent(settings::setLengthMax);
+    arguments.lengthBytesMax().ifPresent(settings::setLengthBytesMax);
+    if (arguments.rejectsWhenFull()) {
+      settings.setOverflow(arguments.overflow());
+    }
+    if (arguments.priorityMax() > 0) {
+      settings.setPriorityMax(arguments.priorityMax());
+    } else if (arguments.quorum() && featureLevel >= FeatureLevel.QUEUE_POLICIES) {
+      settings.setFairPriorities(true);
+    }
+    if (isQuorum) {
+      settings.setKeepAtDeliveryLimit(true);
+    }
+    if (hasQuorumRules && arguments.deadLettersAtLeastOnce()) {
+      settings.setKeepUnroutable(true);
+    }
+    return settings.build();
+  }
+
+  private static DeadLetterPolicy deadLetters(String virtualHost, QueueArguments arguments) {
+    DeadLetterPolicy.Builder policy =
+        DeadLetterPolicy.newBuilder().setAction(DeadLetterPolicy.Action.DISCARD);
+    arguments
+        .deadLetterExchange()
+        .ifPresent(
+            exchange ->
+                policy
+                    .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
+                    .setTarget(DeadLetterNames.exchangeTarget(virtualHost, exchange)));
+    arguments.deadLetterRoutingKey().ifPresent(policy::setRoutingKey);
+    return policy.build();
+  }
+}
