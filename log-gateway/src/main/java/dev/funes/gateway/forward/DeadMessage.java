@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A dead letter as it is forwarded: with one more death in its history, and without the times that
- * applied in its former queue.
+ * applied in its former queue. It is not retained again, because newer state may have replaced it.
  *
  * @param message has the exchange and routing key with which it was published
  * @param isRouted false if a producer wrote the record directly to the queue's topic
@@ -34,7 +34,8 @@ record DeadMessage(Message message, boolean isRouted, Set<String> cycles) {
 
   private static final int ROUTING_KEY_LENGTH_MAX = 255;
   private static final Set<String> REMOVED =
-      Set.of(EXPIRATION, MessageHeaders.EXPIRES_AT, MessageHeaders.DELIVER_AT);
+      Set.of(
+          EXPIRATION, MessageHeaders.EXPIRES_AT, MessageHeaders.DELIVER_AT, MessageHeaders.RETAIN);
 
   static DeadMessage of(DeclaredQueue source, DeadLetter letter) {
     Message original = Message.of(letter.getRecord(), source.name());
