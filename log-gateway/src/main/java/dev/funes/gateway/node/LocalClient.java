@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Passes the operations of one client to the parts that implement them, and closes those in order.
@@ -248,9 +249,14 @@ final class LocalClient implements GatewayClient {
 
   private CompletableFuture<Boolean> reachesSession(Message message, List<String> moreRoutingKeys) {
     Topic topic = publisher.sessionTopic(message, moreRoutingKeys);
-    return topic == null
-        ? completedFuture(false)
-        : search.isSubscribed(topic, message.routingKey());
+    if (topic == null) {
+      return completedFuture(false);
+    }
+    return Futures.results(
+            Stream.concat(Stream.of(message.routingKey()), moreRoutingKeys.stream())
+                .map(key -> search.isSubscribed(topic, key))
+                .toList())
+        .thenApply(subscribed -> subscribed.contains(true));
   }
 
   /** Closing waits for the operation, because it may still create a queue or a session. */

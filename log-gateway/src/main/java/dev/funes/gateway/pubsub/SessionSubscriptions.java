@@ -10,9 +10,11 @@ import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSubscription;
 import dev.funes.proto.v1.StoredSubscriptions.Entry;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -179,15 +181,12 @@ final class SessionSubscriptions {
   }
 
   private @Nullable Match match(TopicRecord record, boolean isRetained, Predicate<Entry> wants) {
-    List<Parsed> matched = new ArrayList<>(1);
-    trie.match(record.words(), pattern -> matched.add(byPattern.get(pattern)));
     boolean isMqtt = dialect == SessionSpec.Dialect.MQTT;
-    boolean isHidden = isMqtt && record.message().routingKey().startsWith("$");
     int qos = -1;
     boolean retained = isRetained;
     List<Integer> identifiers = new ArrayList<>(0);
-    for (Parsed each : matched) {
-      if (wants.test(each.entry) && !(isHidden && PatternTrie.isWildcard(each.words.getFirst()))) {
+    for (Parsed each : matching(isRetained ? record.keys().subList(0, 1) : record.keys())) {
+      if (wants.test(each.entry)) {
         qos = Math.max(qos, each.entry.getQos());
         retained |= record.retain() && each.entry.getKeepsRetainedFlag();
         if (each.entry.getIdentifier() != 0) {
@@ -198,5 +197,22 @@ final class SessionSubscriptions {
     return qos < 0
         ? null
         : new Match(isMqtt ? Math.min(qos, record.qos()) : qos, retained, identifiers);
+  }
+
+  /** In MQTT, a leading wildcard does not match a key that starts with {@code $}. */
+  private Collection<Parsed> matching(List<TopicRecord.Key> keys) {
+    Map<String, Parsed> matched = LinkedHashMap.newLinkedHashMap(1);
+    for (TopicRecord.Key key : keys) {
+      boolean isHidden = dialect == SessionSpec.Dialect.MQTT && key.text().startsWith("$");
+      trie.match(
+          key.words(),
+          pattern -> {
+            Parsed each = Objects.requireNonNull(byPattern.get(pattern));
+            if (!(isHidden && PatternTrie.isWildcard(each.words.getFirst()))) {
+              matched.put(pattern, each);
+            }
+          });
+    }
+    return matched.values();
   }
 }

@@ -174,8 +174,7 @@ final class SharedFeed implements PartitionFollower.Reader {
       FeedPage page, Predicate<FeedSubscriber> wanted) {
     Map<FeedSubscriber, List<TopicRecord>> matched = new HashMap<>();
     for (TopicRecord record : page.records()) {
-      trie.match(
-          record.words(),
+      Consumer<FeedSubscriber> add =
           subscriber -> {
             if (wanted.test(subscriber)) {
               List<TopicRecord> own = matched.computeIfAbsent(subscriber, _ -> new ArrayList<>(1));
@@ -183,7 +182,8 @@ final class SharedFeed implements PartitionFollower.Reader {
                 own.add(record);
               }
             }
-          });
+          };
+      record.keys().forEach(key -> trie.match(key.words(), add));
     }
     return matched;
   }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class SubscriberOutbox {
   private static final int BATCH_BYTES_MAX = 256 << 10;
 
+  /** How long a message may outlast its time to live on the way to a client that has capacity. */
+  private static final long TRANSIT_MILLIS_MAX = 10_000;
+
   final SessionSubscriptions subscriptions;
   final InFlight inFlight;
   final SubscriberBacklog backlog;
@@ -43,6 +46,11 @@ final class SubscriberOutbox {
   private int batchBytes;
   private Predicate<String> readable = _ -> true;
 
+  /** True if the client was offline or had no capacity, since the last deliveries were taken. */
+  private boolean stalled;
+
+  private long stalledUntilMillis;
+
   SubscriberOutbox(
       SessionSubscriptions subscriptions,
       InFlight inFlight,
@@ -57,6 +65,7 @@ final class SubscriberOutbox {
   /** A session that is resumed gets only the retained messages that were still due. */
   void restore(
       List<StoredSubscriptions.Entry> entries, StoredProgress progress, boolean isSameTopic) {
+    stall();
     entries.forEach(
         each ->
             subscriptions.put(isSameTopic ? each : each.toBuilder().clearStartOffset().build()));
@@ -165,12 +174,19 @@ final class SubscriberOutbox {
         || inFlight.nextRetainedResend() != null;
   }
 
+  /** Notes that the client can take no message now, so that those that wait for it can expire. */
+  void stall() {
+    stalled = true;
+  }
+
   /** Returns the next deliveries, which are in flight from now on. */
   List<TopicDelivery> take(long nowMillis) {
+    stalledUntilMillis = stalled ? nowMillis : stalledUntilMillis;
     boolean proceeds = inFlight.nextRetainedResend() == null;
     while (proceeds && batchBytes < BATCH_BYTES_MAX) {
       proceeds = scans.isEmpty() ? takeFromLog(nowMillis) : takeRetained(nowMillis);
     }
+    stalled = !inFlight.hasRoom();
     List<TopicDelivery> taken = List.copyOf(batch);
     batch.clear();
     batchBytes = 0;
@@ -245,9 +261,9 @@ final class SubscriberOutbox {
   }
 
   private void send(TopicRecord record, @Nullable Match match, boolean isRetained, long nowMillis) {
-    if (match != null && !readable.test(record.message().routingKey())) {
+    if (match != null && !mayRead(record, isRetained)) {
       meters.denied.increment();
-    } else if (match != null && record.expiresAtMillis() > nowMillis) {
+    } else if (match != null && !hasExpired(record, isRetained, nowMillis)) {
       add(
           match.qos() == 0 ? 0 : inFlight.add(record, match.qos(), isRetained),
           false,
@@ -258,8 +274,27 @@ final class SubscriberOutbox {
     }
   }
 
+  /** As for a binding, one readable key is enough. A message is retained only under its own. */
+  private boolean mayRead(TopicRecord record, boolean isRetained) {
+    for (TopicRecord.Key key : isRetained ? record.keys().subList(0, 1) : record.keys()) {
+      if (readable.test(key.text())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** A time to live limits the wait for the client, not the time that storing the message takes. */
+  private boolean hasExpired(TopicRecord record, boolean isRetained, long nowMillis) {
+    long expires = record.expiresAtMillis();
+    return expires <= nowMillis
+        && (isRetained
+            || !record.hasTimeToLive()
+            || expires < Math.max(stalledUntilMillis, nowMillis - TRANSIT_MILLIS_MAX));
+  }
+
   private void resend(Delivery delivery, TopicRecord record, @Nullable Match now) {
-    if (!readable.test(record.message().routingKey())) {
+    if (!mayRead(record, delivery.hasRetainedKey())) {
       meters.denied.increment();
       withdraw(delivery.getId());
       return;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PatternTrie;
+import dev.funes.gateway.RoutingKeys;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.transientqueue.TransientQueueRecord;
 import dev.funes.proto.v1.Record;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A record of the exchange's topic, which its subscribers share.
  *
+ * @param keys its routing key, and then those in {@code CC} and {@code BCC}
  * @param publisher identifies the session that published it; empty if no subscription asks
  * @param bytes approximately what it occupies on the heap
  */
@@ -26,7 +28,7 @@ public record TopicRecord(
     long offset,
     long timestampMillis,
     Message message,
-    List<String> words,
+    List<Key> keys,
     int qos,
     boolean retain,
     long expiresAtMillis,
@@ -37,6 +39,17 @@ public record TopicRecord(
 
   /** Only the key of a record that a producer wrote to the topic can be longer. */
   static final int KEY_LENGTH_MAX = 1_024;
+
+  /** Approximately what a word of a key occupies on the heap. */
+  private static final int WORD_BYTES = 48;
+
+  /** A routing key, and the words with which it is matched. */
+  public record Key(String text, List<String> words) {
+    static Key of(String text) {
+      return new Key(
+          text, PatternTrie.words(text.substring(0, Math.min(text.length(), KEY_LENGTH_MAX))));
+    }
+  }
 
   static TopicRecord of(LogRecord record) {
     String key = text(record.key());
@@ -56,21 +69,35 @@ public record TopicRecord(
         default -> headers.add(header);
       }
     }
-    return new TopicRecord(
-        record.offset(),
-        record.timestampMillis(),
+    var message =
         new Message(
             TopicSession.EXCHANGE,
             key,
             record.key(),
             record.value(),
-            Collections.unmodifiableList(headers)),
-        PatternTrie.words(key.substring(0, Math.min(key.length(), KEY_LENGTH_MAX))),
+            Collections.unmodifiableList(headers));
+    List<Key> keys = RoutingKeys.all(message).stream().map(Key::of).toList();
+    int moreWords = keys.stream().skip(1).mapToInt(each -> each.words().size()).sum();
+    return new TopicRecord(
+        record.offset(),
+        record.timestampMillis(),
+        message,
+        keys,
         qos,
         isRetained(headers) && key.length() <= KEY_LENGTH_MAX,
         TransientQueueRecord.expiresAtMillis(headers),
         publisher,
-        TransientQueueRecord.sizeBytes(record));
+        TransientQueueRecord.sizeBytes(record) + WORD_BYTES * moreWords);
+  }
+
+  /** The words of its own routing key, under which it may be retained. */
+  public List<String> words() {
+    return keys.getFirst().words();
+  }
+
+  /** True if its publisher limited the time that it may wait, instead of setting a deadline. */
+  boolean hasTimeToLive() {
+    return MessageHeaders.value(message.headers(), MessageHeaders.EXPIRATION) != null;
   }
 
   static TopicRecord of(Record stored) {
