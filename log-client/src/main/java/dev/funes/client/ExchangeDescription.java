@@ -37,6 +37,11 @@ public final class ExchangeDescription {
     return message.getWaiting();
   }
 
+  /** Returns how many of the {@link #waiting} records the exchange holds until they are due. */
+  public long scheduled() {
+    return message.getScheduled();
+  }
+
   /** Returns true if a partition did not respond, so that the counts may be too low. */
   public boolean incomplete() {
     return message.getIncomplete();

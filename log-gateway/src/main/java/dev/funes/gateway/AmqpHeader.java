@@ -69,6 +69,15 @@ public final class AmqpHeader {
     return notes;
   }
 
+  /** Returns the value of the header with another hint for one of the message's headers. */
+  static byte[] withHint(byte @Nullable [] notes, String header, String hint) {
+    AmqpHeader parsed = parse(notes);
+    parsed.entries.put(hintName(header), hint);
+    Builder builder = new Builder();
+    parsed.entries.forEach(builder::add);
+    return builder.query.toString().getBytes(ISO_8859_1);
+  }
+
   public static boolean isPriority(String text) {
     return !text.isEmpty() && DIGITS.matcher(text).matches() && Integer.parseInt(text) <= 255;
   }

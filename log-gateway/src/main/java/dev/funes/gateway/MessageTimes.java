@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between the delay and time to live that clients write and the times of a record. */
 public final class MessageTimes {
-  /** The header in which AMQP and STOMP clients give a delay. */
-  public static final String DELAY = "x-delay";
-
   /** The value of a listener's {@code options} that limits x-delay to delayed exchanges. */
   public static final String IGNORE_DELAY_OPTION = "ignore-x-delay";
 
@@ -36,7 +33,7 @@ public final class MessageTimes {
    * @throws GatewayException INVALID if one exceeds its limit, or the time to live is no number
    */
   public static Message start(Message message, boolean delays, long now) {
-    String delay = delays ? text(message, DELAY) : null;
+    String delay = delays ? text(message, MessageHeaders.DELAY) : null;
     String expiration = text(message, MessageHeaders.EXPIRATION);
     if (delay == null && expiration == null) {
       return message;
@@ -82,17 +79,44 @@ public final class MessageTimes {
     }
   }
 
+  /** Returns 0 unless the last header for the end of the delay has a positive number. */
+  public static long deliverAtMillis(List<Header> headers) {
+    for (Header header : headers.reversed()) {
+      if (header.name().equals(MessageHeaders.DELIVER_AT)) {
+        byte[] value = header.value();
+        try {
+          return value == null ? 0 : Math.max(0, Long.parseLong(new String(value, UTF_8).strip()));
+        } catch (NumberFormatException e) {
+          return 0;
+        }
+      }
+    }
+    return 0;
+  }
+
+  /** Returns the milliseconds in {@code x-delay}, shortened to the limit; 0 unless positive. */
+  static long requestedDelay(List<Header> headers) {
+    byte[] value = MessageHeaders.value(headers, MessageHeaders.DELAY);
+    return value == null
+        ? 0
+        : Math.clamp((long) number(new String(value, UTF_8)), 0, DELAY_MILLIS_MAX);
+  }
+
   private static @Nullable String text(Message message, String header) {
     byte[] value = MessageHeaders.value(message.headers(), header);
     return value == null ? null : new String(value, UTF_8);
   }
 
   private static long delayMillis(String text) {
-    double millis = NUMBER.matcher(text).matches() ? Double.parseDouble(text) : 0;
+    double millis = number(text);
     if (millis > (double) DELAY_MILLIS_MAX) {
-      throw invalid(DELAY, text, DELAY_MILLIS_MAX);
+      throw invalid(MessageHeaders.DELAY, text, DELAY_MILLIS_MAX);
     }
     return (long) Math.max(0, millis);
+  }
+
+  private static double number(String text) {
+    return NUMBER.matcher(text).matches() ? Double.parseDouble(text) : 0;
   }
 
   private static long expirationMillis(String text) {
@@ -114,7 +138,7 @@ public final class MessageTimes {
             .formatted(name, GatewayException.shown(text), max));
   }
 
-  private static Header time(String name, long millis) {
+  static Header time(String name, long millis) {
     return new Header(name, Long.toString(millis).getBytes(UTF_8));
   }
 }

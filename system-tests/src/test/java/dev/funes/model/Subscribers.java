@@ -26,6 +26,7 @@ final class Subscribers implements MqttCallback, AutoCloseable {
   private final Clients clients;
   private final Model model;
   private final Set<Integer> published = new HashSet<>();
+  private final Set<Integer> delayed = new HashSet<>();
   private final Set<Integer> dueInSession = new TreeSet<>();
   private final Set<Integer> dueInExclusive = new TreeSet<>();
   private final Queue<byte[]> session = new ConcurrentLinkedQueue<>();
@@ -54,6 +55,9 @@ final class Subscribers implements MqttCallback, AutoCloseable {
 
   void expect(Message message) {
     published.add(message.id());
+    if (message.time() == Message.Time.DELAYED) {
+      delayed.add(message.id());
+    }
     dueInSession.add(message.id());
     if (!inboxRejects(message)) {
       dueInExclusive.add(message.id());
@@ -87,7 +91,10 @@ final class Subscribers implements MqttCallback, AutoCloseable {
               .as("messages that the exclusive queue lost")
               .isEmpty();
         });
-    assertThat(ids(session)).as("deliveries to the MQTT session").isSubsetOf(published).isSorted();
+    assertThat(ids(session)).as("deliveries to the MQTT session").isSubsetOf(published);
+    assertThat(ids(session).stream().filter(id -> !delayed.contains(id)).toList())
+        .as("undelayed deliveries to the MQTT session")
+        .isSorted();
     assertThat(ids(exclusive)).as("deliveries to the exclusive queue").isSubsetOf(published);
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.broker.activity;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.QueuePartitionId;
 import dev.funes.broker.queue.engine.QueueStateFigures;
 import dev.funes.cluster.ClusterView;
@@ -36,6 +37,7 @@ public final class QueueMeters {
   private final GaugeFamily consumers;
   private final GaugeFamily dropped;
   private final GaugeFamily droppedByExchanges;
+  private final GaugeFamily scheduled;
   private final InstantSource clock;
   private long previousMillis;
   private Map<QueuePartitionId, QueueFigures> previous = Map.of();
@@ -63,6 +65,13 @@ public final class QueueMeters {
                 "topic",
                 "reason")
             .counting();
+    this.scheduled =
+        new GaugeFamily(
+            registry,
+            "exchange.scheduled.records",
+            "Messages that an exchange holds until they are due",
+            Double::sum,
+            "topic");
     this.registry = registry;
     this.levels =
         List.of(
@@ -136,9 +145,23 @@ public final class QueueMeters {
     consumers.set(counts);
     dropped.set(drops);
     droppedByExchanges.set(exchangeDrops);
+    scheduled.set(scheduled(all));
     previous = current;
     previousPartitionCounts = partitionCounts;
     previousMillis = clock.millis();
+  }
+
+  private static Map<List<String>, Double> scheduled(List<QueueStateFigures> all) {
+    Map<List<String>, Double> counts = new HashMap<>();
+    for (QueueStateFigures shard : all) {
+      if (InternalNames.isRouter(shard.queue().getName())) {
+        for (QueuePartition partition : shard.partitions()) {
+          double delayed = (double) partition.getFigures().getDelayed();
+          counts.merge(List.of(shard.queue().getTopic()), delayed, Double::sum);
+        }
+      }
+    }
+    return counts;
   }
 
   private void addDrops(Queue queue, QueuePartition partition, Map<List<String>, Double> drops) {

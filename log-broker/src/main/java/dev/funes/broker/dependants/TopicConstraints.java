@@ -177,20 +177,27 @@ public final class TopicConstraints {
               null,
               "would lose their undelivered and retained messages"));
     }
-    if (catalog.children(entry).stream()
-        .anyMatch(each -> each.key().kind() == CatalogKind.BINDING)) {
-      String name = name(ExchangeEntries.exchange(entry));
+    Exchange exchange = ExchangeEntries.exchange(entry);
+    String name = name(exchange);
+    boolean isBound =
+        catalog.children(entry).stream().anyMatch(each -> each.key().kind() == CatalogKind.BINDING);
+    if (isBound) {
       all.add(new TopicConstraint(DELETION, FIXED, name, null, "has bindings"));
-      for (Queue queue : queues.ofTopic(entry.topicId())) {
-        if (queue.getInternal()) {
-          all.add(
-              new TopicConstraint(
-                  TRIM,
-                  FIXED_UNTIL_EMPTY,
-                  name,
-                  queue,
-                  "has not forwarded all of these records yet"));
-        }
+    }
+    for (Queue queue : queues.ofTopic(entry.topicId())) {
+      if (queue.getInternal() && (isBound || exchange.getDelayed())) {
+        all.add(
+            new TopicConstraint(
+                TRIM,
+                FIXED_UNTIL_EMPTY,
+                name,
+                queue,
+                "has not forwarded all of these records yet"));
+      }
+      if (queue.getInternal() && exchange.getDelayed()) {
+        all.add(
+            new TopicConstraint(
+                DELETION, FIXED_UNTIL_EMPTY, name, queue, "has scheduled messages"));
       }
     }
     return all;

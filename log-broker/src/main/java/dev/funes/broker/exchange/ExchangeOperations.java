@@ -128,6 +128,9 @@ public final class ExchangeOperations implements ExchangeApi {
 
   private static void add(QueueSummary queue, DescribeExchangeResponse.Builder sum) {
     QueueFigures figures = queue.getFigures();
+    if (InternalNames.isRouter(queue.getQueue().getName())) {
+      sum.setScheduled(figures.getDelayed());
+    }
     sum.setIncomplete(sum.getIncomplete() || queue.getIncomplete())
         .setWaiting(
             sum.getWaiting()

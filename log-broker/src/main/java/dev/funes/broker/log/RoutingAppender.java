@@ -161,7 +161,11 @@ final class RoutingAppender implements Appender {
     try {
       Topic found = topic.join();
       if (ExchangeWrites.includes(context, request, log.replica())) {
-        ByteBuffer batch = ExchangeWrites.unrouted(validBatch(request, found, quick));
+        ByteBuffer batch =
+            ExchangeWrites.unrouted(
+                validBatch(request, found, quick),
+                found.name(),
+                log.replica().view().featureLevel());
         return route(context, request.withBatch(batch::duplicate), found, quick);
       }
       return route(context, request, found, quick);

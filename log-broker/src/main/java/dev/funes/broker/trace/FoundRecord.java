@@ -126,7 +126,9 @@ record FoundRecord(
     update(digest, record.key());
     update(digest, record.value());
     for (Header header : record.headers()) {
-      if (!header.name().startsWith(MessageHeaders.RESERVED_PREFIX)
+      // A delayed exchange changes the sign of the delay.
+      if ((!header.name().startsWith(MessageHeaders.RESERVED_PREFIX)
+              && !header.name().equals(MessageHeaders.DELAY))
           || header.name().equals(MessageHeaders.CORRELATION_ID)) {
         update(digest, header.name().getBytes(UTF_8));
         update(digest, header.value());

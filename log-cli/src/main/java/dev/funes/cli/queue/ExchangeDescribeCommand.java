@@ -104,6 +104,7 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
     }
     json.writeEndArray();
     json.writeNumberField("waiting", exchange.waiting());
+    json.writeNumberField("scheduled", exchange.scheduled());
     json.writeObjectFieldStart("droppedTotal");
     for (var reason : exchange.droppedTotal().entrySet()) {
       json.writeNumberField(reason.getKey(), reason.getValue());
@@ -141,6 +142,9 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
       out.println();
       TextTable table = new TextTable("MESSAGES", "COUNT");
       table.row("waiting", Long.toString(exchange.waiting()));
+      if (exchange.scheduled() > 0) {
+        table.row("waiting: scheduled", Long.toString(exchange.scheduled()));
+      }
       exchange
           .droppedTotal()
           .forEach((reason, count) -> table.row("dropped: " + reason, Long.toString(count)));

@@ -21,6 +21,7 @@ import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.StoredTap;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +67,8 @@ public final class DefinitionRemover {
 
   /**
    * Deletes the exchange if it is auto-delete, and has had a binding but has none now. Each binding
-   * of such an exchange gives it a new version, so one that is added meanwhile keeps it.
+   * of such an exchange gives it a new version, so one that is added meanwhile keeps it. So do its
+   * scheduled messages, until a later sweep.
    */
   public CompletableFuture<Void> deleteIfAbandoned(String topic) {
     return BrokerCalls.retryIdempotent(
@@ -77,9 +79,26 @@ public final class DefinitionRemover {
                   && entry.version() != entry.id()
                   && ExchangeEntries.exchange(entry).getAutoDelete()
                   && ExchangeEntries.bindingsFrom(catalog, topic).isEmpty()
-              ? delete(entry)
+              ? mayHaveScheduled(entry)
+                  .thenCompose(has -> has ? completedFuture(null) : delete(entry))
               : completedFuture(null);
         });
+  }
+
+  private CompletableFuture<Boolean> mayHaveScheduled(CatalogEntry exchange) {
+    if (!ExchangeEntries.exchange(exchange).getDelayed()) {
+      return completedFuture(false);
+    }
+    var request = DescribeQueueRequest.newBuilder().setName(InternalQueues.ofRouter(exchange));
+    return Futures.call(() -> broker.queues().describe(node, request.build()))
+        .thenApply(DescribeQueueResponse::getSummary)
+        .thenApply(
+            router -> {
+              QueueFigures figures = router.getFigures();
+              return router.getIncomplete()
+                  || figures.getReady() + figures.getLeased() + figures.getDelayed() > 0;
+            })
+        .exceptionally(_ -> true);
   }
 
   CompletableFuture<Void> deleteQueue(RequestContext context, Queue queue) {

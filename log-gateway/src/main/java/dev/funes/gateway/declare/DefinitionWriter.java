@@ -21,6 +21,7 @@ import dev.funes.gateway.BuiltInExchanges;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.Exchange;
@@ -64,15 +65,22 @@ public final class DefinitionWriter {
         .thenCompose(
             found -> {
               Optional<Exchange> builtIn = BuiltInExchanges.find(virtualHost, name);
-              if (found.isPresent() && found.get().getOrdered()) {
+              if (found.isPresent() && needsRouter(found.get()) && lacksRouter(topic)) {
                 return BrokerCalls.retryIdempotent(() -> requireRouter(topic))
                     .thenApply(_ -> found);
               }
               return found.isPresent() || builtIn.isEmpty()
                   ? completedFuture(found)
                   : BrokerCalls.retryIdempotent(() -> createIfAbsent(builtIn.get()))
-                      .thenApply(Optional::of);
+                      .thenCompose(_ -> use(virtualHost, name));
             });
+  }
+
+  /** True if messages that clients publish may wait for the router. */
+  private static boolean needsRouter(Exchange exchange) {
+    return exchange.getOrdered()
+        || exchange.getDelayed()
+        || exchange.getName().equals(TopicSession.EXCHANGE);
   }
 
   /** Returns an exchange, which may be a built-in one that has not been used yet. */
@@ -144,14 +152,18 @@ public final class DefinitionWriter {
 
   /** The router of an attached topic starts at its end, and would skip a message before that. */
   CompletableFuture<Void> requireRouter(String topic) {
-    Catalog catalog = routes.catalog();
-    CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
-    if (entry != null
-        && !entry.ownsTopic()
-        && catalog.get(CatalogKind.QUEUE, InternalQueues.ofRouter(entry)) == null) {
+    if (lacksRouter(topic)) {
       throw new GatewayException(
           GatewayException.Kind.UNAVAILABLE, "the exchange is not ready yet");
     }
     return completedFuture(null);
+  }
+
+  private boolean lacksRouter(String attachedTopic) {
+    Catalog catalog = routes.catalog();
+    CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, attachedTopic);
+    return entry != null
+        && !entry.ownsTopic()
+        && catalog.get(CatalogKind.QUEUE, InternalQueues.ofRouter(entry)) == null;
   }
 }

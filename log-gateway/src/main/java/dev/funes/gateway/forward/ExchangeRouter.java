@@ -4,6 +4,7 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
@@ -13,6 +14,8 @@ import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
+import dev.funes.gateway.ScheduledMessages;
 import dev.funes.gateway.declare.InternalQueues;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
 import dev.funes.gateway.route.RouteTargets;
@@ -28,6 +31,7 @@ import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,9 +40,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes the records that producers write directly to the topic of one exchange, at least once. An
- * internal queue selects them and stores the position. The catalog deletes it with the exchange.
- * The task runs until it fails or is interrupted.
+ * Routes the records that producers write directly to the topic of one exchange, and its {@link
+ * ScheduledMessages} when they are due, at least once. An internal queue selects them and stores
+ * the position and the due times. The catalog deletes it with the exchange. The task runs until it
+ * fails or is interrupted.
  *
  * <p>For an ordered exchange it routes every record. The queue is then ordered by key, so a new
  * leader cannot overtake the records that the old one has leased.
@@ -59,6 +64,8 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
    * then finds the ones at fault.
    */
   private static final int REJECTED_ATTEMPTS_MAX = 5;
+
+  private record Routed(Message message, RouteTargets targets) {}
 
   private final ForwardContext node;
   private final ForwardMeters meters;
@@ -111,7 +118,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     while (true) {
       var response = await(node.broker().queues().receive(node.own(), request));
       if (response.getDeliveriesCount() > 0) {
-        route(response.getDeliveriesList());
+        route(inOrder(response.getDeliveriesList()));
       }
     }
   }
@@ -149,10 +156,9 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     await(node.routes().sync());
     List<CompletableFuture<Settlement.Builder>> results = new ArrayList<>();
     for (Delivery delivery : deliveries) {
-      Message message = StoredMessages.toRoute(exchange, delivery);
-      RouteTargets targets = targets(message);
-      results.add(publish(delivery, message, targets));
-      if (targets.storedCount() > GatewayLimits.COPIES_MAX) {
+      Routed routed = routed(StoredMessages.toRoute(exchange, delivery));
+      results.add(publish(delivery, routed.message(), routed.targets()));
+      if (routed.targets().storedCount() > GatewayLimits.COPIES_MAX) {
         await(Futures.ended(results.getLast())); // Bounds the copies in memory.
       }
     }
@@ -179,11 +185,41 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     }
   }
 
-  /** Only other exchanges may publish to an internal one. */
-  private RouteTargets targets(Message message) {
-    return exchange.getInternal()
-        ? new RouteTargets(queue)
-        : node.dispatcher().route(exchange.getVirtualHost(), message, Author.getDefaultInstance());
+  /** The queue leases the records that are due in the order of their offsets. */
+  private static List<Delivery> inOrder(List<Delivery> deliveries) {
+    return deliveries.stream()
+        .sorted(Comparator.comparingLong(StoredMessages::scheduledMillis))
+        .toList();
+  }
+
+  private Routed routed(Message message) {
+    if (MessageHeaders.isScheduled(message.headers())) {
+      return released(ScheduledMessages.release(message, clock.millis()));
+    }
+    if (exchange.getInternal()) { // Only other exchanges may publish to it.
+      return new Routed(message, new RouteTargets(queue));
+    }
+    RouteTargets targets =
+        node.dispatcher().route(exchange.getVirtualHost(), message, Author.getDefaultInstance());
+    if (!targets.hasReaders()
+        || MessageHeaders.value(message.headers(), MessageHeaders.DEFERRED) == null) {
+      return new Routed(message, targets);
+    }
+    targets.setSessionTopic(exchange.getTopic());
+    return new Routed(StoredMessages.withoutDeferral(message), targets);
+  }
+
+  /** An exchange that is not delayed holds a message only for its topic subscribers. */
+  private Routed released(Message due) {
+    if (exchange.getDelayed()) {
+      Message message = ScheduledMessages.withSpentDelay(due);
+      return new Routed(message, node.dispatcher().routeDue(exchange, message));
+    }
+    RouteTargets targets = new RouteTargets(queue);
+    if (ResourceNames.isSubscribed(exchange.getTopic())) {
+      targets.setSessionTopic(exchange.getTopic());
+    }
+    return new Routed(due, targets);
   }
 
   private CompletableFuture<Settlement.Builder> publish(
@@ -218,17 +254,15 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
         meters.count(RecordResult.ROUTED);
         return completedFuture(settlement(delivery, Settlement.Action.ACK));
       }
-      targets.queues().clear();
-      targets.notified().clear();
-      targets.urlTopics().clear();
-      targets.refusals().clear();
+      targets.keepOnlyTransientQueues();
     }
     return node.dispatcher()
         .forwardRecord(message, targets)
         .thenApply(
             routed -> {
               if (targets.refusals().isEmpty()) {
-                meters.count(routed ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+                boolean isTaken = routed || targets.sessionTopic() != null;
+                meters.count(isTaken ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
               } else {
                 RouteTargets.Refusal first = targets.refusals().getFirst();
                 dropped(delivery, "queue " + first.queue() + ": " + first.cause().getMessage());
@@ -239,7 +273,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
 
   /** As in a queue, a delay beyond the limit ends at the limit. */
   private long delayMillis(Delivery delivery, Message message) {
-    long left = StoredMessages.deliverAtMillis(message) - clock.millis();
+    long left = MessageTimes.deliverAtMillis(message.headers()) - clock.millis();
     if (left <= QueueRules.DELAY_MILLIS_MAX) {
       return left;
     }

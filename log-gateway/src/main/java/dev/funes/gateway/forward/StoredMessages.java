@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.DerivedMessageIds;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.record.Header;
@@ -16,6 +17,9 @@ import java.util.Set;
 public final class StoredMessages {
   private static final Set<String> POSITIONAL =
       Set.of(MessageHeaders.DEDUP_ID, MessageHeaders.SEQUENCE);
+
+  private static final Set<String> SCHEDULE =
+      Set.of(MessageHeaders.SCHEDULED, MessageHeaders.DELIVER_AT);
 
   private StoredMessages() {}
 
@@ -51,19 +55,23 @@ public final class StoredMessages {
     return in(exchange, read, headers);
   }
 
-  /** Returns 0 unless the last header for the delay has a positive number. */
-  static long deliverAtMillis(Message message) {
-    for (Header header : message.headers().reversed()) {
-      if (header.name().equals(MessageHeaders.DELIVER_AT)) {
-        byte[] value = header.value();
-        try {
-          return value == null ? 0 : Math.max(0, Long.parseLong(new String(value, UTF_8).strip()));
-        } catch (NumberFormatException e) {
-          return 0;
-        }
+  /** Returns the due time of a scheduled record, and 0 for any other. */
+  static long scheduledMillis(Delivery delivery) {
+    List<Header> headers = new ArrayList<>(2);
+    for (var header : delivery.getRecord().getHeadersList()) {
+      if (SCHEDULE.contains(header.getName())) {
+        headers.add(new Header(header.getName(), header.getValue().toByteArray()));
       }
     }
-    return 0;
+    return MessageHeaders.isScheduled(headers) ? MessageTimes.deliverAtMillis(headers) : 0;
+  }
+
+  /** Removes the header that hides a record from topic subscribers. */
+  static Message withoutDeferral(Message message) {
+    List<Header> headers = new ArrayList<>(message.headers());
+    headers.removeIf(header -> header.name().equals(MessageHeaders.DEFERRED));
+    return new Message(
+        message.exchange(), message.routingKey(), message.key(), message.value(), headers);
   }
 
   private static String position(Delivery delivery) {

@@ -75,8 +75,8 @@ final class MessageCopies {
     fallbacks.put(queue, copy);
   }
 
-  /** Adds a copy for the topic of a further exchange, which its URLs read. */
-  void addForUrls(MessageCopy copy) {
+  /** Adds a copy for the topic of a further exchange, which its URLs or its router read. */
+  void addForReaders(MessageCopy copy) {
     copies.add(copy);
   }
 

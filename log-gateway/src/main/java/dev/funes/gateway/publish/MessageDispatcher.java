@@ -9,15 +9,18 @@ import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.PublishResult;
 import dev.funes.gateway.ReplyAddress;
 import dev.funes.gateway.RoutingKeys;
+import dev.funes.gateway.ScheduledMessages;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
 import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.Exchange;
 import dev.funes.record.Header;
 import java.util.List;
 import java.util.Optional;
@@ -106,6 +109,19 @@ public final class MessageDispatcher implements AutoCloseable {
   /** Returns the targets of a message, for a forwarder. See {@link BindingRouter#route}. */
   public RouteTargets route(String virtualHost, Message message, Author author) {
     return router.route(virtualHost, message, RoutingKeys.all(message), author, false);
+  }
+
+  /** Returns the targets of a message whose delay in this exchange has ended. */
+  public RouteTargets routeDue(Exchange exchange, Message message) {
+    var here =
+        new Message(
+            exchange.getName(),
+            message.routingKey(),
+            message.key(),
+            message.value(),
+            message.headers());
+    return router.route(
+        exchange.getVirtualHost(), here, RoutingKeys.all(here), Author.getDefaultInstance(), true);
   }
 
   public DeclarationAuthors authors() {
@@ -224,7 +240,13 @@ public final class MessageDispatcher implements AutoCloseable {
     for (String name : targets.urlTopics()) {
       Topic topic = node.broker().view().topic(name);
       if (topic != null) {
-        copies.addForUrls(new MessageCopy(topic, record, bytes));
+        copies.addForReaders(new MessageCopy(topic, record, bytes));
+      }
+    }
+    for (String name : targets.delayingTopics()) {
+      Topic topic = node.broker().view().topic(name);
+      if (topic != null) {
+        copies.addForReaders(scheduled(topic, record));
       }
     }
     if (!targets.transientQueues().isEmpty()) {
@@ -233,13 +255,34 @@ public final class MessageDispatcher implements AutoCloseable {
     String sessionTopic = targets.sessionTopic();
     Topic ofSessions = sessionTopic == null ? null : node.broker().view().topic(sessionTopic);
     if (ofSessions != null && !targets.urlTopics().contains(sessionTopic)) {
-      copies.addForSessions(new MessageCopy(ofSessions, record, bytes));
+      copies.addForSessions(forSessions(ofSessions, record, bytes));
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
-    if (kept != null && exchangeCopies.needsCopy(kept, record, targets)) {
-      copies.addForExchange(new MessageCopy(kept, record, bytes));
+    if (kept != null
+        && !targets.delayingTopics().contains(kept.name())
+        && exchangeCopies.needsCopy(kept, record, targets)) {
+      copies.addForExchange(
+          targets.hasReaders()
+              ? forSessions(kept, record, bytes)
+              : new MessageCopy(kept, record, bytes));
     }
     return appender.append(listener, sender, copies);
+  }
+
+  /** Sessions read in order and cannot wait for a record, so the router appends it when due. */
+  private MessageCopy forSessions(Topic topic, PublishRecord record, long bytes) {
+    return MessageTimes.deliverAtMillis(record.headers()) > record.timestampMillis()
+            && router.canSchedule()
+        ? scheduled(topic, record)
+        : new MessageCopy(topic, record, bytes);
+  }
+
+  private static MessageCopy scheduled(Topic topic, PublishRecord record) {
+    long now = record.timestampMillis();
+    var waiting =
+        new PublishRecord(
+            now, record.key(), record.value(), ScheduledMessages.schedule(record.headers(), now));
+    return new MessageCopy(topic, waiting, waiting.bytes());
   }
 
   /** Appends a reply to the topic that a native requester reads, if that exists. */

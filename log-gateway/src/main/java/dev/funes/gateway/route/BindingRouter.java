@@ -2,10 +2,12 @@ package dev.funes.gateway.route;
 
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.Notification;
+import dev.funes.gateway.ScheduledMessages;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.transientqueue.TransientQueueAddress;
 import dev.funes.proto.v1.Author;
@@ -26,7 +28,8 @@ import java.util.Set;
 
 /**
  * Follows bindings and alternate exchanges to the queues of a message. A route whose author lacks a
- * permission does not match. Thread-safe.
+ * permission does not match. The route of a delayed message ends at a delayed exchange.
+ * Thread-safe.
  */
 public final class BindingRouter {
   /** Longer than any binding key. Only the key of a record from another protocol can exceed it. */
@@ -74,6 +77,10 @@ public final class BindingRouter {
       if (source == null) {
         continue;
       }
+      if (delays(source.exchange(), message)) {
+        targets.delayingTopics().add(topic);
+        continue;
+      }
       boolean isFirst = visited.size() == 1;
       if (isFirst) {
         targets.setOrdered(source.exchange().getOrdered());
@@ -102,6 +109,18 @@ public final class BindingRouter {
     }
     targets.removeRedundantRefusals();
     return targets;
+  }
+
+  /** True if the cluster can hold messages in the topics of exchanges until they are due. */
+  public boolean canSchedule() {
+    return authors.broker().view().featureLevel() >= FeatureLevel.SHARED_RECORDS;
+  }
+
+  private boolean delays(Exchange exchange, Message message) {
+    return exchange.getDelayed()
+        && !exchange.getOrdered()
+        && ScheduledMessages.isDelayed(message.headers())
+        && canSchedule();
   }
 
   private void followAlternate(

@@ -36,6 +36,7 @@ public final class RouteTargets {
   private final Set<TransientQueueAddress> transientQueues = new HashSet<>();
   private final List<Notified> notified = new ArrayList<>(0);
   private final Set<String> urlTopics = new HashSet<>();
+  private final List<String> delayingTopics = new ArrayList<>(0);
   private boolean reachesUrl;
   private boolean isOrdered;
   private boolean hasReaders;
@@ -72,7 +73,7 @@ public final class RouteTargets {
   }
 
   public int storedCount() {
-    return queues.size() + notified.size() + urlTopics.size();
+    return queues.size() + notified.size() + urlTopics.size() + delayingTopics.size();
   }
 
   /** Throws LIMIT if there are too many stored queues. */
@@ -102,6 +103,21 @@ public final class RouteTargets {
     return urlTopics;
   }
 
+  /** The topics of the delayed exchanges that route the message further when it is due. */
+  public List<String> delayingTopics() {
+    return delayingTopics;
+  }
+
+  /** Removes all targets but the transient queues. */
+  public void keepOnlyTransientQueues() {
+    queues.clear();
+    notified.clear();
+    urlTopics.clear();
+    delayingTopics.clear();
+    refusals.clear();
+    sessionTopic = null;
+  }
+
   /** True if a URL receives the message, from the exchange's topic. */
   public boolean reachesUrl() {
     return reachesUrl;
@@ -126,7 +142,7 @@ public final class RouteTargets {
     return sessionTopic;
   }
 
-  void setSessionTopic(String topic) {
+  public void setSessionTopic(String topic) {
     sessionTopic = topic;
   }
 

@@ -107,6 +107,19 @@ class ForwardingAccessTest {
   }
 
   @Test
+  void aScheduledMessageIsRoutedByTheRulesAtItsDueTime() {
+    user.delayedExchange(exchange);
+    user.queue(out, QueueArguments.NONE);
+    user.bind(exchange, out, "");
+
+    user.publish(exchange, "", "late", TestClient.header("x-delay", "3000"));
+    deny(ACL_OPERATION_WRITE, out);
+
+    root.awaitDropped(out, "denied", 1);
+    assertThat(root.figures(out).getReady()).isZero();
+  }
+
+  @Test
   void aDeadLettersOwnRoutingKeyIsAuthorizedToo() {
     user.queue(in, deadLetters(OptionalLong.of(1), "", null));
     user.fanout(exchange);

@@ -5,6 +5,7 @@ import static dev.funes.gateway.forward.TestClient.text;
 import static dev.funes.proto.v1.ExchangeType.EXCHANGE_TYPE_FANOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.FetchRange;
@@ -14,6 +15,7 @@ import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
@@ -147,6 +149,32 @@ class NodeFailureTest {
     }
     await(() -> assertThat(routes.transientQueue("transient")).isNull());
     survivor.api.close().join();
+  }
+
+  @Test
+  void aScheduledMessageSurvivesTheCrashOfItsLeader() throws Exception {
+    TestClient client = new TestClient(CLUSTER, 1);
+    client.delayedExchange("later");
+    client.queue("due", QueueArguments.NONE);
+    moveLeadership("exchange.later", 3, client);
+    client.publish("later", "", "next year", TestClient.header("x-delay", "30000000000"));
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(CLUSTER.address(1)).build())) {
+      await(() -> assertThat(admin.exchanges().describe("/", "later").scheduled()).isOne());
+      assertThatThrownBy(() -> admin.deleteTopic("exchange.later"))
+          .hasMessageContaining("has scheduled messages");
+      client.bind("later", "due", "");
+      client.publish("later", "", "soon", TestClient.header("x-delay", "1000"));
+
+      CLUSTER.kill(3);
+      try {
+        assertThat(text(client.consume("due").next())).isEqualTo("soon");
+        await(() -> assertThat(admin.exchanges().describe("/", "later").scheduled()).isOne());
+      } finally {
+        CLUSTER.restart(3);
+        CLUSTER.awaitLeaders();
+      }
+    }
+    client.api.close().join();
   }
 
   private static void moveLeadership(String topic, int node, TestClient client) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
+import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ConsumerSubscription;
@@ -84,6 +85,22 @@ final class TestClient {
 
   void exchange(String name, ExchangeType type, boolean autoDelete) {
     api.declareExchange(new ExchangeSpec(name, type, true, autoDelete, false, Optional.empty()))
+        .join();
+  }
+
+  void delayedExchange(String name) {
+    api.declareExchange(
+            new ExchangeSpec(
+                name,
+                ExchangeType.EXCHANGE_TYPE_FANOUT,
+                true,
+                false,
+                false,
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                ArgumentTable.EMPTY))
         .join();
   }
 

@@ -90,7 +90,7 @@ public final class TestSession implements TopicSink, AutoCloseable {
   }
 
   /** Acknowledges every delivery, past and future. */
-  TestSession acknowledging() {
+  public TestSession acknowledging() {
     acknowledges = true;
     LOOP.execute(() -> deliveries.forEach(each -> api.acknowledge(each.id())));
     return this;

@@ -67,6 +67,7 @@ record ExchangeRoutes(Broker broker) {
       @JsonUnwrapped Summary exchange,
       List<BindingRow> bindings,
       long waiting,
+      long scheduled,
       Map<String, Long> droppedTotal,
       boolean incomplete) {}
 
@@ -128,6 +129,7 @@ record ExchangeRoutes(Broker broker) {
             Summary.of(found.getSummary()),
             found.getBindingsList().stream().map(BindingRow::of).toList(),
             found.getWaiting(),
+            found.getScheduled(),
             new TreeMap<>(found.getDroppedTotalMap()),
             found.getIncomplete()));
   }

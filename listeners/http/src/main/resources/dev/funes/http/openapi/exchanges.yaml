@@ -121,7 +121,7 @@ components:
         bindingCount: {type: integer}
     Exchange:
       type: object
-      required: [vhost, name, type, topic, durable, autoDelete, internal, alternateExchange, bindingCount, bindings, waiting, droppedTotal, incomplete]
+      required: [vhost, name, type, topic, durable, autoDelete, internal, alternateExchange, bindingCount, bindings, waiting, scheduled, droppedTotal, incomplete]
       properties:
         vhost: {type: string}
         name: {type: string}
@@ -134,6 +134,7 @@ components:
         bindingCount: {type: integer}
         bindings: {type: array, items: {$ref: "#/components/schemas/Binding"}, description: "At most 1,000 of those whose destinations the principal may describe."}
         waiting: {type: integer, format: int64, description: "The records that wait to be routed or sent to a URL, once for each."}
+        scheduled: {type: integer, format: int64, description: "The waiting messages that the exchange holds until they are due."}
         droppedTotal: {type: object, additionalProperties: {type: integer, format: int64}, description: "The messages that the exchange and its subscribed URLs have dropped, by reason."}
         incomplete: {type: boolean, description: "True if a partition did not respond, so that the counts may be too low."}
     Binding:

@@ -51,6 +51,7 @@ function declaration(exchange) {
         ["Topic", topicLink(topic)],
         ["Options", flags(exchange)],
         ["Alternate exchange", alternateExchange ? exchangeLink(vhost, alternateExchange) : "none"],
+        ["Scheduled messages", exchange.incomplete ? UNKNOWN : count(exchange.scheduled)],
         ["Dropped messages", dropped.join(", ") || (exchange.incomplete ? UNKNOWN : "none")],
       ])}
     </div>`,
