@@ -137,7 +137,7 @@ public final class Checkpointer {
         appliedBytes - capturedBytes >= limits.checkpointBytes()
             || keyed.offsetWrites() - capturedOffsetWrites >= REPLAYED_OFFSETS_MAX
             || partitions.droppedBytes() >= DROPPED_BYTES
-            || clock.millis() - capturedMillis >= checkpointMillis();
+            || clock.millis() - capturedMillis >= checkpointMillis(appliedBytes - capturedBytes);
     if (due) {
       Job job = capture(applied, appliedBytes);
       lastJob = job;
@@ -148,13 +148,17 @@ public final class Checkpointer {
 
   /**
    * Shortens the interval if disk space should be freed, because only a checkpoint deletes trimmed
-   * or dropped files.
+   * or dropped files, and lets the Raft log be purged.
    */
-  private long checkpointMillis() {
+  private long checkpointMillis(long newBytes) {
     long millisMax =
         diskIsShort.getAsBoolean()
             ? LOW_DISK_CHECKPOINT_MILLIS
             : partitions.hasDropped() ? DROPPED_CHECKPOINT_MILLIS : Long.MAX_VALUE;
+    if (newBytes >= DROPPED_BYTES) {
+      millisMax =
+          Math.min(millisMax, Math.max(limits.raftLogKeepMillis(), DROPPED_CHECKPOINT_MILLIS));
+    }
     return Math.min(limits.checkpointMillis(), millisMax);
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.SegmentPrefix;
+import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.apply.StateHarness;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.DataEntry;
@@ -63,6 +64,26 @@ class TrimmedFilesTest {
     replica.finishCheckpoints();
     assertThat(segment).doesNotExist();
     assertThat(replica.state.checkpointer().withholdsNeededSpace()).isFalse();
+    replica.state.close();
+  }
+
+  @Test
+  void theRaftLogIsReleasedAlthoughNoSegmentWasFreed() throws IOException {
+    StateHarness replica = new StateHarness(directory, Long.MAX_VALUE);
+    long keepMillis = ReplicaLimits.DEFAULTS.raftLogKeepMillis();
+    replica.apply(0, entry(new Command.PutPartition(ID, "orders", TestCommands.SMALL)));
+    int last = Checkpointer.DROPPED_BYTES / 50_000;
+    for (int index = 1; index <= last; index++) {
+      replica.apply(index, entry(new Command.Append(ID, TestCommands.batch("x".repeat(50_000)))));
+    }
+    assertThat(replica.background).isEmpty();
+
+    replica.nowMillis.addAndGet(keepMillis);
+    replica.state.takeCheckpoint();
+    replica.finishCheckpoints();
+    replica.nowMillis.addAndGet(keepMillis);
+
+    assertThat(replica.state.purgeBound().index()).isEqualTo(last);
     replica.state.close();
   }
 
