@@ -117,6 +117,9 @@ public final class FeatureLevel {
   /** Adds the earlier delays of a queue, so that a change spares the records that it has. */
   public static final int EARLIER_DELAYS = 11;
 
+  /** Adds the removal of settled queue records from the middle of a log. */
+  public static final int SETTLED_REMOVAL = 11;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = SHARED_RECORDS;
 

@@ -33,10 +33,14 @@ public final class StoredIds {
     }
   }
 
-  /** Returns the first offset whose id a new leader would load, or the end if that is lower. */
-  public static long firstNeeded(PartitionLog log, long end, long nowMillis) {
+  /**
+   * Returns the first offset whose id a new leader would load, or the end if that is lower.
+   *
+   * @param from the start of a batch. Earlier records are ignored
+   */
+  public static long firstNeeded(PartitionLog log, long from, long end, long nowMillis) {
     AtomicLong first = new AtomicLong(Math.min(end, log.endOffset()));
-    long offset = firstRecent(log, nowMillis);
+    long offset = Math.max(from, firstRecent(log, nowMillis));
     while (offset < first.get()) {
       long next =
           readRecent(

@@ -4,6 +4,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.MetadataVoters;
 import dev.funes.replication.compaction.CompactionStatus;
+import dev.funes.replication.compaction.SettledRemover;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.TierStatus;
@@ -23,6 +24,7 @@ public final class NodeMeters {
   private final MeterRows<DiskReserve> disk;
   private final MeterRows<ScrubStatus> scrub;
   private final MeterRows<CompactionStatus> compaction;
+  private final MeterRows<SettledRemover> settled;
   private final MeterRows<Long> copies;
   private final MeterRows<TierStatus> tier;
 
@@ -43,6 +45,16 @@ public final class NodeMeters {
     this.scrub = scrubColumns(new MeterRows<>(registry));
     this.compaction = compactionColumns(new MeterRows<>(registry));
     this.tier = tierColumns(new MeterRows<>(registry));
+    this.settled =
+        new MeterRows<SettledRemover>(registry)
+            .counter(
+                "settled.removed.bytes",
+                "Bytes of settled queue records that were removed behind older ones",
+                SettledRemover::freedBytes)
+            .gauge(
+                "settled.failing.partitions",
+                "Partitions whose last removal of settled records failed",
+                SettledRemover::failingPartitions);
     this.copies =
         new MeterRows<Long>(registry)
             .counter("checkpoint.copies", "Checkpoints copied from other nodes", row -> row);
@@ -54,6 +66,7 @@ public final class NodeMeters {
     disk.update(replica.diskReserve());
     scrub.update(replica.scrubber().status());
     compaction.update(replica.compactor().status());
+    settled.update(replica.compactor().settled());
     TieredStorage storage = replica.tieredStorage();
     tier.update(storage == null ? TierStatus.NONE : storage.status());
     var copied = replica.monitor().checkpointCopies();

@@ -106,8 +106,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
     parts.startTasks(dataId, fatal);
     if (!context.component(QueueRetention.class).keepsConsumed()) {
       services.add(
-          new ConsumedRecordTrimmer(
-              parts.replica, parts.catalog, parts.queueEngine::retentionFloor, parts.clock));
+          new ConsumedRecordTrimmer(parts.replica, parts.catalog, parts.queueEngine, parts.clock));
     }
   }
 

@@ -2,31 +2,34 @@ package dev.funes.broker.retention;
 
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
-import dev.funes.broker.InternalNames;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.dedup.StoredIds;
-import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.queue.engine.QueueEngine;
+import dev.funes.broker.queue.engine.QueueNeeds;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.CatalogEntry;
-import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.log.PartitionLog;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.compaction.NeededRecords;
+import dev.funes.replication.compaction.PendingRemovals;
 import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Trims the topics that were created for queues and exchanges up to the first record that a queue
- * or deduplication still needs. It handles the partitions that this node leads, on a thread of its
- * own. A later round repeats a trim that has failed.
+ * or deduplication still needs, and lets the compactor remove the settled records behind it. It
+ * handles the partitions that this node leads, on a thread of its own. A later round repeats a trim
+ * that has failed.
  */
 public final class ConsumedRecordTrimmer implements NodeService.Running {
   private static final Logger LOG = LoggerFactory.getLogger(ConsumedRecordTrimmer.class);
@@ -34,88 +37,138 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
   /** A trim can close a segment and cause a checkpoint, so it should cover many records. */
   private static final long ROUND_MILLIS = 5_000;
 
+  private static final long WAIT_MILLIS_MAX = 4_000;
+  private static final long RETRY_MILLIS = 100;
+
   private final Replica replica;
   private final CatalogApi catalog;
-  private final RetentionFloor floor;
+  private final QueueEngine engine;
   private final InstantSource clock;
+  private final PendingRemovals pending;
   private final Scheduler thread = new Scheduler("funes-queue-trim");
+
+  /**
+   * @param offset what the queues had settled when they last published their figures
+   */
+  private record Trim(Topic topic, PartitionId partition, long offset) {}
 
   /** Starts the rounds. */
   public ConsumedRecordTrimmer(
-      Replica replica, CatalogApi catalog, RetentionFloor floor, InstantSource clock) {
+      Replica replica, CatalogApi catalog, QueueEngine engine, InstantSource clock) {
     this.replica = replica;
     this.catalog = catalog;
-    this.floor = floor;
+    this.engine = engine;
     this.clock = clock;
+    this.pending = replica.compactor().settled().pending();
+    replica.compactor().settled().setSource(this::neededRecords);
     thread.every("trim consumed records", ROUND_MILLIS, this::round);
   }
 
   @Override
   public void close() {
+    replica.compactor().settled().setSource(null);
     thread.close();
   }
 
+  private @Nullable NeededRecords neededRecords(PartitionId partition) {
+    Topic topic = replica.view().topic(partition.topicId());
+    PartitionLog log = replica.log(partition);
+    if (topic == null || log == null) {
+      return null;
+    }
+    List<Long> queues = TopicQueues.of(catalog.current(), topic);
+    return queues.isEmpty()
+        ? null
+        : new PartitionNeeds(
+            new LedPartitionReaders(catalog, engine.needs(), clock, topic, partition, log), queues);
+  }
+
   private void round() {
-    Map<PartitionId, Long> consumed = new HashMap<>();
+    List<Trim> trims = new ArrayList<>();
     Catalog known = catalog.current();
     for (Topic topic : replica.view().topics()) {
-      // Topic sessions have positions, but no queues.
-      if (ResourceNames.isSubscribed(topic.name())) {
-        continue;
-      }
+      List<Long> queues = TopicQueues.of(known, topic);
       for (PartitionId partition : topic.partitions().toList()) {
-        PartitionLog log = replica.log(partition);
-        long offset = neededFrom(known, partition);
-        if (log != null && offset > log.logStartOffset()) {
-          consumed.put(partition, offset);
+        long offset = unneededBelow(queues, partition);
+        if (offset != RetentionFloor.UNKNOWN) {
+          trims.add(new Trim(topic, partition, offset));
         }
       }
     }
-    if (consumed.isEmpty()) {
+    if (trims.isEmpty()) {
       return;
     }
+    trims.forEach(trim -> pending.begin(trim.partition));
     // A queue that is older than these records may be too new for this node.
-    Catalog synced =
-        catalog.sync().copy().orTimeout(1, TimeUnit.SECONDS).exceptionally(_ -> null).join();
-    if (synced != null) {
-      consumed.forEach(
-          (partition, offset) -> trim(partition, Math.min(offset, neededFrom(synced, partition))));
+    CompletableFuture<Catalog> synced = catalog.sync();
+    for (Trim trim : trims) {
+      var _ =
+          synced
+              .thenComposeAsync(
+                  current -> confirmedOffset(current, trim), thread.executor("confirm a trim"))
+              .orTimeout(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
+              .exceptionally(_ -> RetentionFloor.UNKNOWN)
+              .thenAccept(
+                  offset -> {
+                    if (offset == RetentionFloor.UNKNOWN) {
+                      pending.end(trim.partition);
+                    } else {
+                      propose(trim.partition, offset);
+                    }
+                  });
     }
   }
 
   /**
    * Unlike retention, this waits for every queue of the topic. Only the leader knows their state.
+   * Returns {@link RetentionFloor#UNKNOWN} if there is nothing to trim.
    */
-  private long neededFrom(Catalog known, PartitionId partition) {
-    Collection<CatalogEntry> entries = known.ofTopic(partition.topicId());
-    boolean lacksRouter =
-        entries.stream()
-            .anyMatch(
-                entry ->
-                    entry.key().kind() == CatalogKind.EXCHANGE
-                        && known.get(CatalogKind.QUEUE, InternalNames.router(entry.id())) == null);
-    if (lacksRouter || entries.stream().noneMatch(CatalogEntry::ownsTopic)) {
+  private long unneededBelow(List<Long> queues, PartitionId partition) {
+    PartitionLog log = replica.log(partition);
+    long consumed =
+        queues.stream()
+            .mapToLong(queue -> engine.retentionFloor(queue, partition))
+            .min()
+            .orElse(RetentionFloor.UNKNOWN);
+    if (log == null || consumed <= log.logStartOffset()) {
       return RetentionFloor.UNKNOWN;
     }
-    return entries.stream()
-        .filter(entry -> entry.key().kind() == CatalogKind.QUEUE)
-        .mapToLong(queue -> floor.offset(queue.id(), partition))
-        .min()
-        .orElse(RetentionFloor.UNKNOWN);
-  }
-
-  private void trim(PartitionId partition, long consumed) {
-    PartitionLog log = replica.log(partition);
-    if (log == null) {
-      return;
-    }
     try {
-      long start = StoredIds.firstNeeded(log, consumed, clock.millis());
-      if (start > log.logStartOffset()) {
-        var _ = replica.trim(partition, start);
-      }
+      long offset = StoredIds.firstNeeded(log, 0, consumed, clock.millis());
+      return offset > log.logStartOffset() ? offset : RetentionFloor.UNKNOWN;
     } catch (BrokerException e) {
       LOG.debug("cannot read the deduplication ids of {}", partition, e);
+      return RetentionFloor.UNKNOWN;
     }
+  }
+
+  /** Asks the queues again, because a rewind may have begun before the removal was pending. */
+  private CompletableFuture<Long> confirmedOffset(Catalog current, Trim trim) {
+    List<Long> queues = TopicQueues.of(current, trim.topic);
+    CompletableFuture<Long> offset =
+        CompletableFuture.completedFuture(queues.isEmpty() ? RetentionFloor.UNKNOWN : trim.offset);
+    for (long queue : queues) {
+      offset =
+          offset.thenCombine(
+              engine.needs().summary(queue, trim.partition).thenApply(QueueNeeds::heldOffset),
+              Math::min);
+    }
+    return offset;
+  }
+
+  /** Ends the pending removal once the trim can no longer be applied in this term. */
+  private void propose(PartitionId partition, long offset) {
+    var _ =
+        replica
+            .trim(partition, offset)
+            .whenComplete(
+                (outcome, _) -> {
+                  if (outcome instanceof Outcome.Applied || outcome instanceof Outcome.NotLeader) {
+                    pending.end(partition);
+                  } else {
+                    // A trim that changes nothing is applied after the one in doubt.
+                    thread.after("await a trim", RETRY_MILLIS, () -> propose(partition, 0));
+                  }
+                });
   }
 }

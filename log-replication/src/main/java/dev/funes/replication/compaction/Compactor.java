@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the partitions that this node leads, one at a time, on a thread of its own. Each round
- * gives every partition that is due one pass, the dirtiest first.
+ * gives every partition that is due one pass, the dirtiest first, and then runs the {@link
+ * SettledRemover}.
  *
  * <p>Thread-safe.
  */
@@ -49,6 +50,7 @@ public final class Compactor implements AutoCloseable {
   private final Supplier<Collection<DataGroup>> groups;
   private final Pacer pace;
   private final LeaderHost.Node node;
+  private final SettledRemover settled;
   private final Thread thread;
   private final CompactionBackoff failures = new CompactionBackoff(System::nanoTime);
   private final LongAdder passes = new LongAdder();
@@ -70,12 +72,18 @@ public final class Compactor implements AutoCloseable {
     this.pace = new Pacer(config.compaction().bytesPerSecond(), Duration.ZERO);
     this.node =
         new LeaderHost.Node(metadata, reserve, scrubber, pace, new LongAdder(), new LongAdder());
+    this.settled =
+        new SettledRemover(node, pace, config.clock(), config.data().resolve(TEMPORARY_FILE));
     this.thread =
         Thread.ofPlatform().daemon().name("funes-compact-" + config.self()).unstarted(this::run);
   }
 
   public void start() {
     thread.start();
+  }
+
+  public SettledRemover settled() {
+    return settled;
   }
 
   public CompactionStatus status() {
@@ -133,6 +141,7 @@ public final class Compactor implements AutoCloseable {
         more = false;
         try {
           more = round();
+          settled.round(groups.get());
         } catch (RuntimeException | Error e) {
           TaskFailures.report("compact partitions", e);
         }
@@ -196,7 +205,7 @@ public final class Compactor implements AutoCloseable {
     PartitionId id = planned.partition.id();
     PartitionLog log = planned.partition.log();
     String name = planned.topic.name() + "/" + id.partition();
-    LeaderHost host = new LeaderHost(node, planned.group, planned.topic, id, log);
+    LeaderHost host = new LeaderHost(node, planned.group, planned.topic, id, log, _ -> false);
     long startNanos = System.nanoTime();
     running = id;
     try {

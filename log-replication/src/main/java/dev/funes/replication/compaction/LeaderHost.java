@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongPredicate;
 
 /** Hosts one pass for as long as the node leads the partition and the topic stays as it was. */
 final class LeaderHost implements PassHost {
@@ -34,8 +35,19 @@ final class LeaderHost implements PassHost {
   private final PartitionId partition;
   private final PartitionLog log;
   private final int leadership;
+  private final LongPredicate mayUseReserve;
 
-  LeaderHost(Node node, DataGroup group, Topic topic, PartitionId partition, PartitionLog log) {
+  /**
+   * @param mayUseReserve tests the size of a rewrite that would cut into a replica's disk reserve
+   */
+  LeaderHost(
+      Node node,
+      DataGroup group,
+      Topic topic,
+      PartitionId partition,
+      PartitionLog log,
+      LongPredicate mayUseReserve) {
+    this.mayUseReserve = mayUseReserve;
     this.node = node;
     this.group = group;
     this.topic = topic;
@@ -89,7 +101,7 @@ final class LeaderHost implements PassHost {
   public void requireDiskSpace(long bytes) {
     var replicas = node.metadata.view().placement().replicas(group.id());
     DiskReserve.Shortage shortage = node.reserve.shortage(replicas, bytes);
-    if (shortage != null) {
+    if (shortage != null && !mayUseReserve.test(bytes)) {
       throw PassStopped.failed("node " + shortage.node() + " has too little free disk space");
     }
   }

@@ -307,11 +307,13 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
     }
   }
 
+  public QueueNeedsReader needs() {
+    return new QueueNeedsReader(leaderships);
+  }
+
   /** Implements {@link RetentionFloor}. */
   public long retentionFloor(long queueId, PartitionId partition) {
-    QueueLeadership leadership =
-        leaderships.find(context.replica().placement().raftGroupOf(partition));
-    QueueRunner runner = leadership == null ? null : leadership.find(queueId);
+    QueueRunner runner = leaderships.runner(queueId, partition);
     QueueRunner.Published published = runner == null ? null : runner.published();
     return published == null
         ? RetentionFloor.UNKNOWN

@@ -50,6 +50,12 @@ final class QueueLeaderships {
     return known;
   }
 
+  /** Returns null unless this node leads the partition and runs the queue. */
+  @Nullable QueueRunner runner(long queueId, PartitionId partition) {
+    QueueLeadership leadership = find(context.replica().placement().raftGroupOf(partition));
+    return leadership == null ? null : leadership.find(queueId);
+  }
+
   /** Throws a {@link BrokerException} unless this node leads the Raft group. */
   QueueLeadership require(int raftGroup) {
     if (raftGroup < 1 || raftGroup > RaftGroupGrowth.RAFT_GROUPS_MAX) {

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 interface QueuePartitionLog {
   long NO_PRODUCER = -1;
 
+  /** How often work that waits for a pending removal checks again. */
+  long REMOVAL_POLL_MILLIS = 10;
+
   /** The independent positions at which a queue reads. Each may cache decoded records. */
   enum Cursor {
     /** At the first unread record. */
@@ -103,6 +106,12 @@ interface QueuePartitionLog {
 
   /** Changes when compaction rewrites a segment. */
   long generation();
+
+  /** True if offsets lack records only because every queue had settled them. */
+  boolean hasOnlySettledGaps();
+
+  /** True if settled records were about to be removed when the step began. */
+  boolean isRemovalPending();
 
   /** True if the log may have markers and aborted records. */
   boolean hasTransactions();

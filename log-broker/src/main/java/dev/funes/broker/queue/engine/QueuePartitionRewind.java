@@ -14,6 +14,7 @@ final class QueuePartitionRewind {
   private long waitingFrom;
   private long deadFrom;
   private long blockedFrom;
+  private Object epoch = new Object();
 
   QueuePartitionRewind(QueuePartitionState state, QueueProgress.Clearing clearing) {
     this.state = state;
@@ -22,6 +23,20 @@ final class QueuePartitionRewind {
 
   QueueProgress.Clearing clearing() {
     return clearing;
+  }
+
+  /** See {@link QueueNeeds#epoch}. */
+  Object epoch() {
+    return epoch;
+  }
+
+  /**
+   * Returns false while settled records are about to be removed, because a rewind would make them
+   * unread. Either way, the pass that removes them starts no further removal.
+   */
+  boolean prepare() {
+    epoch = new Object();
+    return !state.log().isRemovalPending();
   }
 
   boolean isClearing() {
@@ -38,7 +53,8 @@ final class QueuePartitionRewind {
   }
 
   /**
-   * Starts a rewind, unless the queue has not reached the offset. No other may be in progress.
+   * Starts a rewind, unless the queue has not reached the offset. No other may be in progress, and
+   * {@link #prepare} must have returned true in this step.
    *
    * @param skip true to continue exactly at the offset, and to drop the unsettled records before it
    */

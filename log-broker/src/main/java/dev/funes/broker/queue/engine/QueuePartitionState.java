@@ -188,7 +188,8 @@ final class QueuePartitionState {
     long records = log.count(next, offset);
     // Without a read, compacted records cannot be distinguished from markers and aborted records.
     // Once compaction has run, all of them count, so that no loss is hidden.
-    boolean mayBeCompacted = !log.hasTransactions() || log.generation() > 0;
+    boolean mayBeCompacted =
+        !log.hasOnlySettledGaps() && (!log.hasTransactions() || log.generation() > 0);
     countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
     moveNext(offset);
     return scanned + records;

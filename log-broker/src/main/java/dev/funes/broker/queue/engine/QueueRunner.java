@@ -96,12 +96,19 @@ final class QueueRunner {
       inbox.take().forEach(call -> call.fail(error, false));
       unload(error);
       endTurn(QueueStep.NO_WAKE);
-    } else if (leadership.isReady()) {
+    } else if (!leadership.isReady()) {
+      endTurn(QueueStep.NO_WAKE);
+    } else if (loaded == null && isRemovalPending()) {
+      endTurn(QueuePartitionLog.REMOVAL_POLL_MILLIS);
+    } else {
       queue = current;
       guarded(this::step);
-    } else {
-      endTurn(QueueStep.NO_WAKE);
     }
+  }
+
+  /** A new queue must not see records whose removal was decided before it existed. */
+  private boolean isRemovalPending() {
+    return context.replica().compactor().settled().pending().containsTopic(queue.getTopicId());
   }
 
   private void step() {

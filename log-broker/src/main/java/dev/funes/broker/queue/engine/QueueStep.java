@@ -164,6 +164,11 @@ final class QueueStep {
     progressWriteRequired = true;
   }
 
+  /** Makes the step a Raft command even if no row changes. */
+  void requireCommit() {
+    rows.delete(RowKeys.unused());
+  }
+
   boolean requiresProgressWrite() {
     return progressWriteRequired;
   }

@@ -6,6 +6,7 @@ import dev.funes.broker.routing.HiddenBatches;
 import dev.funes.broker.routing.IsolatedLog;
 import dev.funes.broker.routing.RecordCounts;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
 import dev.funes.log.BatchCorruption;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.LogScrub;
@@ -13,6 +14,7 @@ import dev.funes.log.PartitionLog;
 import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.apply.CompactionProgress;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.DownloadWatch;
@@ -43,7 +45,9 @@ final class ReplicaLog implements QueuePartitionLog {
   private final Runnable onAppend;
   private final DownloadWatch downloads;
   private volatile boolean follows = true;
-  private long generation;
+  private long generation = -1;
+  private GapCause gaps = GapCause.NONE;
+  private boolean removalPending;
   private long uncommittedEnd;
   private long end;
   private @Nullable IsolatedLog isolated;
@@ -76,6 +80,8 @@ final class ReplicaLog implements QueuePartitionLog {
    * @param appending batches to read as if they were in the log, if they continue it
    */
   void open(@Nullable ByteBuffer appending) {
+    // Before the generation, which then shows every removal that has ended.
+    removalPending = replica.compactor().settled().pending().contains(id);
     if (isolated == null || isolated.log().isClosed()) {
       close();
       PartitionLog log = group.log(id);
@@ -97,6 +103,12 @@ final class ReplicaLog implements QueuePartitionLog {
     long current = isolated == null ? 0 : isolated.log().lastGeneration();
     if (generation != current) {
       generation = current;
+      Topic topic = replica.view().topic(id.topicId());
+      gaps =
+          gaps.updated(
+              topic != null && topic.isCompacted(),
+              CompactionProgress.read(group.state(), id),
+              current);
       slots.values().forEach(cache::empty);
     }
   }
@@ -152,7 +164,17 @@ final class ReplicaLog implements QueuePartitionLog {
 
   @Override
   public long generation() {
-    return generation;
+    return gaps == GapCause.COMPACTION ? generation : 0;
+  }
+
+  @Override
+  public boolean hasOnlySettledGaps() {
+    return gaps == GapCause.SETTLED;
+  }
+
+  @Override
+  public boolean isRemovalPending() {
+    return removalPending;
   }
 
   @Override
@@ -204,7 +226,10 @@ final class ReplicaLog implements QueuePartitionLog {
       chunk = sharedOrLoaded(log, offset, cursor);
       cache.put(slot, chunk);
     }
-    return chunk.find(offset);
+    Found found = chunk.find(offset);
+    return found.compacted() > 0 && hasOnlySettledGaps()
+        ? new Found(found.offset(), found.record(), 0, found.producerId())
+        : found;
   }
 
   /** Consumers that keep up with the scan for priorities read the records that it has decoded. */

@@ -18,8 +18,13 @@ final class RewindCall extends QueueCall<RewindQueueResponse> {
   @Override
   boolean run(QueueStateMachine machine, QueueStep step) {
     while (started < request.getPositionsCount()) {
-      QueuePosition position = request.getPositions(started++);
+      QueuePosition position = request.getPositions(started);
       QueuePartitionState state = machine.partition(position.getPartition());
+      if (state != null && !state.rewind().prepare()) {
+        step.wakeIn(QueuePartitionLog.REMOVAL_POLL_MILLIS);
+        return false;
+      }
+      started++;
       if (state != null) {
         state.rewind().begin(step, position.getOffset(), request.getSkip());
         response.addPositions(position.toBuilder().setOffset(state.firstUnread()));

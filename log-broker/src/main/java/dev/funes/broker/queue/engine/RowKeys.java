@@ -49,6 +49,11 @@ final class RowKeys {
     return of(0, SOLE_CONSUMER);
   }
 
+  /** A key that no row has. */
+  static byte[] unused() {
+    return of(0, (byte) 0);
+  }
+
   static byte[] of(int partition, byte kind) {
     return prefix(partition, kind, 0).array();
   }

@@ -19,6 +19,8 @@ final class MemoryLog implements QueuePartitionLog {
   long start;
   long end;
   long generation;
+  boolean settledGaps;
+  boolean removalPending;
 
   /** The offsets of the records of transactions, each with a producer of its own. */
   final NavigableSet<Long> transactional = new TreeSet<>();
@@ -95,6 +97,16 @@ final class MemoryLog implements QueuePartitionLog {
   }
 
   @Override
+  public boolean hasOnlySettledGaps() {
+    return settledGaps;
+  }
+
+  @Override
+  public boolean isRemovalPending() {
+    return removalPending;
+  }
+
+  @Override
   public boolean hasTransactions() {
     return !transactional.isEmpty();
   }
@@ -121,11 +133,11 @@ final class MemoryLog implements QueuePartitionLog {
       throw new UnreadableException("corrupt at " + corruptOffset);
     }
     return found == null
-        ? new Found(end, null, end - offset)
+        ? new Found(end, null, settledGaps ? 0 : end - offset)
         : new Found(
             found.getKey(),
             found.getValue(),
-            found.getKey() - offset,
+            settledGaps ? 0 : found.getKey() - offset,
             transactional.contains(found.getKey()) ? found.getKey() : NO_PRODUCER);
   }
 }
