@@ -120,6 +120,9 @@ public final class FeatureLevel {
   /** Adds the removal of settled queue records from the middle of a log. */
   public static final int SETTLED_REMOVAL = 11;
 
+  /** Adds policies and operator policies. */
+  public static final int POLICIES = 11;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = SHARED_RECORDS;
 
