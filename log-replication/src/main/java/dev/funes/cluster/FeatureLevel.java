@@ -123,6 +123,12 @@ public final class FeatureLevel {
   /** Adds policies and operator policies. */
   public static final int POLICIES = 11;
 
+  /** Adds records that wait in the topic of an exchange, and are routed when they are due. */
+  public static final int SCHEDULED_MESSAGES = 11;
+
+  /** Adds the users of a shared subscription's members to its binding. */
+  public static final int SHARE_AUTHORS = 11;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = SHARED_RECORDS;
 

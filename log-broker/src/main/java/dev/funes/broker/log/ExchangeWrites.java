@@ -52,7 +52,7 @@ final class ExchangeWrites {
    */
   static ByteBuffer unrouted(ByteBuffer bytes, String topic, int featureLevel) {
     boolean defers =
-        featureLevel >= FeatureLevel.SHARED_RECORDS && ResourceNames.isSubscribed(topic);
+        featureLevel >= FeatureLevel.SCHEDULED_MESSAGES && ResourceNames.isSubscribed(topic);
     RecordBatch batch = RecordBatch.at(bytes, bytes.position());
     AtomicBoolean marked = new AtomicBoolean();
     batch.forEachWhile(

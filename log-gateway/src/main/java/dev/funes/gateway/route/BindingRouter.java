@@ -113,7 +113,7 @@ public final class BindingRouter {
 
   /** True if the cluster can hold messages in the topics of exchanges until they are due. */
   public boolean canSchedule() {
-    return authors.broker().view().featureLevel() >= FeatureLevel.SHARED_RECORDS;
+    return authors.broker().view().featureLevel() >= FeatureLevel.SCHEDULED_MESSAGES;
   }
 
   private boolean delays(Exchange exchange, Message message) {
