@@ -5,6 +5,13 @@ public interface FetchSink {
   /** False while the client has not read earlier results. */
   boolean isReady();
 
+  /**
+   * True if what the client has not read moves to the node's spool instead of staying in memory.
+   */
+  default boolean isSpooled() {
+    return false;
+  }
+
   /** Sends a result without blocking and returns its encoded size in bytes. */
   int send(FetchResult result);
 

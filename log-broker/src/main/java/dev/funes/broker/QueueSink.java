@@ -8,6 +8,13 @@ public interface QueueSink {
   /** False while the client has not read earlier deliveries. The session then leases nothing. */
   boolean isReady();
 
+  /**
+   * True if what the client has not read moves to the node's spool instead of staying in memory.
+   */
+  default boolean isSpooled() {
+    return false;
+  }
+
   /** Sends about 1 MiB of records at most, without blocking. */
   void deliver(List<Delivery> deliveries);
 

@@ -2,9 +2,12 @@ package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
+import dev.funes.proto.ByteViews;
 import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,8 +65,16 @@ public record Message(
         exchange,
         routingKey,
         record.hasKey() ? record.getKey().toByteArray() : null,
-        record.hasValue() ? record.getValue().toByteArray() : null,
+        record.hasValue() ? arrayOf(record.getValue()) : null,
         headers);
+  }
+
+  /** Avoids a copy where it can, so that all receivers of a record share one array. */
+  private static byte[] arrayOf(ByteString value) {
+    ByteBuffer view = ByteViews.of(value);
+    return view.hasArray() && view.arrayOffset() == 0 && view.array().length == value.size()
+        ? view.array()
+        : value.toByteArray();
   }
 
   /** Returns a new list of the headers of the record that stores this message. */

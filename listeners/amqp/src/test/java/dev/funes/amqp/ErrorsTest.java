@@ -175,14 +175,7 @@ class ErrorsTest {
         .contains("channel 406", "100");
     assertThat(publishError(headers(Map.of("x-delay", Long.MAX_VALUE))))
         .contains("channel 406", "invalid x-delay");
-    Action largeTransaction =
-        c -> {
-          c.txSelect();
-          for (int i = 0; i < 9; i++) {
-            c.basicPublish("", queue, null, new byte[1_000_000]);
-          }
-        };
-    assertThat(errorOf(largeTransaction)).contains("channel 406", "connection-bytes-max");
+
     assertThat(ready(connection.createChannel(), queue)).isZero();
   }
 

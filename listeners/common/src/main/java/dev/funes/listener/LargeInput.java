@@ -6,32 +6,43 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The node's memory for the large message that a connection is receiving. The connection announces
- * the message, and does not read while {@link #isWaiting}. Only its event loop calls it.
+ * the message, and does not read while {@link #isWaiting}. While the listener's memory is tight,
+ * messages of medium size wait in the same way, but only for each other. Only the event loop calls
+ * it.
  */
 public final class LargeInput {
+  private static final int MEDIUM_BYTES_MIN = 32 << 10;
+
   private final AcceptedClient client;
+  private final MemoryBudget budget;
   private final Executor loop;
   private @Nullable Incoming incoming;
   private boolean closed;
 
-  LargeInput(AcceptedClient client, Executor loop) {
+  LargeInput(AcceptedClient client, MemoryBudget budget, Executor loop) {
+    this.budget = budget;
     this.client = client;
     this.loop = loop;
   }
 
   private final class Incoming implements LargeRequests.Reader {
     private final long bytes;
+    private final boolean isLarge;
     private LargeRequests.@Nullable Reservation reservation;
     private boolean isGranted;
     private boolean isReceived;
 
-    Incoming(long bytes) {
+    Incoming(long bytes, boolean isLarge) {
+      this.isLarge = isLarge;
       this.bytes = bytes;
     }
 
     void reserve() {
       if (equals(incoming)) {
-        reservation = client.connection().quota().reserve(bytes, this);
+        reservation =
+            isLarge
+                ? client.connection().quota().reserve(bytes, this)
+                : budget.turns.reserve(bytes, this);
       }
     }
 
@@ -46,13 +57,32 @@ public final class LargeInput {
     }
   }
 
+  /** True if a message of this size would have to wait for its memory now. */
+  public boolean needsReservation(long bytes) {
+    return bytes >= LargeRequests.BYTES_MIN || (bytes >= MEDIUM_BYTES_MIN && budget.isTight());
+  }
+
   /** Reports the size of the message that is incomplete. Repeated calls for it do nothing. */
   public void announce(long bytes) {
-    if (bytes < LargeRequests.BYTES_MIN || closed || (incoming != null && !incoming.isReceived)) {
+    if (needsReservation(bytes)) {
+      reserve(bytes, bytes >= LargeRequests.BYTES_MIN);
+    }
+  }
+
+  /** Like {@link #announce}, for a client that must not delay large messages before its login. */
+  public void announceUnauthenticated(long bytes) {
+    if (bytes >= MEDIUM_BYTES_MIN && budget.isTight()) {
+      reserve(bytes, false);
+    }
+  }
+
+  private void reserve(long bytes, boolean isLarge) {
+    // A message of unknown size can turn out to be large.
+    if (closed || (incoming != null && !incoming.isReceived && (incoming.isLarge || !isLarge))) {
       return;
     }
     release();
-    Incoming next = new Incoming(bytes);
+    Incoming next = new Incoming(bytes, isLarge);
     incoming = next;
     // A client over its quota must not hold the memory while it waits.
     var _ = client.produceThrottle().whenAllowed(() -> {}).thenRunAsync(next::reserve, loop);

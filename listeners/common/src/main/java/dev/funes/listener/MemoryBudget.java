@@ -1,5 +1,6 @@
 package dev.funes.listener;
 
+import dev.funes.broker.quota.LargeRequests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,7 +11,8 @@ import java.util.Set;
 /**
  * Limits the memory that all connections hold together. Above the limit it evicts the connections
  * that have held the most for the longest time. Waiting instead would let stalled clients block
- * everyone else. Thread-safe.
+ * everyone else. Healthy connections keep the total below the limit by using less memory while it
+ * {@link #isTight}. Thread-safe.
  */
 public final class MemoryBudget {
   /** The reason for an eviction. */
@@ -21,12 +23,19 @@ public final class MemoryBudget {
   /** Among connections that are all making progress, size decides. */
   private static final double AGE_NANOS_MIN = 1e7;
 
+  private static final int TIGHT_DIVISOR = 4;
+
+  /** The turns in which connections receive messages of medium size while memory is tight. */
+  final LargeRequests turns;
+
   private final long bytesMax;
   private final Set<Share> shares = new HashSet<>();
   private long total;
+  private volatile boolean tight;
 
   public MemoryBudget(long bytesMax) {
     this.bytesMax = bytesMax;
+    this.turns = new LargeRequests(bytesMax / TIGHT_DIVISOR, System::nanoTime);
   }
 
   /**
@@ -44,22 +53,23 @@ public final class MemoryBudget {
     return total;
   }
 
+  /** True while the connections hold more than a quarter of the limit. */
+  public boolean isTight() {
+    return tight;
+  }
+
   /** Returns the shares that it has closed to stay within the limit. */
   private synchronized List<Share> update(Share share, long bytes) {
     if (!shares.contains(share)) {
       return List.of();
     }
     long now = System.nanoTime();
-    total += bytes - share.counted;
+    count(bytes - share.counted);
     share.counted = bytes;
     share.changedNanos = now;
     List<Share> evicted = new ArrayList<>();
     while (total > bytesMax) {
-      Share worst =
-          Collections.max(
-              shares,
-              Comparator.comparingDouble(
-                  each -> each.counted * (AGE_NANOS_MIN + (now - each.changedNanos))));
+      Share worst = Collections.max(shares, Comparator.comparingDouble(each -> each.weight(now)));
       remove(worst);
       evicted.add(worst);
     }
@@ -68,14 +78,20 @@ public final class MemoryBudget {
 
   private synchronized void remove(Share share) {
     if (shares.remove(share)) {
-      total -= share.counted;
+      count(-share.counted);
     }
+  }
+
+  private void count(long change) {
+    total += change;
+    tight = total > bytesMax / TIGHT_DIVISOR;
   }
 
   /** What one connection holds. One thread at a time calls it. */
   public final class Share {
     private final Runnable evict;
     private long reported;
+    private volatile boolean ages = true;
 
     // Guarded by the budget.
     private long counted;
@@ -96,8 +112,17 @@ public final class MemoryBudget {
       set(reported + bytes);
     }
 
+    /** False while the client owes nothing, so that being idle does not count against it. */
+    void setAges(boolean ages) {
+      this.ages = ages;
+    }
+
     public void close() {
       remove(this);
+    }
+
+    private double weight(long now) {
+      return counted * (AGE_NANOS_MIN + (ages ? now - changedNanos : 0));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.listener;
 
+import dev.funes.broker.quota.SpoolAccount;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.io.IOException;
@@ -22,21 +23,29 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
   protected final AcceptedClient client;
 
   protected final LargeInput large;
+  private final SpoolAccount spool;
+  private final MemoryBudget budget;
   private final MemoryBudget.Share memory;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   @SuppressWarnings("this-escape") // only a share that holds bytes is evicted
   protected ProtocolConnection(AcceptedClient client, MemoryBudget budget) {
     this.client = client;
-    this.large = new LargeInput(client, this);
+    this.budget = budget;
+    this.large = new LargeInput(client, budget, this);
+    this.spool = client.connection().quota().spool().open(client::close);
+    client.connection().quota().markSpooled();
     this.memory = budget.open(() -> execute(this::evict));
   }
 
   /** Runs after every task: handles waiting input, and returns false to pause reading. */
   protected abstract boolean proceed();
 
-  /** What the connection holds outside the gateway, such as partial input and unread output. */
+  /** What the connection holds outside the gateway and the spool, such as partial input. */
   protected abstract long heldBytes();
+
+  /** True if the client has sent only a part of a message. Called once for each tick. */
+  protected abstract boolean hasPartialInput();
 
   /** Runs every {@link #TICK_MILLIS} while the socket is open. */
   protected abstract void tick();
@@ -46,6 +55,12 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
 
   /** The socket has closed. The result completes when the connection holds nothing. */
   protected abstract CompletableFuture<?> release();
+
+  /** What the connection's {@link SocketOutput} needs. */
+  protected final SocketOutput.Context outputContext() {
+    return new SocketOutput.Context(
+        client.channel(), spool, budget::isTight, () -> execute(() -> {}));
+  }
 
   /** Closes the connection because the listener has run out of memory. */
   protected void evict() {
@@ -78,8 +93,8 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
   }
 
   /** Ends the output after what has been written; on a WebSocket, with a Close frame. */
-  protected final void closeOutput() {
-    execute(
+  protected final void closeOutput(SocketOutput output) {
+    output.whenSent(
         () -> {
           var _ =
               WebSocketStream.endOutput(client.channel())
@@ -106,7 +121,8 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
     var ticks =
         context
             .executor()
-            .scheduleAtFixedRate(() -> run(this::tick), delay, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            .scheduleAtFixedRate(
+                () -> run(this::everyTick), delay, TICK_MILLIS, TimeUnit.MILLISECONDS);
     var _ = context.channel().closeFuture().addListener(_ -> ticks.cancel(false));
   }
 
@@ -118,6 +134,7 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
             .whenComplete(
                 (_, _) -> {
                   memory.close();
+                  spool.close();
                   client.connection().close();
                   ended.complete(null);
                 });
@@ -131,6 +148,11 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
   /** Completes when the socket is closed and the connection holds nothing. */
   final CompletableFuture<Void> ended() {
     return ended;
+  }
+
+  private void everyTick() {
+    memory.setAges(client.channel().config().isAutoRead() && hasPartialInput());
+    tick();
   }
 
   private void crash(Throwable cause) {

@@ -4,6 +4,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.concurrent.Scheduler;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the long-lived connections of a messaging protocol on one port. Thread-safe. */
 public final class ProtocolServer implements Listener.Running {
-  /** Leaves space for the largest transaction, whatever the configuration. */
+  /** Leaves space for the largest message, whatever the configuration. */
   private static final long BUDGET_BYTES_MIN = 48 << 20;
 
   private static final int CLOSE_MILLIS_MAX = 2_000;
@@ -24,6 +25,7 @@ public final class ProtocolServer implements Listener.Running {
   private final MemoryBudget memory;
   private final Set<ProtocolConnection> connections = ConcurrentHashMap.newKeySet();
   private final ServerPort port;
+  private final Scheduler.Task turnChecks;
   private volatile boolean stopping;
 
   /**
@@ -50,6 +52,12 @@ public final class ProtocolServer implements Listener.Running {
     ConnectionAcceptor acceptor =
         new ConnectionAcceptor(node.broker(), address.listener(), log, this::serve);
     port = ServerPort.open(protocol, address, acceptor::accept);
+    turnChecks =
+        node.timer()
+            .every(
+                "check the senders of " + protocol,
+                ProtocolConnection.TICK_MILLIS,
+                memory.turns::tick);
   }
 
   private void serve(AcceptedClient client) {
@@ -82,6 +90,7 @@ public final class ProtocolServer implements Listener.Running {
             connections.stream().map(ProtocolConnection::ended).toArray(CompletableFuture[]::new))
         .completeOnTimeout(null, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .join();
+    turnChecks.cancel();
     port.close();
   }
 }

@@ -12,6 +12,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.ContinuationWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
@@ -27,6 +28,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts between WebSocket frames and the byte stream of a protocol. */
 final class WebSocketStream extends ChannelDuplexHandler {
+
+  /** A part of a message that is too large to be copied at once. */
+  record Fragment(ByteBuf bytes, boolean isText, boolean isFirst, boolean isLast) {
+    WebSocketFrame frame() {
+      if (!isFirst) {
+        return new ContinuationWebSocketFrame(isLast, 0, bytes);
+      }
+      return isText
+          ? new TextWebSocketFrame(isLast, 0, bytes)
+          : new BinaryWebSocketFrame(isLast, 0, bytes);
+    }
+  }
 
   private final AcceptedClient client;
   private final boolean acceptsText;
@@ -65,10 +78,12 @@ final class WebSocketStream extends ChannelDuplexHandler {
 
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-    ByteBuf bytes = (ByteBuf) message;
+    ByteBuf bytes = message instanceof Fragment part ? part.bytes : (ByteBuf) message;
     if (closeSent) {
       bytes.release();
       promise.tryFailure(new IOException("the WebSocket is closed"));
+    } else if (message instanceof Fragment part) {
+      var _ = context.write(part.frame(), promise);
     } else if (acceptsText && ByteBufUtil.isText(bytes, UTF_8)) {
       var _ = context.write(new TextWebSocketFrame(bytes), promise);
     } else {

@@ -103,6 +103,11 @@ final class AuthorizedFetch implements FetchSession {
     }
 
     @Override
+    public boolean isSpooled() {
+      return sink.isSpooled();
+    }
+
+    @Override
     public int send(FetchResult result) {
       synchronized (AuthorizedFetch.this) {
         return ended ? 0 : sink.send(result);

@@ -73,7 +73,7 @@ final class FetchPump implements Consumer<PartitionId> {
 
   private final Replica replica;
   private final FetchSink sink;
-  private final FetchContext context;
+  private final FetchBytes buffered;
   private final ConnectionThrottle throttle;
   private final ResultFormat format;
   private final CoalescingTask task;
@@ -105,7 +105,7 @@ final class FetchPump implements Consumer<PartitionId> {
       ResultFormat format) {
     this.replica = replica;
     this.sink = sink;
-    this.context = context;
+    this.buffered = context.bytes().of(sink.isSpooled());
     this.throttle = throttle;
     this.format = format;
     Executor executor = format.filter == null ? context.executor() : context.filterExecutor();
@@ -236,8 +236,7 @@ final class FetchPump implements Consumer<PartitionId> {
     long started = System.nanoTime();
     for (Iterator<PartitionReader> each = readers.iterator(); each.hasNext() && canSend(); ) {
       PartitionReader reader = each.next();
-      int bytesMax =
-          context.bytes().chunkBytesMax(throttle.responseBytesMax(format.responseBytesMax));
+      int bytesMax = buffered.chunkBytesMax(throttle.responseBytesMax(format.responseBytesMax));
       sent |= send(reader.next(bytesMax, format.decoded, format.filter, this::admits));
       if (reader.isDone()) {
         each.remove();
@@ -262,7 +261,7 @@ final class FetchPump implements Consumer<PartitionId> {
 
   /** A large batch that must wait wakes the pump again. */
   private boolean admits(int bytes) {
-    boolean admitted = context.bytes().admits(bytes);
+    boolean admitted = buffered.admits(bytes);
     if (!admitted && retryPending.compareAndSet(false, true)) {
       CompletableFuture.delayedExecutor(FetchBytes.LARGE_RETRY_MILLIS, TimeUnit.MILLISECONDS)
           .execute(
@@ -293,10 +292,10 @@ final class FetchPump implements Consumer<PartitionId> {
     int bytes = sink.send(response);
     throttle.charge(bytes);
     awaitQuota();
-    if (!sink.isReady()) {
+    if (!sink.isSpooled() && !sink.isReady()) {
       release();
       stalledBytes = UNSENT_BYTES_MAX + (long) bytes;
-      context.bytes().stalled(stalledBytes);
+      buffered.stalled(stalledBytes);
     }
     return true;
   }
@@ -309,7 +308,7 @@ final class FetchPump implements Consumer<PartitionId> {
   }
 
   private void release() {
-    context.bytes().released(stalledBytes);
+    buffered.released(stalledBytes);
     stalledBytes = 0;
   }
 

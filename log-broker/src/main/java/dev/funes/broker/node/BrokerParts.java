@@ -40,6 +40,7 @@ import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.quota.PrincipalQuotas;
+import dev.funes.broker.quota.SpoolFile;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.Routing;
@@ -141,7 +142,13 @@ public final class BrokerParts {
                 () -> replica.view().security(),
                 security == null ? Set.of() : security.superUsers(),
                 System::nanoTime,
-                threads.requests()));
+                threads.requests()),
+            new SpoolFile(
+                replica.dataDirectory(),
+                () -> {
+                  var disk = replica.diskReserve().own();
+                  return disk.freeBytes() - disk.reserveBytes();
+                }));
     this.peers = network.newClient();
     Routing routing = Routing.of(replica, threads.requests(), initialFeatureLevel);
     this.propagation = routing.propagation();

@@ -239,7 +239,7 @@ final class CreditPump {
       int bytes = ReceiveOperation.bytes(deliveries);
       budget.throttle().charge(bytes);
       sink.deliver(deliveries);
-      setStalled(sink.isReady() ? 0 : stalledBytes + bytes);
+      setStalled(sink.isSpooled() || sink.isReady() ? 0 : stalledBytes + bytes);
     }
   }
 

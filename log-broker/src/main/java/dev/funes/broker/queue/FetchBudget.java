@@ -10,6 +10,10 @@ import java.util.function.IntFunction;
 
 /** Applies the principal's fetch quota and the node's limit on buffered responses to deliveries. */
 record FetchBudget(ConnectionThrottle throttle, FetchBytes buffered) {
+  FetchBudget of(boolean isSpooled) {
+    return new FetchBudget(throttle, buffered.of(isSpooled));
+  }
+
   /** The size of the next response. */
   int bytesMax(int wanted) {
     return throttle.responseBytesMax(buffered.chunkBytesMax(wanted));

@@ -60,7 +60,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
     this.openedMillis = shared.clock().millis();
     this.layout = layout;
     this.sink = sink;
-    this.budget = budget;
+    this.budget = budget.of(sink.isSpooled());
     this.leaders = shared.leaders();
     this.retry = shared.retry();
     this.executor =
@@ -69,7 +69,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
             shared.threads(),
             TURN_TASKS_MAX,
             failure -> rejected(BrokerErrors.fromReported(failure)));
-    this.pump = new CreditPump(sink, budget, retry, executor);
+    this.pump = new CreditPump(sink, this.budget, retry, executor);
   }
 
   /** Registers the holder. The session has ended if the result fails. */

@@ -200,9 +200,10 @@ final class QueueOperations implements QueueApi {
         rules.watch(
             layout.queue(), error -> result.completeExceptionally(new BrokerException(error)));
     var _ = result.whenComplete((_, _) -> unwatch.run());
+    FetchBudget budget = budget(context).of(context.connection().quota().isSpooled());
     ReceiveOperation receive =
-        new ReceiveOperation(layout, request, node.leaders::lease, node.buffered, node.retry);
-    return budget(context)
+        new ReceiveOperation(layout, request, node.leaders::lease, budget.buffered(), node.retry);
+    return budget
         .spend(request, bytesMax -> receive.waiting(bytesMax, result))
         .thenApply(
             deliveries -> {

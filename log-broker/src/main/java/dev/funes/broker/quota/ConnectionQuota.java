@@ -19,6 +19,7 @@ public final class ConnectionQuota implements AutoCloseable {
   private final Map<String, Share> shares = new ConcurrentHashMap<>();
   private volatile boolean fromNode;
   private volatile boolean admitted;
+  private volatile boolean spooled;
   private boolean closed;
   private boolean rejected;
 
@@ -36,6 +37,19 @@ public final class ConnectionQuota implements AutoCloseable {
   /** The buffered responses of the whole node. */
   public FetchBytes fetches() {
     return node.fetches();
+  }
+
+  public Spool spool() {
+    return node.spool();
+  }
+
+  /** Declares that no unread response of this connection stays in memory. */
+  public void markSpooled() {
+    spooled = true;
+  }
+
+  public boolean isSpooled() {
+    return spooled;
   }
 
   /**

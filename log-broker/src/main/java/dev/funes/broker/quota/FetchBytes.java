@@ -1,11 +1,15 @@
 package dev.funes.broker.quota;
 
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the bytes of fetch responses that are buffered on this node for slow consumers. While the
  * total is at or above the limit, every stream gets small responses, so the next stream that stalls
- * holds little memory. Only large batches, which cannot be made smaller, have to wait. Thread-safe.
+ * holds little memory. Only large batches, which cannot be made smaller, have to wait.
+ *
+ * <p>Streams whose unread bytes move to the {@link Spool} have a second total. It falls without any
+ * client reading, so no client can make them wait. Thread-safe.
  */
 public final class FetchBytes {
   /** How often a large response that has to wait is tried again. */
@@ -19,8 +23,20 @@ public final class FetchBytes {
   private final AtomicLong waiting = new AtomicLong();
   private final AtomicLong largeWaiting = new AtomicLong();
 
+  private final FetchBytes spooled;
+
   FetchBytes(long bytesMax) {
+    this(bytesMax, new FetchBytes(bytesMax, null));
+  }
+
+  private FetchBytes(long bytesMax, @Nullable FetchBytes spooled) {
     this.bytesMax = bytesMax;
+    this.spooled = spooled == null ? this : spooled;
+  }
+
+  /** Returns the total that applies to a stream. */
+  public FetchBytes of(boolean isSpooled) {
+    return isSpooled ? spooled : this;
   }
 
   /** Returns the maximum size of the next response, which is at most {@code wanted}. */
@@ -64,6 +80,12 @@ public final class FetchBytes {
     if (count >= LargeRequests.BYTES_MIN) {
       largeWaiting.addAndGet(-count);
     }
+  }
+
+  /** Counts bytes against both limits, whatever their number; negative to undo it. */
+  void count(long change) {
+    waiting.addAndGet(change);
+    largeWaiting.addAndGet(change);
   }
 
   long bytes() {

@@ -46,7 +46,7 @@ public final class LargeRequests {
   private final Set<Reservation> receiving = new HashSet<>();
   private long usedBytes;
 
-  LargeRequests(long bytesMax, LongSupplier nanos) {
+  public LargeRequests(long bytesMax, LongSupplier nanos) {
     this.bytesMax = bytesMax;
     this.nanos = nanos;
   }
@@ -82,7 +82,7 @@ public final class LargeRequests {
     }
   }
 
-  Reservation reserve(long bytes, Reader reader) {
+  public Reservation reserve(long bytes, Reader reader) {
     Reservation reservation = new Reservation(bytes, reader);
     synchronized (this) {
       waiting.add(reservation);
@@ -110,7 +110,7 @@ public final class LargeRequests {
   }
 
   /** Ends the streams that keep others waiting. Called periodically. */
-  void tick() {
+  public void tick() {
     List<Reservation> waiters;
     List<Reservation> overdue;
     synchronized (this) {

@@ -27,6 +27,7 @@ public final class NodeLoad {
   private final LargeRequests largeFromClients;
   private final LargeRequests largeFromNodes;
   private final FetchBytes fetches;
+  private final Spool spool;
   private final PrincipalQuotas principals;
   private final AtomicInteger connections = new AtomicInteger();
   private final Map<String, Integer> connectionsByListener = new ConcurrentHashMap<>();
@@ -37,7 +38,12 @@ public final class NodeLoad {
     this(limits, new PrincipalQuotas(() -> SecurityView.EMPTY, Set.of(), () -> 0, Runnable::run));
   }
 
+  /** A node whose spool has no file. */
   public NodeLoad(BrokerLimits limits, PrincipalQuotas principals) {
+    this(limits, principals, SpoolFile.none());
+  }
+
+  public NodeLoad(BrokerLimits limits, PrincipalQuotas principals, SpoolFile spoolFile) {
     this.principals = principals;
     this.limits = limits;
     this.fromClients = new InFlightLimiter(limits.inFlightBytesMax());
@@ -47,6 +53,14 @@ public final class NodeLoad {
     this.largeFromClients = new LargeRequests(largeBytesMax, System::nanoTime);
     this.largeFromNodes = new LargeRequests(largeBytesMax, System::nanoTime);
     this.fetches = new FetchBytes(limits.fetchBytesMax());
+    // The other half is for the messages that are being read for their consumers.
+    this.spool =
+        new Spool(
+            spoolFile,
+            limits.fetchBytesMax() / 2,
+            fetches.of(true),
+            new LargeRequests(2 * limits.inFlightBytesMax(), System::nanoTime),
+            System::nanoTime);
   }
 
   /** Starts the periodic task that resumes waiting streams and removes idle principals. */
@@ -96,6 +110,10 @@ public final class NodeLoad {
   /** Returns the node's accounting of buffered fetch responses. */
   public FetchBytes fetches() {
     return fetches;
+  }
+
+  public Spool spool() {
+    return spool;
   }
 
   /** The client connections that hold a slot. */

@@ -28,6 +28,11 @@ final class MeasuredSink implements FetchSink {
   }
 
   @Override
+  public boolean isSpooled() {
+    return sink.isSpooled();
+  }
+
+  @Override
   public int send(FetchResult result) {
     if (listener.fetched(result) && !timed) {
       timed = true;

@@ -56,6 +56,13 @@ public final class Traffic {
     Gauge.builder("large.requests.waiting", load, NodeLoad::largeRequestsWaiting)
         .description("Requests above 2 MiB that wait for memory before they are read")
         .register(registry);
+    Gauge.builder("spool.memory.bytes", load, each -> each.spool().heapBytes())
+        .description("Bytes of unread deliveries and open transactions that are in memory")
+        .register(registry);
+    Gauge.builder("spool.file.bytes", load, each -> each.spool().fileBytes())
+        .description(
+            "Size of the file with the unread deliveries and open transactions that are not in memory")
+        .register(registry);
     throttled("produce", NodeLoad::produceThrottledNanos);
     throttled("fetch", NodeLoad::fetchThrottledNanos);
   }

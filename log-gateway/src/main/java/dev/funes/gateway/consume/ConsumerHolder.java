@@ -123,6 +123,12 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     return sink == null || sink.isReady();
   }
 
+  /** Every listener of the gateway spools its output. */
+  @Override
+  public boolean isSpooled() {
+    return true;
+  }
+
   @Override
   public void deliver(List<Delivery> deliveries) {
     Objects.requireNonNull(sink).deliver(leases(deliveries));

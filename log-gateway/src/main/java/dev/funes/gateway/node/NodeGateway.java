@@ -1,6 +1,7 @@
 package dev.funes.gateway.node;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
@@ -165,6 +166,8 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
   }
 
   private RequestContext ownContext(String listener) {
-    return RequestContext.ofClient(PRINCIPAL, broker.connect(listener, ""));
+    BrokerConnection connection = broker.connect(listener, "");
+    connection.quota().markSpooled(); // Background work must not wait for clients to read.
+    return RequestContext.ofClient(PRINCIPAL, connection);
   }
 }

@@ -214,6 +214,9 @@ public final class FeedSubscriber {
     if (outbox.backlog.isNodeFull()) {
       outbox.dropRetained();
     }
+    if (!(isReady && outbox.inFlight.hasRoom()) && outbox.backlog.crowdsOthers()) {
+      outbox.backlog.rewind(outbox.inFlight.firstResendOffset());
+    }
     if (!batch.isEmpty() || !released.isEmpty()) {
       changes++;
       return new SubscriberPump.Send(released, batch);

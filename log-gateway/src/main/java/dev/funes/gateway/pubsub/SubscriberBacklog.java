@@ -54,6 +54,11 @@ final class SubscriberBacklog {
     return nodeBytes.get() >= NODE_BYTES_MAX;
   }
 
+  /** True if a subscriber that cannot take its records now must leave their memory to others. */
+  boolean crowdsOthers() {
+    return bytes > 0 && nodeBytes.get() >= NODE_BYTES_MAX / 2;
+  }
+
   boolean follows() {
     return follows;
   }

@@ -11,6 +11,7 @@ import dev.funes.broker.FetchSpec;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.record.LogRecord;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -168,6 +169,7 @@ public final class PartitionFollower {
   /** Moves the results of one fetch to the follower's thread. */
   private final class Fetch implements FetchSink {
     private final AtomicInteger queued = new AtomicInteger();
+
     private @Nullable FetchSession session;
 
     @Override
@@ -175,12 +177,21 @@ public final class PartitionFollower {
       return queued.get() < QUEUED_RESULTS_MAX;
     }
 
+    /** A follower never waits for a client. */
+    @Override
+    public boolean isSpooled() {
+      return true;
+    }
+
     @Override
     public int send(FetchResult result) {
-      pass(result.content());
-      return result.content() instanceof FetchResult.Records(List<LogRecord> records, _)
-          ? records.stream().mapToInt(TransientQueueRecord::sizeBytes).sum()
-          : 0;
+      int bytes =
+          result.content() instanceof FetchResult.Records(List<LogRecord> records, _)
+              ? records.stream().mapToInt(TransientQueueRecord::sizeBytes).sum()
+              : 0;
+      // A large result takes all places.
+      pass(result.content(), bytes < LargeRequests.BYTES_MIN ? 1 : QUEUED_RESULTS_MAX);
+      return bytes;
     }
 
     @Override
@@ -188,17 +199,17 @@ public final class PartitionFollower {
 
     @Override
     public void fail(BrokerError error) {
-      pass(new FetchResult.Failed(error));
+      pass(new FetchResult.Failed(error), 1);
     }
 
-    private void pass(FetchResult.Content content) {
-      queued.incrementAndGet();
+    private void pass(FetchResult.Content content, int places) {
+      queued.addAndGet(places);
       thread.execute(
           () -> {
             if (this.equals(fetch)) {
               handle(content);
             }
-            if (queued.getAndDecrement() >= QUEUED_RESULTS_MAX && session != null) {
+            if (queued.getAndAdd(-places) >= QUEUED_RESULTS_MAX && session != null) {
               session.onReady();
             }
           });

@@ -6,7 +6,6 @@ import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
-import dev.funes.broker.quota.LargeRequests;
 import dev.funes.listener.LargeInput;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The channels of one connection. Only its event loop calls it. */
 public final class AmqpChannels {
-  /** The connection stops reading while this many bytes of commands wait. */
-  private static final int BACKLOG_BYTES_MAX = 256 << 10;
 
   private static final int CHANNEL_HEAP_BYTES = 1_024;
 
@@ -82,14 +79,18 @@ public final class AmqpChannels {
     if (receivesLarge != null && receivesLarge.incomingBodyBytes() == 0) {
       receivesLarge = null;
       large.received();
-    } else if (receivesLarge == null && channel.incomingBodyBytes() >= LargeRequests.BYTES_MIN) {
+    } else if (receivesLarge == null && large.needsReservation(channel.incomingBodyBytes())) {
       receivesLarge = channel;
       large.announce(channel.incomingBodyBytes());
     }
   }
 
   public boolean acceptsFrames() {
-    return backlogBytes < BACKLOG_BYTES_MAX;
+    return backlogBytes < session.output().readAheadBytes();
+  }
+
+  public boolean hasPartialMessage() {
+    return open.values().stream().anyMatch(channel -> channel.incomingBodyBytes() > 0);
   }
 
   /** An estimate of the memory that the channels hold. */

@@ -5,12 +5,16 @@ import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.broker.quota.LargeRequests;
+import dev.funes.broker.quota.UncommittedMessages;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GetResult;
 import dev.funes.gateway.HeldMessages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +61,7 @@ final class ChannelMethods {
   CompletableFuture<Void> execute(AmqpCommand command) {
     WireReader in = command.fields();
     return switch (command.method()) {
-      case BASIC_PUBLISH -> publish(BasicPublish.of(command, session, consumers.replyAddress()));
+      case BASIC_PUBLISH -> publish(command);
       case BASIC_ACK, BASIC_NACK, BASIC_REJECT -> acknowledge(command.method(), in);
       default -> whenIdle(() -> executeSynchronous(command.method(), in));
     };
@@ -132,11 +136,12 @@ final class ChannelMethods {
     return buffered + publishes.heapBytes() + held.heapBytes() + consumers.heapBytes();
   }
 
-  private CompletableFuture<Void> publish(BasicPublish publish) {
+  private CompletableFuture<Void> publish(AmqpCommand command) {
+    BasicPublish publish = BasicPublish.of(command, session, consumers.replyAddress());
     if (transaction == null) {
       return send(publish);
     }
-    transaction.add(publish);
+    transaction.add(publish, Objects.requireNonNull(command.content()));
     return AmqpSession.DONE;
   }
 
@@ -251,7 +256,7 @@ final class ChannelMethods {
     }
     if (transaction == null) {
       publishes.selectTransactions();
-      transaction = new ChannelTransaction(session.limits().connectionBytesMax());
+      transaction = new ChannelTransaction(session.output().spool());
     }
     return responder.ok(AmqpMethod.TX_SELECT_OK);
   }
@@ -268,8 +273,8 @@ final class ChannelMethods {
    */
   private CompletableFuture<Void> commit(ChannelTransaction open) {
     while (!open.publishes.isEmpty()) {
-      CompletableFuture<Void> sent = send(open.publishes.remove().started(session));
-      if (!sent.isDone()) {
+      CompletableFuture<Void> sent = after(session.gateway().capacity(), () -> sendNext(open));
+      if (sent.state() != Future.State.SUCCESS) {
         return after(sent, () -> commit(open));
       }
     }
@@ -281,6 +286,20 @@ final class ChannelMethods {
           open.clear();
           var all = CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new));
           return responder.ok(all, false, AmqpMethod.TX_COMMIT_OK);
+        });
+  }
+
+  private CompletableFuture<Void> sendNext(ChannelTransaction open) {
+    CompletableFuture<UncommittedMessages.Loaded> next = open.publishes.take();
+    return after(
+        next,
+        () -> {
+          AmqpCommand command = ChannelTransaction.command(next.join());
+          CompletableFuture<Void> sent = publishes.send(BasicPublish.of(command, session, null));
+          if (next.join().body().length >= LargeRequests.BYTES_MIN) {
+            var _ = publishes.idle().thenRun(next.join().release());
+          }
+          return sent;
         });
   }
 
@@ -300,7 +319,7 @@ final class ChannelMethods {
   }
 
   private CompletableFuture<Void> after(
-      CompletableFuture<Void> wait, Supplier<CompletableFuture<Void>> step) {
+      CompletableFuture<?> wait, Supplier<CompletableFuture<Void>> step) {
     return wait.isDone()
         ? step.get()
         : wait.thenComposeAsync(_ -> failed ? AmqpSession.DONE : step.get(), session.loop());

@@ -61,8 +61,7 @@ final class AmqpConnection extends ProtocolConnection {
     super(client, memory);
     this.server = server;
     this.socket = client.channel();
-    this.output =
-        new AmqpOutput(socket, AmqpHandshake.FIRST_FRAME_BYTES_MAX, () -> execute(() -> {}));
+    this.output = new AmqpOutput(outputContext(), AmqpHandshake.FIRST_FRAME_BYTES_MAX);
     this.heartbeats = new AmqpHeartbeats(output);
     this.handshake = new AmqpHandshake(server, client, output, heartbeats, this);
   }
@@ -98,6 +97,11 @@ final class AmqpConnection extends ProtocolConnection {
       large.passedOn();
     }
     return isReading();
+  }
+
+  @Override
+  protected boolean hasPartialInput() {
+    return input.capacityBytes() > 0 || (channels != null && channels.hasPartialMessage());
   }
 
   @Override

@@ -1,20 +1,14 @@
 package dev.funes.amqp.wire;
 
 import dev.funes.listener.SocketOutput;
-import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the AMQP frames of a connection. */
 public final class AmqpOutput extends SocketOutput {
   private volatile int frameBytesMax;
 
-  /**
-   * Creates the output of a socket.
-   *
-   * @param drained runs on the event loop after bytes have been written to the socket
-   */
-  public AmqpOutput(Channel socket, int frameBytesMax, Runnable drained) {
-    super(socket, drained);
+  public AmqpOutput(Context context, int frameBytesMax) {
+    super(context);
     this.frameBytesMax = frameBytesMax;
   }
 

@@ -10,9 +10,11 @@ import dev.funes.amqp.wire.AmqpOutput;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.quota.NodeLoad;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.HoldingLimits;
+import dev.funes.listener.SocketOutput;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -108,7 +110,13 @@ class ChannelPublishesTest {
             });
     return new AmqpSession(
         (GatewayClient) gateway,
-        new AmqpOutput(socket, 4_096, () -> {}),
+        new AmqpOutput(
+            new SocketOutput.Context(
+                socket,
+                new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1, 1)).spool().open(_ -> {}),
+                () -> false,
+                () -> {}),
+            4_096),
         socket.eventLoop(),
         "guest",
         "/",

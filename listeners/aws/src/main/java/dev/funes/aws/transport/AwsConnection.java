@@ -5,10 +5,12 @@ import dev.funes.aws.auth.RequestAuthenticator;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
+import dev.funes.listener.SocketOutput;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -42,6 +44,7 @@ final class AwsConnection extends ProtocolConnection {
   private final SocketChannel channel;
   private final RequestAuthenticator authenticator;
   private final AwsSession session;
+  private final SocketOutput output;
 
   /** What has arrived of pipelined requests. */
   private final ArrayDeque<Object> unread = new ArrayDeque<>();
@@ -58,6 +61,7 @@ final class AwsConnection extends ProtocolConnection {
     super(client, budget);
     this.transport = transport;
     this.channel = client.channel();
+    this.output = new SocketOutput(outputContext());
     this.authenticator = new RequestAuthenticator(transport.node(), client);
     this.session = new AwsSession(transport.gateway(), client);
     var limits =
@@ -75,20 +79,25 @@ final class AwsConnection extends ProtocolConnection {
 
   @Override
   protected boolean proceed() {
-    while (!serving && !unread.isEmpty()) {
+    while (!serving && !large.isWaiting() && !unread.isEmpty()) {
       read(unread.remove());
     }
-    return unread.isEmpty();
+    return unread.isEmpty() && !large.isWaiting();
+  }
+
+  @Override
+  protected boolean hasPartialInput() {
+    return body != null;
   }
 
   @Override
   protected long heldBytes() {
-    return heldBytes;
+    return heldBytes + output.heldBytes();
   }
 
   @Override
   protected void tick() {
-    if (--ticksLeft < 0) {
+    if (!large.isWaiting() && --ticksLeft < 0) {
       closeSocket();
     }
   }
@@ -175,7 +184,11 @@ final class AwsConnection extends ProtocolConnection {
     }
     bytes.writeBytes(ByteBufUtil.getBytes(content.content()));
     heldBytes = HEAD_OVERHEAD_BYTES + 2L * size; // Its parameters take as much again.
-    if (content instanceof LastHttpContent) {
+    if (!(content instanceof LastHttpContent)) {
+      long declared = HttpUtil.getContentLength(current.request(), (long) BODY_BYTES_MAX);
+      large.announceUnauthenticated(HEAD_OVERHEAD_BYTES + 2 * declared);
+    } else {
+      large.received();
       body = null;
       serving = true;
       ticksLeft = Integer.MAX_VALUE;
@@ -192,11 +205,28 @@ final class AwsConnection extends ProtocolConnection {
     }
     boolean keepAlive = !stopping && HttpUtil.isKeepAlive(current.request());
     HttpUtil.setKeepAlive(response.headers(), current.request().protocolVersion(), keepAlive);
-    heldBytes = response.content().readableBytes();
+    heldBytes = 0;
+    large.passedOn();
     ticksLeft = IDLE_TICKS_MAX;
+    byte[] content =
+        ByteBufUtil.getBytes(response.content(), 0, response.content().readableBytes(), false);
+    if (output.isLarge(content)) {
+      var _ =
+          channel.write(
+              new DefaultHttpResponse(
+                  response.protocolVersion(), response.status(), response.headers()));
+      output.writeBody(content, true, SocketOutput.BodyFraming.NONE);
+      output.whenSent(() -> finish(LastHttpContent.EMPTY_LAST_CONTENT, keepAlive));
+    } else {
+      heldBytes = content.length;
+      finish(response, keepAlive);
+    }
+  }
+
+  private void finish(LastHttpContent last, boolean keepAlive) {
     var _ =
         channel
-            .writeAndFlush(response)
+            .writeAndFlush(last)
             .addListener(
                 written ->
                     run(
@@ -212,6 +242,8 @@ final class AwsConnection extends ProtocolConnection {
   }
 
   private void rejectUnread(AwsHttpExchange current, AwsException problem) {
+    large.received();
+    large.passedOn();
     discarding = true;
     body = null;
     heldBytes = 0;

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * pings do not wait here, so they pass a throttled publisher. Only the event loop calls it.
  */
 final class MqttCommandQueue {
-  /** The connection reads on until this much waits. */
-  private static final int WAITING_BYTES_MAX = 256 << 10;
 
   /** Roughly the heap that a command takes besides the bytes of its packet. */
   private static final int OVERHEAD_BYTES = 256;
@@ -41,10 +39,6 @@ final class MqttCommandQueue {
       waitingBytes += packetBytes + OVERHEAD_BYTES;
       run();
     }
-  }
-
-  boolean hasRoom() {
-    return waitingBytes < WAITING_BYTES_MAX;
   }
 
   long waitingBytes() {

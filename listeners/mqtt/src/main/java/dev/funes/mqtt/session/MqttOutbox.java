@@ -1,5 +1,6 @@
 package dev.funes.mqtt.session;
 
+import dev.funes.broker.quota.SpoolAccount;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.mqtt.wire.MqttPublication;
 import java.util.ArrayDeque;
@@ -9,6 +10,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the deliveries of topics and queues in order, and keeps their sum within the client's
@@ -30,9 +32,14 @@ final class MqttOutbox {
   record Delivery(
       MqttPublication publication, int packetId, boolean duplicate, Consumer<Result> ended) {}
 
+  /** A delivery that has to wait for acknowledgements. Its payload may be in the spool. */
+  private record Waiting(Delivery delivery, SpoolAccount.@Nullable Bytes payload) {}
+
+  private static final int SPOOLED_BYTES_MIN = 4 << 10;
+
   private final MqttSessionContext link;
   private final int inFlightMax;
-  private final Deque<Delivery> waiting = new ArrayDeque<>(1);
+  private final Deque<Waiting> waiting = new ArrayDeque<>(1);
   private final Map<Integer, Consumer<Result>> inFlight = new HashMap<>();
   private Runnable onReady = () -> {};
   private long waitingBytes;
@@ -71,8 +78,13 @@ final class MqttOutbox {
   }
 
   void add(Delivery delivery) {
-    waiting.add(delivery);
-    waitingBytes += delivery.publication.payload().length;
+    byte[] payload = delivery.publication.payload();
+    boolean spools = payload.length >= SPOOLED_BYTES_MIN && !(waiting.isEmpty() && fits(delivery));
+    waiting.add(
+        spools
+            ? new Waiting(withPayload(delivery, new byte[0]), link.output().spool().hold(payload))
+            : new Waiting(delivery, null));
+    waitingBytes += spools ? 0 : payload.length;
     send();
   }
 
@@ -99,21 +111,41 @@ final class MqttOutbox {
 
   /** A resumed client can respond to a delivery before it is sent again. */
   private void withdraw(int packetId) {
-    for (Iterator<Delivery> each = waiting.iterator(); each.hasNext(); ) {
-      Delivery delivery = each.next();
-      if (delivery.packetId == packetId) {
-        waitingBytes -= delivery.publication.payload().length;
+    for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
+      Waiting next = each.next();
+      if (next.delivery.packetId == packetId) {
+        release(next);
         each.remove();
       }
     }
   }
 
+  private void release(Waiting removed) {
+    waitingBytes -= removed.delivery.publication.payload().length;
+    if (removed.payload != null) {
+      removed.payload.close();
+    }
+  }
+
+  private boolean fits(Delivery delivery) {
+    return delivery.packetId == 0 || inFlight.size() < inFlightMax;
+  }
+
+  private static Delivery withPayload(Delivery delivery, byte[] payload) {
+    MqttPublication old = delivery.publication;
+    return new Delivery(
+        new MqttPublication(old.topic(), payload, old.qos(), old.retain(), old.properties()),
+        delivery.packetId,
+        delivery.duplicate,
+        delivery.ended);
+  }
+
   private void send() {
-    while (!waiting.isEmpty()
-        && link.output().isOpen()
-        && (waiting.element().packetId == 0 || inFlight.size() < inFlightMax)) {
-      Delivery delivery = waiting.remove();
-      waitingBytes -= delivery.publication.payload().length;
+    while (!waiting.isEmpty() && link.output().isOpen() && fits(waiting.element().delivery)) {
+      Waiting next = waiting.remove();
+      Delivery delivery =
+          next.payload == null ? next.delivery : withPayload(next.delivery, next.payload.readAll());
+      release(next);
       if (!link.output().publish(delivery.publication, delivery.packetId, delivery.duplicate)) {
         link.meters().count(MqttMeters.Event.DROPPED);
         delivery.ended.accept(Result.REJECTED);

@@ -84,7 +84,7 @@ public final class MqttSession {
   }
 
   public boolean acceptsPackets() {
-    return commands.hasRoom();
+    return commands.waitingBytes() < link.output().readAheadBytes();
   }
 
   public long heldBytes() {

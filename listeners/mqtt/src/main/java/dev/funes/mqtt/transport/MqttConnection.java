@@ -80,7 +80,7 @@ final class MqttConnection extends ProtocolConnection {
     this.packetBytesMax = MqttLimits.publishBytesMax(server.broker().limits().recordBytesMax());
     this.input = new MqttInput(codec, packetBytesMax);
     this.logins = new ClientLogin(server.broker(), client);
-    this.output = new MqttOutput(client.channel(), codec, () -> execute(() -> {}));
+    this.output = new MqttOutput(outputContext(), codec);
   }
 
   @Override
@@ -106,6 +106,11 @@ final class MqttConnection extends ProtocolConnection {
     // Only a read notices that a client has stopped waiting for its CONNACK. One that has sent more
     // packets expects them to take effect.
     return isReading() || (state == State.OPENING && input.isEmpty());
+  }
+
+  @Override
+  protected boolean hasPartialInput() {
+    return !input.isEmpty();
   }
 
   @Override
@@ -329,7 +334,7 @@ final class MqttConnection extends ProtocolConnection {
    * just the output keeps unread input from resetting the connection before the last packet.
    */
   private void closeAfterOutput() {
-    closeOutput();
+    closeOutput(output);
     closeSoon();
   }
 }

@@ -3,7 +3,6 @@ package dev.funes.mqtt.wire;
 import dev.funes.listener.SocketOutput;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.handler.codec.mqtt.MqttConnAckMessage;
 import io.netty.handler.codec.mqtt.MqttConnAckVariableHeader;
 import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
@@ -38,8 +37,8 @@ public final class MqttOutput extends SocketOutput {
   private boolean explainsProblems = true;
   private long packetBytesMax = Long.MAX_VALUE;
 
-  public MqttOutput(Channel socket, PacketCodec codec, Runnable drained) {
-    super(socket, drained);
+  public MqttOutput(Context context, PacketCodec codec) {
+    super(context);
     this.codec = codec;
   }
 
@@ -89,6 +88,7 @@ public final class MqttOutput extends SocketOutput {
   /** Returns false if the packet exceeds the client's Maximum Packet Size. */
   public boolean publish(MqttPublication publication, int packetId, boolean duplicate) {
     byte[] payload = publication.payload();
+    boolean isLarge = isLarge(payload);
     var packet =
         new MqttPublishMessage(
             new MqttFixedHeader(
@@ -98,8 +98,8 @@ public final class MqttOutput extends SocketOutput {
                 publication.retain(),
                 0),
             new MqttPublishVariableHeader(publication.topic(), packetId, publication.properties()),
-            isLarge(payload) ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(payload));
-    return (isLarge(payload) && isOpen()) ? sendLarge(packet, payload) : send(packet);
+            isLarge ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(payload));
+    return (isLarge && isOpen()) ? sendLarge(packet, payload) : send(packet);
   }
 
   /** Encodes the packet without its payload, and corrects its length. */

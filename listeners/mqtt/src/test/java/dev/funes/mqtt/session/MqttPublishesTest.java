@@ -2,7 +2,10 @@ package dev.funes.mqtt.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.quota.NodeLoad;
 import dev.funes.gateway.TopicSession;
+import dev.funes.listener.SocketOutput;
 import dev.funes.mqtt.wire.MqttOutput;
 import dev.funes.mqtt.wire.PacketCodec;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -26,7 +29,13 @@ class MqttPublishesTest {
       new MqttPublishes(
           new MqttSessionContext(
               null,
-              new MqttOutput(socket, new PacketCodec(), () -> {}),
+              new MqttOutput(
+                  new SocketOutput.Context(
+                      socket,
+                      new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1, 1)).spool().open(_ -> {}),
+                      () -> false,
+                      () -> {}),
+                  new PacketCodec()),
               socket.eventLoop(),
               InstantSource.system(),
               new MqttMeters(new SimpleMeterRegistry()),

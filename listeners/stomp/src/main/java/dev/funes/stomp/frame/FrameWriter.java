@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.listener.SocketOutput;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.Channel;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 public final class FrameWriter extends SocketOutput {
   private StompVersion version = StompVersion.V1_2;
 
-  public FrameWriter(Channel socket, Runnable drained) {
-    super(socket, drained);
+  public FrameWriter(Context context) {
+    super(context);
   }
 
   public void use(StompVersion agreed) {
@@ -33,10 +32,8 @@ public final class FrameWriter extends SocketOutput {
   }
 
   public void deliver(Map<String, String> headers, byte[] body) {
-    if (isLarge(body) && isByteStream()) {
-      write(0, false, out -> encodeHead(StompCommand.MESSAGE, headers, body, out));
-      writeBody(body, false, BodyFraming.NONE);
-      write(0, false, out -> out.writeByte(0));
+    if (isLarge(body)) {
+      writeDelivery(head(StompCommand.MESSAGE, headers, body).getBytes(UTF_8), body, new byte[1]);
     } else {
       write(body.length, false, out -> encode(StompCommand.MESSAGE, headers, body, out));
     }
@@ -53,15 +50,14 @@ public final class FrameWriter extends SocketOutput {
 
   private void encode(
       StompCommand command, Map<String, String> headers, byte @Nullable [] body, ByteBuf out) {
-    encodeHead(command, headers, body, out);
+    out.writeCharSequence(head(command, headers, body), UTF_8);
     if (body != null) {
       out.writeBytes(body);
     }
     out.writeByte(0);
   }
 
-  private void encodeHead(
-      StompCommand command, Map<String, String> headers, byte @Nullable [] body, ByteBuf out) {
+  private String head(StompCommand command, Map<String, String> headers, byte @Nullable [] body) {
     StompVersion escapes = command == StompCommand.CONNECTED ? StompVersion.V1_0 : version;
     StringBuilder head = new StringBuilder(command.name()).append('\n');
     headers.forEach(
@@ -75,6 +71,6 @@ public final class FrameWriter extends SocketOutput {
     if (body != null) {
       head.append("content-length:").append(body.length).append('\n');
     }
-    out.writeCharSequence(head.append('\n'), UTF_8);
+    return head.append('\n').toString();
   }
 }

@@ -3,7 +3,9 @@ package dev.funes.stomp.session;
 import dev.funes.gateway.GatewayException;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
+import io.netty.handler.codec.stomp.StompCommand;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Executes the frames of a connected client. Only the event loop calls it. */
 public final class StompSession {
@@ -18,14 +20,13 @@ public final class StompSession {
     this.deliveries = new StompDeliveries(context);
     this.subscriptions = new StompSubscriptions(context, deliveries);
     this.sends = new StompSends(context, subscriptions);
-    this.transactions = new StompTransactions(context);
+    this.transactions = new StompTransactions(context, this::prepare);
   }
 
   /** Throws a {@link GatewayException} if the frame is invalid. It then has no effect. */
   public FrameProgress execute(ClientFrame frame) {
     return switch (frame.command()) {
-      case SEND -> transactions.runOrAdd(frame, sends.prepare(frame));
-      case ACK, NACK -> transactions.runOrAdd(frame, deliveries.prepareSettlement(frame));
+      case SEND, ACK, NACK -> transactions.runOrAdd(frame);
       case SUBSCRIBE -> FrameProgress.blocking(subscriptions.subscribe(frame));
       case UNSUBSCRIBE -> FrameProgress.blocking(subscriptions.unsubscribe(frame));
       case BEGIN -> transactions.begin(frame);
@@ -34,6 +35,12 @@ public final class StompSession {
       case CONNECT, STOMP -> throw StompRejections.invalid("the client is already connected");
       default -> throw StompRejections.invalid("a client must not send " + frame.command());
     };
+  }
+
+  private Supplier<FrameProgress> prepare(ClientFrame frame) {
+    return frame.command() == StompCommand.SEND
+        ? sends.prepare(frame)
+        : deliveries.prepareSettlement(frame);
   }
 
   /** The client has read earlier messages. */

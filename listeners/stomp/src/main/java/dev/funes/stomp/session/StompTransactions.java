@@ -1,67 +1,78 @@
 package dev.funes.stomp.session;
 
-import dev.funes.broker.quota.LargeRequests;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.funes.broker.quota.SpoolAccount;
+import dev.funes.broker.quota.UncommittedMessages;
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The open transactions of a connection. They hold their frames in memory until the commit. */
+/** The open transactions of a connection. Their frames wait in the spool until the commit. */
 final class StompTransactions {
   private static final int OPEN_MAX = 100;
   private static final String HEADER = "transaction";
 
-  private static final class Transaction {
-    final List<Supplier<FrameProgress>> sends = new ArrayList<>();
-    final List<Supplier<FrameProgress>> settlements = new ArrayList<>();
-    long heapBytes;
-    long largestBytes;
+  private record Transaction(UncommittedMessages sends, UncommittedMessages settlements) {
+    void clear() {
+      sends.clear();
+      settlements.clear();
+    }
   }
 
   private final SessionContext context;
+  private final Function<ClientFrame, Supplier<FrameProgress>> prepare;
   private final Map<String, Transaction> open = new HashMap<>();
-  private long heapBytes;
 
-  StompTransactions(SessionContext context) {
+  /**
+   * @param prepare validates a frame, and returns the action that executes it
+   */
+  StompTransactions(
+      SessionContext context, Function<ClientFrame, Supplier<FrameProgress>> prepare) {
     this.context = context;
+    this.prepare = prepare;
   }
 
   FrameProgress begin(ClientFrame frame) {
     String name = frame.identifier(HEADER);
     GatewayLimits.require("the open transactions of a connection", open.size() + 1L, OPEN_MAX);
-    if (open.putIfAbsent(name, new Transaction()) != null) {
+    SpoolAccount spool = context.output().spool();
+    var begun = new Transaction(new UncommittedMessages(spool), new UncommittedMessages(spool));
+    if (open.putIfAbsent(name, begun) != null) {
       throw StompRejections.invalid(
           "the transaction " + StompRejections.quoted(name) + " has already begun");
     }
     return FrameProgress.DONE;
   }
 
-  /** Runs the action of a frame now, or when the transaction that the frame names is committed. */
-  FrameProgress runOrAdd(ClientFrame frame, Supplier<FrameProgress> action) {
+  /** Executes a frame now, or when the transaction that it names is committed. */
+  FrameProgress runOrAdd(ClientFrame frame) {
+    Supplier<FrameProgress> action = prepare.apply(frame);
     if (frame.header(HEADER) == null) {
       return action.get();
     }
     Transaction transaction = find(frame);
-    if (frame.heapBytes() >= LargeRequests.BYTES_MIN) {
-      transaction.largestBytes = Math.max(transaction.largestBytes, frame.heapBytes());
-    }
-    // One large message does not count, so that a transaction can hold any message.
-    GatewayLimits.require(
-        "the bytes of a connection's open transactions (connection-bytes-max)",
-        heapBytes + frame.heapBytes() - transaction.largestBytes,
-        context.limits().connectionBytesMax());
-    heapBytes += frame.heapBytes();
-    transaction.heapBytes += frame.heapBytes();
     (frame.command() == StompCommand.SEND ? transaction.sends : transaction.settlements)
-        .add(action);
+        .add(encodeHead(frame), frame.body())
+        .ifPresent(
+            limit -> {
+              throw new GatewayException(GatewayException.Kind.LIMIT, limit);
+            });
     return FrameProgress.DONE;
   }
 
@@ -73,21 +84,28 @@ final class StompTransactions {
     open.remove(frame.required(HEADER));
     return FrameProgress.blocking(
         context
-            .then(runAll(transaction.sends), _ -> runAll(transaction.settlements))
-            .thenRunAsync(() -> heapBytes -= transaction.heapBytes, context.loop()));
+            .then(
+                new Replay(transaction.sends).start(),
+                _ -> new Replay(transaction.settlements).start())
+            .whenCompleteAsync((_, _) -> transaction.clear(), context.loop()));
   }
 
   FrameProgress abort(ClientFrame frame) {
-    heapBytes -= find(frame).heapBytes;
+    find(frame).clear();
     open.remove(frame.required(HEADER));
     return FrameProgress.DONE;
   }
 
   long heapBytes() {
-    return heapBytes;
+    long bytes = 0;
+    for (Transaction each : open.values()) {
+      bytes += each.sends.heapBytes() + each.settlements.heapBytes();
+    }
+    return bytes;
   }
 
   void clear() {
+    open.values().forEach(Transaction::clear);
     open.clear();
   }
 
@@ -101,34 +119,85 @@ final class StompTransactions {
     return transaction;
   }
 
-  private CompletableFuture<Void> runAll(List<Supplier<FrameProgress>> actions) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    runRest(actions.iterator(), new ArrayList<>(), done);
-    return done;
+  private static byte[] encodeHead(ClientFrame frame) {
+    ByteBuf out = Unpooled.buffer();
+    write(out, frame.command().name());
+    frame.headers().forEach((name, value) -> write(write(out, name), value));
+    return ByteBufUtil.getBytes(out);
   }
 
-  private void runRest(
-      Iterator<Supplier<FrameProgress>> actions,
-      List<CompletableFuture<?>> results,
-      CompletableFuture<Void> done) {
-    while (actions.hasNext()
-        && (results.isEmpty() || !results.getLast().isCompletedExceptionally())) {
-      FrameProgress step = actions.next().get();
-      results.add(step.result());
-      if (!step.next().isDone()) {
-        var _ =
-            step.next()
-                .whenComplete(
-                    (_, _) -> context.loop().execute(() -> runRest(actions, results, done)));
-        return;
+  private static ByteBuf write(ByteBuf out, String text) {
+    byte[] bytes = text.getBytes(UTF_8);
+    return out.writeInt(bytes.length).writeBytes(bytes);
+  }
+
+  private static String read(ByteBuf in) {
+    return in.readString(in.readInt(), UTF_8);
+  }
+
+  private static ClientFrame decode(UncommittedMessages.Loaded stored) {
+    ByteBuf in = Unpooled.wrappedBuffer(stored.head());
+    StompCommand command = StompCommand.valueOf(read(in));
+    Map<String, String> headers = new LinkedHashMap<>();
+    while (in.isReadable()) {
+      headers.put(read(in), read(in));
+    }
+    return new ClientFrame(
+        command, headers, stored.body(), stored.head().length + stored.body().length);
+  }
+
+  /** Executes stored frames in order on the event loop, and stops at the first failure. */
+  private final class Replay {
+    /** Limits the results that wait, because settlements have no other back-pressure. */
+    private static final int RESULTS_MAX = 10_000;
+
+    private final UncommittedMessages frames;
+    private final List<CompletableFuture<?>> results = new ArrayList<>();
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+
+    Replay(UncommittedMessages frames) {
+      this.frames = frames;
+    }
+
+    CompletableFuture<Void> start() {
+      after(SessionContext.DONE);
+      return done;
+    }
+
+    private void after(CompletableFuture<?> wait) {
+      var _ =
+          wait.thenRunAsync(this::proceed, context.loop())
+              .exceptionally(
+                  failure -> {
+                    done.completeExceptionally(failure);
+                    return null;
+                  });
+    }
+
+    private void proceed() {
+      while (!frames.isEmpty()
+          && results.size() < RESULTS_MAX
+          && (results.isEmpty() || !results.getLast().isCompletedExceptionally())) {
+        CompletableFuture<Void> next = context.then(frames.take(), this::execute);
+        if (next.state() != Future.State.SUCCESS) {
+          after(next);
+          return;
+        }
+      }
+      if (results.isEmpty()) {
+        done.complete(null);
+      } else {
+        after(Futures.all(List.copyOf(results)));
+        results.clear();
       }
     }
-    var _ =
-        Futures.all(results)
-            .whenComplete(
-                (_, failure) -> {
-                  var _ =
-                      failure == null ? done.complete(null) : done.completeExceptionally(failure);
-                });
+
+    private CompletableFuture<Void> execute(UncommittedMessages.Loaded stored) {
+      FrameProgress step = prepare.apply(decode(stored)).get();
+      Runnable release = stored.release();
+      results.add(step.result());
+      var _ = step.result().whenComplete((_, _) -> release.run());
+      return Futures.ended(step.next());
+    }
   }
 }

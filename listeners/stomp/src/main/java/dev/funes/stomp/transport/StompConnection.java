@@ -66,7 +66,7 @@ final class StompConnection extends ProtocolConnection {
     super(client, memory);
     this.server = server;
     this.logins = new ClientLogin(server.broker(), client);
-    this.output = new FrameWriter(client.channel(), () -> execute(() -> {}));
+    this.output = new FrameWriter(outputContext());
     this.receipts = new PendingReceipts(output, this, this::fail);
   }
 
@@ -216,6 +216,11 @@ final class StompConnection extends ProtocolConnection {
     } else if (session != null) {
       session.tick();
     }
+  }
+
+  @Override
+  protected boolean hasPartialInput() {
+    return input.heapBytes() > 0;
   }
 
   @Override
