@@ -19,7 +19,9 @@ public enum CatalogKind {
   /** The progress of a mirror. */
   MIRROR_REPORT(13),
   /** The origin of a former mirror. It does not count as a use of its topic. */
-  PROMOTION(14);
+  PROMOTION(14),
+  /** The settings of a virtual host. */
+  VIRTUAL_HOST(20);
 
   private final byte code;
 

@@ -129,6 +129,9 @@ public final class FeatureLevel {
   /** Adds the users of a shared subscription's members to its binding. */
   public static final int SHARE_AUTHORS = 11;
 
+  /** Adds RabbitMQ's password hashes, tags and permissions, and stored virtual hosts. */
+  public static final int RABBIT_ACCOUNTS = 11;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = SHARED_RECORDS;
 

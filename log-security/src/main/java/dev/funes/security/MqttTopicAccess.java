@@ -2,6 +2,8 @@ package dev.funes.security;
 
 import dev.funes.security.MqttRuleFilter.Scope;
 import java.util.List;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The MQTT topics on which one client may perform one operation. A rule for {@link #LOG} counts as
@@ -14,12 +16,27 @@ public final class MqttTopicAccess {
 
   public static final MqttTopicAccess UNRESTRICTED = uniform(Decision.SUPER_USER);
 
+  private static final Decision GRANTED = new Decision(true, null);
+
   private final Decision onLog;
   private final List<MqttRuleFilter> filters;
   private final String user;
   private final String clientId;
 
+  /** What a topic permission allows beside the rules; null if none applies. */
+  private final @Nullable BiPredicate<String, Scope> granted;
+
   MqttTopicAccess(Decision onLog, List<MqttRuleFilter> filters, String user, String clientId) {
+    this(onLog, filters, user, clientId, null);
+  }
+
+  private MqttTopicAccess(
+      Decision onLog,
+      List<MqttRuleFilter> filters,
+      String user,
+      String clientId,
+      @Nullable BiPredicate<String, Scope> granted) {
+    this.granted = granted;
     this.onLog = onLog;
     this.filters = !onLog.allowed() && onLog.rule() != null ? List.of() : filters;
     this.user = user;
@@ -31,14 +48,29 @@ public final class MqttTopicAccess {
     return new MqttTopicAccess(decision, List.of(), "", "");
   }
 
+  /** Also allows every topic that no rule denies. */
+  public MqttTopicAccess grantingAll() {
+    return onLog.equals(Decision.NO_RULE)
+        ? new MqttTopicAccess(GRANTED, filters, user, clientId)
+        : this;
+  }
+
+  /** Also allows the topics and filters that pass the test, unless a rule denies them. */
+  public MqttTopicAccess granting(BiPredicate<String, Scope> test) {
+    return onLog.equals(Decision.NO_RULE)
+        ? new MqttTopicAccess(onLog, filters, user, clientId, test)
+        : this;
+  }
+
   /** True if the decision does not depend on the topic. */
   public boolean isUniform() {
-    return filters.isEmpty();
+    return filters.isEmpty() && granted == null;
   }
 
   /** False if no rule allows any topic. */
   public boolean hasPermission() {
     return onLog.allowed()
+        || granted != null
         || filters.stream().anyMatch(each -> each.rule.effect() == Acl.Effect.ALLOW);
   }
 
@@ -61,6 +93,8 @@ public final class MqttTopicAccess {
         decision = new Decision(true, filter.rule);
       }
     }
-    return decision;
+    return !decision.allowed() && granted != null && granted.test(topic, scope)
+        ? GRANTED
+        : decision;
   }
 }

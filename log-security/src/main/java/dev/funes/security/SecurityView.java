@@ -1,5 +1,6 @@
 package dev.funes.security;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,6 +32,19 @@ public record SecurityView(
 
   public SecurityView withAccessKeys(Map<Long, AccessKey> keys) {
     return new SecurityView(users, acls, quotas, keys);
+  }
+
+  /** Also drops the access keys of the users that are gone. */
+  public SecurityView withUsers(Map<String, User> changed) {
+    Map<Long, AccessKey> keys = new HashMap<>(accessKeys);
+    keys.values().removeIf(key -> !changed.containsKey(key.user()));
+    return new SecurityView(changed, acls, quotas, keys);
+  }
+
+  /** The tags and permissions of a principal, whatever its credential. */
+  public RabbitAccount account(String principal) {
+    User user = users.get(principal);
+    return user == null ? RabbitAccount.NONE : user.account();
   }
 
   /** The quota that applies to a principal. */

@@ -10,6 +10,7 @@ import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.disk.DirectoryOperations;
+import dev.funes.replication.security.AccountCodec;
 import dev.funes.replication.security.ProducerOwners;
 import dev.funes.replication.security.SecurityCodec;
 import dev.funes.security.SecurityView;
@@ -85,6 +86,9 @@ record MetadataSnapshot(
 
   /** The UUID of the cluster, from {@link FeatureLevel#CLUSTER_ID} on. */
   private static final byte SECTION_UUID = 8;
+
+  /** The section of {@link AccountCodec}. It follows the security section. */
+  private static final byte SECTION_ACCOUNTS = 9;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
@@ -164,6 +168,10 @@ record MetadataSnapshot(
     }
     if (!security.accessKeys().isEmpty()) {
       sections.put(SECTION_ACCESS_KEYS, SecurityCodec.encodeAccessKeys(security.accessKeys()));
+    }
+    ByteBuffer accounts = AccountCodec.encodeAccounts(security);
+    if (accounts != null) {
+      sections.put(SECTION_ACCOUNTS, accounts);
     }
     if (!producerOwners.isEmpty()) {
       sections.put(SECTION_PRODUCER_OWNERS, producerOwners.encode());
@@ -257,6 +265,8 @@ record MetadataSnapshot(
         producerOwners = ProducerOwners.read(in);
       } else if (tag == SECTION_ACCESS_KEYS) {
         security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
+      } else if (tag == SECTION_ACCOUNTS) {
+        security = AccountCodec.readAccounts(in, security);
       } else if (tag == SECTION_CATALOG) {
         catalog = CatalogCodec.readCatalog(in);
       } else if (tag == SECTION_UUID) {
@@ -267,7 +277,7 @@ record MetadataSnapshot(
         }
         placement = GrowthWire.read(in, placement);
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_UUID);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ACCOUNTS);
       }
     }
     WireFormat.readEnd(in);

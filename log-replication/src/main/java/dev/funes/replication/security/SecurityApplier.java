@@ -20,6 +20,7 @@ import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Quota;
+import dev.funes.security.RabbitAccount;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import dev.funes.security.SecurityView;
@@ -56,6 +57,11 @@ public final class SecurityApplier {
       case AddAcls add -> addAcls(view, add);
       case RemoveAcls(List<AclSelector> selectors) -> removeAcls(view, selectors);
       case AlterQuota alter -> alterQuota(view, alter);
+      case SecurityMetadataCommand.AlterAccounts alter -> {
+        AccountApplier accounts = new AccountApplier(view, index);
+        alter.changes().forEach(accounts::apply);
+        yield accounts.finish(alter.usersMax(), alter.permissionCharsMax());
+      }
     };
   }
 
@@ -83,23 +89,31 @@ public final class SecurityApplier {
     }
     // Adding a mechanism must not end the sessions that logged in with another one.
     long version =
-        before != null && credentials.entrySet().containsAll(before.credentials().entrySet())
+        before != null
+                && before.account().hash() == null
+                && credentials.entrySet().containsAll(before.credentials().entrySet())
             ? before.credentialVersion()
             : index;
+    RabbitAccount account = view.account(name);
     return withUser(
-        view, name, credentials.isEmpty() ? null : new User(name, credentials, version));
+        view,
+        name,
+        credentials.isEmpty()
+            ? null
+            : new User(
+                name,
+                credentials,
+                version,
+                command.set().containsAll(credentials.values())
+                    ? account.withoutPassword()
+                    : account));
   }
 
   private static Result withUser(SecurityView view, String name, @Nullable User user) {
     Map<String, User> users = new HashMap<>(view.users());
     users.compute(name, (_, _) -> user);
-    Map<Long, AccessKey> keys = new HashMap<>(view.accessKeys());
-    keys.values().removeIf(key -> user == null && key.user().equals(name));
-    return new Result(
-        users.equals(view.users())
-            ? view
-            : new SecurityView(users, view.acls(), view.quotas(), keys),
-        new UserChanged());
+
+    return new Result(users.equals(view.users()) ? view : view.withUsers(users), new UserChanged());
   }
 
   private static Result addAccessKey(SecurityView view, AddAccessKey command) {

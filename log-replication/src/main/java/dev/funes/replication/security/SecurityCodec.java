@@ -11,6 +11,7 @@ import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.security.SecurityMetadataCommand.AddAccessKey;
 import dev.funes.replication.security.SecurityMetadataCommand.AddAcls;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterAccounts;
 import dev.funes.replication.security.SecurityMetadataCommand.AlterQuota;
 import dev.funes.replication.security.SecurityMetadataCommand.AlterUser;
 import dev.funes.replication.security.SecurityMetadataCommand.DeleteAccessKey;
@@ -54,6 +55,7 @@ public final class SecurityCodec {
   private static final byte ALTER_QUOTA = 5;
   private static final byte ADD_ACCESS_KEY = 6;
   private static final byte DELETE_ACCESS_KEY = 7;
+  private static final byte ALTER_ACCOUNTS = 8;
 
   private static final byte USER_CHANGED = 1;
   private static final byte ACLS_CHANGED = 2;
@@ -81,6 +83,11 @@ public final class SecurityCodec {
           putAccessKey(out.putByte(ADD_ACCESS_KEY), key).putInt(keysPerUserMax);
       case DeleteAccessKey(String user, long number) ->
           out.putByte(DELETE_ACCESS_KEY).putString(user).putLong(number);
+      case AlterAccounts(var changes, int usersMax, int permissionCharsMax) ->
+          out.putByte(ALTER_ACCOUNTS)
+              .putAll(changes, AccountCodec::putChange)
+              .putInt(usersMax)
+              .putInt(permissionCharsMax);
       case AddAcls(List<Acl> acls, int aclsMax) ->
           out.putByte(ADD_ACLS).putAll(acls, ValueCodec::putAcl).putInt(aclsMax);
       case RemoveAcls(var selectors) ->
@@ -107,13 +114,18 @@ public final class SecurityCodec {
       case ADD_ACCESS_KEY -> new AddAccessKey(readAccessKey(in), WireFormat.readInt(in));
       case DELETE_ACCESS_KEY ->
           new DeleteAccessKey(WireFormat.readString(in), WireFormat.readLong(in));
+      case ALTER_ACCOUNTS ->
+          new AlterAccounts(
+              readAll(in, AccountCodec::readChange),
+              WireFormat.readInt(in),
+              WireFormat.readInt(in));
       case ADD_ACLS -> new AddAcls(readAll(in, ValueCodec::readAcl), WireFormat.readInt(in));
       case REMOVE_ACLS -> new RemoveAcls(readAll(in, ValueCodec::readSelector));
       case ALTER_QUOTA ->
           new AlterQuota(WireFormat.readString(in), readQuota(in), WireFormat.readInt(in));
       default ->
           throw new UnknownCommandException(
-              "security command", type, "types 1 to " + DELETE_ACCESS_KEY);
+              "security command", type, "types 1 to " + ALTER_ACCOUNTS);
     };
   }
 

@@ -54,4 +54,11 @@ public sealed interface SecurityMetadataCommand {
 
   /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
   record DeleteAccessKey(String user, long number) implements SecurityMetadataCommand {}
+
+  /**
+   * Makes all changes in order, or none. Requires {@link
+   * dev.funes.cluster.FeatureLevel#RABBIT_ACCOUNTS}.
+   */
+  record AlterAccounts(List<AccountChange> changes, int usersMax, int permissionCharsMax)
+      implements SecurityMetadataCommand {}
 }

@@ -168,8 +168,7 @@ final class ValueCodec {
     }
   }
 
-  private static <T> void putOptional(
-      WireBuffer out, @Nullable T value, BiConsumer<WireBuffer, T> writer) {
+  static <T> void putOptional(WireBuffer out, @Nullable T value, BiConsumer<WireBuffer, T> writer) {
     out.putByte(value == null ? 0 : 1);
     if (value != null) {
       writer.accept(out, value);

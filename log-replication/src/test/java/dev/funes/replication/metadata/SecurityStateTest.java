@@ -18,6 +18,7 @@ import dev.funes.replication.metadata.MetadataCommand.AllocateOwnedProducerId;
 import dev.funes.replication.metadata.MetadataCommand.AllocateProducerId;
 import dev.funes.replication.metadata.MetadataCommand.ChangeSecurity;
 import dev.funes.replication.metadata.MetadataCommand.CreateTopic;
+import dev.funes.replication.security.AccountChange;
 import dev.funes.replication.security.ProducerOwners;
 import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityMetadataCommand.AddAccessKey;
@@ -36,12 +37,16 @@ import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.AclSelector.Names;
+import dev.funes.security.HostPermission;
 import dev.funes.security.Operation;
 import dev.funes.security.Quota;
+import dev.funes.security.RabbitAccount;
 import dev.funes.security.ResourceType;
+import dev.funes.security.SaltedHash;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import dev.funes.security.SecurityView;
+import dev.funes.security.User;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -229,6 +234,38 @@ class SecurityStateTest {
     assertThat(removed("orders", Names.MATCH)).containsExactlyInAnyOrder(ORDERS, EVERY, PREFIX);
     assertThat(removed("or", Names.MATCH)).containsExactly(EVERY);
     assertThat(security().acls()).containsExactlyInAnyOrder(ORDERS, PREFIX);
+  }
+
+  @Test
+  void accountsChangeTogetherAndSurviveARestart() throws IOException {
+    apply(new PlacementCommand.SetLevel(FeatureLevel.SUPPORTED, List.of(NODE)));
+    var hash = new SaltedHash(SaltedHash.Algorithm.MD5, "AAAA");
+    var put =
+        new AccountChange.PutUser(
+            "alice", List.of("x"), new AccountChange.Password(List.of(), hash));
+    var topic = new HostPermission(new HostPermission.Key("v", ""), "", "w", "r");
+    var other = HostPermission.uniform("v", "a");
+    List<AccountChange> changes =
+        List.of(
+            put, new AccountChange.Grant("alice", topic), new AccountChange.Grant("alice", other));
+    assertThat(change(new SecurityMetadataCommand.AlterAccounts(changes, LIMIT, 100)))
+        .isInstanceOf(LimitExceeded.class);
+    assertThat(change(new SecurityMetadataCommand.AlterAccounts(changes.reversed(), LIMIT, 200)))
+        .isEqualTo(new SecurityOutcome.UnknownUser("alice"));
+    assertThat(security()).isEqualTo(SecurityView.EMPTY);
+    change(new SecurityMetadataCommand.AlterAccounts(changes, LIMIT, 200));
+    long version = version("alice");
+    change(new SecurityMetadataCommand.AlterAccounts(changes, LIMIT, 200));
+    state.close();
+    state = restore();
+
+    var account =
+        new RabbitAccount(true, hash, List.of("x"), Map.of(topic.key(), topic, other.key(), other));
+    assertThat(security().users())
+        .isEqualTo(Map.of("alice", new User("alice", Map.of(), version, account)));
+    change(set("alice", Condition.PRESENT, SHA_256, 1));
+    assertThat(security().account("alice")).isEqualTo(account.withoutPassword());
+    assertThat(version("alice")).isGreaterThan(version);
   }
 
   @Test
