@@ -9,9 +9,19 @@ import dev.funes.security.Principal;
  * @param principal the client's identity, also if another node forwarded the request
  * @param forwarded true if the request must not be forwarded again
  * @param fromNode true if another node sent the request, and has therefore authorized it
+ * @param grant counts only on this node
  */
 public record RequestContext(
-    Principal principal, BrokerConnection connection, boolean forwarded, boolean fromNode) {
+    Principal principal,
+    BrokerConnection connection,
+    boolean forwarded,
+    boolean fromNode,
+    Grant grant) {
+
+  public RequestContext(
+      Principal principal, BrokerConnection connection, boolean forwarded, boolean fromNode) {
+    this(principal, connection, forwarded, fromNode, Grant.NONE);
+  }
 
   /** A request that a client sent to this node. */
   public static RequestContext ofClient(Principal principal, BrokerConnection connection) {
@@ -20,7 +30,11 @@ public record RequestContext(
 
   /** The same origin, for a request that this node must serve itself or reject. */
   public RequestContext withoutForwarding() {
-    return new RequestContext(principal, connection, true, fromNode);
+    return new RequestContext(principal, connection, true, fromNode, grant);
+  }
+
+  public RequestContext withGrant(Grant replacement) {
+    return new RequestContext(principal, connection, forwarded, fromNode, replacement);
   }
 
   /** The quota for appends. Only the node that the client is connected to counts them. */

@@ -2,6 +2,8 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AddAclsResponse;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import dev.funes.proto.v1.AlterAccountsResponse;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
@@ -35,6 +37,9 @@ public interface SecurityApi {
 
   CompletableFuture<DeleteUserResponse> deleteUser(
       RequestContext context, DeleteUserRequest request);
+
+  CompletableFuture<AlterAccountsResponse> alterAccounts(
+      RequestContext context, AlterAccountsRequest request);
 
   CompletableFuture<ListUsersResponse> listUsers(RequestContext context, ListUsersRequest request);
 

@@ -4,8 +4,11 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Grant;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.HostAccess;
+import dev.funes.broker.host.HostIntent;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.proto.v1.Author;
@@ -13,6 +16,7 @@ import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -22,6 +26,20 @@ import java.util.concurrent.CompletableFuture;
  */
 public record GatewayCaller(
     Broker broker, RequestContext context, String virtualHost, String clientId) {
+
+  /** The listeners whose clients have their user's permission on the virtual host. */
+  public static final Set<String> RABBIT_PROTOCOLS = Set.of("amqp", "mqtt", "stomp");
+
+  public GatewayCaller {
+    if (context.grant().equals(Grant.NONE)
+        && !context.principal().isUnrestricted()
+        && RABBIT_PROTOCOLS.contains(context.connection().listener())) {
+      context =
+          context.withGrant(
+              HostAccess.of(
+                  broker, context.principal().name(), virtualHost, HostAccess.Reach.PERMITTED));
+    }
+  }
 
   public GatewayCaller(Broker broker, RequestContext context, String virtualHost) {
     this(broker, context, virtualHost, "");
@@ -33,6 +51,19 @@ public record GatewayCaller(
 
   public String exchangeTopic(String name) {
     return ResourceNames.exchangeTopic(virtualHost, name);
+  }
+
+  /** The same client, for the checks of one task. */
+  public GatewayCaller intending(HostIntent intent) {
+    return new GatewayCaller(broker, HostAccess.intending(context, intent), virtualHost, clientId);
+  }
+
+  /** The same client, for checks on a queue or exchange that may not exist. */
+  public GatewayCaller naming(String name) {
+    if (!(context.grant() instanceof HostAccess access) || access.intent().names().contains(name)) {
+      return this;
+    }
+    return intending(HostIntent.of(HostIntent.Kind.USE, name));
   }
 
   /** The author of the declarations that the client makes. */
@@ -53,7 +84,7 @@ public record GatewayCaller(
   }
 
   public CompletableFuture<Void> requireOnExchange(Operation operation, String name) {
-    return require(operation, Resource.topic(exchangeTopic(name)));
+    return naming(name).require(operation, Resource.topic(exchangeTopic(name)));
   }
 
   /** Does not check that the credential is still valid. */
@@ -62,12 +93,13 @@ public record GatewayCaller(
     return context.principal().isUnrestricted()
         ? new RoutingKeyAccess(topic, MqttTopicAccess.UNRESTRICTED)
         : RoutingKeyAccess.of(
-            broker.authorizer(),
-            context.principal().name(),
-            context.connection().host(),
-            clientId,
-            operation,
-            topic);
+                broker.authorizer(),
+                context.principal().name(),
+                context.connection().host(),
+                clientId,
+                operation,
+                topic)
+            .with(naming(exchange).context.grant(), operation, clientId);
   }
 
   /** Requires a permission on a routing key, or on a pattern in the MQTT dialect. */
@@ -89,7 +121,8 @@ public record GatewayCaller(
 
   /** The error does not name the topic, which the client may not know. */
   public CompletableFuture<Void> requireWriteToQueue(String name, String topic) {
-    return require(Operation.WRITE, Resource.topic(topic))
+    return naming(name)
+        .require(Operation.WRITE, Resource.topic(topic))
         .exceptionallyCompose(
             failure ->
                 failedFuture(

@@ -2,18 +2,23 @@ package dev.funes.gateway;
 
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
+import dev.funes.broker.Grant;
+import dev.funes.broker.host.HostAccess;
 import dev.funes.proto.v1.Author;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The routing keys of one exchange that a user may read, or write, by the rules of one moment. Only
  * the keys of {@value TopicSession#EXCHANGE} in the default virtual host, which are the MQTT
- * topics, have rules of their own.
+ * topics, have rules of their own. Those of any topic exchange can have a topic permission.
  *
  * @param exchange the topic of the exchange
  */
@@ -26,12 +31,42 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
     return author.getPrincipal().isEmpty() || broker.nodeSecurity().isEmpty()
         ? new RoutingKeyAccess(exchange, MqttTopicAccess.UNRESTRICTED)
         : of(
-            broker.authorizer(),
-            author.getPrincipal(),
-            author.getHost(),
-            author.getClientId(),
-            operation,
-            exchange);
+                broker.authorizer(),
+                author.getPrincipal(),
+                author.getHost(),
+                author.getClientId(),
+                operation,
+                exchange)
+            .with(
+                HostAccess.ofAuthor(broker::view, broker.catalog()::current, author),
+                operation,
+                author.getClientId());
+  }
+
+  /**
+   * Adds what a permission on the virtual host allows. As in RabbitMQ, a topic permission checks
+   * the key of a publish or a binding, but not those of the messages that the binding matches.
+   */
+  RoutingKeyAccess with(@Nullable Grant grant, Operation operation, String clientId) {
+    if (!(grant instanceof HostAccess access) || !access.allows(operation, exchange)) {
+      return this;
+    }
+    Predicate<String> keys = access.keys(operation, exchange.name(), clientId);
+    if (keys == null) {
+      return new RoutingKeyAccess(exchange, topics.grantingAll());
+    }
+    // A subscription that a rule has admitted must not get every message through the permission.
+    boolean checksMessages = operation == Operation.WRITE || topics.hasPermission();
+    String bindingKey = access.intent().bindingKey();
+    return new RoutingKeyAccess(
+        exchange,
+        topics.granting(
+            (topic, scope) -> {
+              String key = TopicAddress.swapSeparators(topic);
+              return scope == Scope.NAME
+                  ? !checksMessages || keys.test(key)
+                  : keys.test(Objects.requireNonNullElse(bindingKey, key.replace('+', '*')));
+            }));
   }
 
   static RoutingKeyAccess of(

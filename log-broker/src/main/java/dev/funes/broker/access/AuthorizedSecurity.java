@@ -3,8 +3,13 @@ package dev.funes.broker.access;
 import com.google.protobuf.Message;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SecurityApi;
+import dev.funes.broker.host.AccountRoles;
+import dev.funes.broker.host.PasswordHashes;
+import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AddAclsResponse;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import dev.funes.proto.v1.AlterAccountsResponse;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
@@ -28,8 +33,13 @@ import dev.funes.proto.v1.RemoveAclsResponse;
 import dev.funes.proto.v1.TestAccessRequest;
 import dev.funes.proto.v1.TestAccessResponse;
 import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.security.SecurityView;
+import dev.funes.security.UserTag;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Authorizes {@link SecurityApi}. As in Kafka, quotas count as configs of the cluster. */
 final class AuthorizedSecurity implements SecurityApi {
@@ -67,6 +77,66 @@ final class AuthorizedSecurity implements SecurityApi {
       RequestContext context, DeleteUserRequest request) {
     return guard.change(
         context, ALTER, AuditedChange.of(request), () -> security.deleteUser(context, request));
+  }
+
+  @Override
+  public CompletableFuture<AlterAccountsResponse> alterAccounts(
+      RequestContext context, AlterAccountsRequest request) {
+    List<AccountUpdate> updates = request.getUpdatesList();
+    AuditedChange change =
+        new AuditedChange("AlterAccounts", accountLines(updates), request.getDryRun());
+    return guard
+        .authorizer()
+        .require(
+            context,
+            () -> guard.allows(context, ALTER) ? null : missingAsAdministrator(context, updates))
+        .thenCompose(
+            _ ->
+                guard.audited(
+                    context,
+                    Resource.CLUSTER,
+                    change,
+                    response ->
+                        accountLines(response.getChangedList().stream().map(updates::get).toList()),
+                    () -> security.alterAccounts(context, request)));
+  }
+
+  /** The password of a name that has rules of its own would give an administrator those rules. */
+  private @Nullable RequiredPermission missingAsAdministrator(
+      RequestContext context, List<AccountUpdate> updates) {
+    RuleAuthorizer authorizer = guard.authorizer();
+    SecurityView view = authorizer.view().security();
+    if (!authorizer.isValid(context)
+        || !AccountRoles.has(view, context.principal(), UserTag.ADMINISTRATOR)) {
+      return ALTER;
+    }
+    Set<String> withRules = AccountRoles.namesWithRules(view);
+    for (AccountUpdate update : updates) {
+      String user = update.getUser();
+      // The operation never sets the password of a super-user.
+      boolean setsPassword =
+          update.hasPut() && !update.getPut().getHashingAlgorithm().equals(PasswordHashes.HIDDEN);
+      if (authorizer.isSuperUser(user)
+          ? update.hasDelete()
+          : withRules.contains(user) && (setsPassword || update.hasDelete())) {
+        return ALTER.shownAs("the cluster, which it needs to change user " + user);
+      }
+    }
+    return null;
+  }
+
+  /** Omits passwords and their hashes. */
+  private static List<String> accountLines(List<AccountUpdate> updates) {
+    return lines(
+        updates.stream()
+            .map(
+                each ->
+                    each.hasPut()
+                        ? each.toBuilder()
+                            .setPut(each.getPut().toBuilder().clearPassword().clearPasswordHash())
+                            .build()
+                        : each)
+            .toList());
   }
 
   @Override

@@ -6,9 +6,11 @@ import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Grant;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.host.HostAccess;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
@@ -23,6 +25,7 @@ import dev.funes.security.ResourceType;
 import dev.funes.security.SecurityView;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -66,7 +69,16 @@ final class RuleAuthorizer implements Authorizer {
     String name = context.principal().name();
     return isTrusted(context)
         || (isValid(context)
-            && explain(name, context.connection().host(), operation, resource).allowed());
+            && allows(name, context.connection().host(), context.grant(), operation, resource));
+  }
+
+  private boolean allows(
+      String name, String host, Grant grant, Operation operation, Resource resource) {
+    Decision decision = explain(name, host, operation, resource);
+    return decision.allowed()
+        || (decision.rule() == null
+            && !InternalNames.contains(resource)
+            && grant.allows(operation, resource));
   }
 
   @Override
@@ -168,20 +180,36 @@ final class RuleAuthorizer implements Authorizer {
 
   @Override
   public Author author(RequestContext context) {
-    return context.principal().isUnrestricted()
-            || view().featureLevel() < FeatureLevel.FORWARDING_AUTHORS
-        ? Author.getDefaultInstance()
-        : Author.newBuilder()
+    if (context.principal().isUnrestricted()
+        || view().featureLevel() < FeatureLevel.FORWARDING_AUTHORS) {
+      return Author.getDefaultInstance();
+    }
+    Author.Builder author =
+        Author.newBuilder()
             .setPrincipal(context.principal().name())
-            .setHost(context.connection().host())
-            .build();
+            .setHost(context.connection().host());
+    if (view().featureLevel() >= FeatureLevel.RABBIT_ACCOUNTS) {
+      context.grant().describe(author);
+    }
+    return author.build();
   }
 
   @Override
   public boolean allowsAuthor(Author author, Operation operation, Resource resource) {
-    return !enabled
-        || author.getPrincipal().isEmpty()
-        || explain(author.getPrincipal(), author.getHost(), operation, resource).allowed();
+    if (!enabled || author.getPrincipal().isEmpty()) {
+      return true;
+    }
+    Grant grant = HostAccess.ofAuthor(this::view, routing.replica().metadata()::catalog, author);
+    return allows(
+        author.getPrincipal(),
+        author.getHost(),
+        Objects.requireNonNullElse(grant, Grant.NONE),
+        operation,
+        resource);
+  }
+
+  boolean isSuperUser(String name) {
+    return superUsers.contains(name);
   }
 
   /** True if the request needs no check on this node. */
@@ -219,7 +247,7 @@ final class RuleAuthorizer implements Authorizer {
   }
 
   /** A super-user with a certificate or token needs no metadata, and so no quorum. */
-  private boolean isValid(RequestContext context) {
+  boolean isValid(RequestContext context) {
     Principal principal = context.principal();
     boolean decidable =
         caughtUp || (superUsers.contains(principal.name()) && !principal.hasStoredCredential());

@@ -2,6 +2,7 @@ package dev.funes.broker.authentication;
 
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
+import dev.funes.broker.Authenticator.ScramLogin;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.routing.Routing;
@@ -12,6 +13,7 @@ import dev.funes.security.token.TokenVerifier;
 import java.security.cert.CertificateException;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -42,7 +44,8 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     this.audit = audit;
     this.clock = clock;
     CredentialStore store = new CredentialStore(routing);
-    this.passwords = new PasswordVerifier(store, threads);
+    this.passwords =
+        new PasswordVerifier(store, threads, security == null ? Set.of() : security.superUsers());
     this.signatures = new AccessKeyVerifier(store);
   }
 

@@ -2,12 +2,16 @@ package dev.funes.broker.authentication;
 
 import dev.funes.broker.Authenticator.ScramLogin;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.host.AccountRoles;
 import dev.funes.cluster.ClusterView;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
+import dev.funes.security.User;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Checks passwords against the users in the metadata. */
@@ -17,17 +21,25 @@ final class PasswordVerifier {
 
   private final CredentialStore store;
   private final LoginThreads threads;
+  private final Set<String> superUsers;
 
-  PasswordVerifier(CredentialStore store, LoginThreads threads) {
+  PasswordVerifier(CredentialStore store, LoginThreads threads, Set<String> superUsers) {
     this.store = store;
     this.threads = threads;
+    this.superUsers = superUsers;
   }
 
   CompletableFuture<Principal> verify(LoginAttempt attempt, String user, String password) {
     return store
         .forAccepting(CREDENTIAL)
         .thenCompose(
-            known -> verify(attempt, user, password, PasswordAccount.of(known, user), true));
+            known ->
+                verify(
+                    attempt,
+                    user,
+                    password,
+                    PasswordAccount.of(known, user, admits(attempt)),
+                    true));
   }
 
   CompletableFuture<ScramLogin> scram(LoginAttempt attempt, ScramMechanism mechanism) {
@@ -66,11 +78,15 @@ final class PasswordVerifier {
         .forRejecting(CREDENTIAL)
         .thenCompose(
             current -> {
-              PasswordAccount account = PasswordAccount.of(current, user);
+              PasswordAccount account = PasswordAccount.of(current, user, admits(attempt));
               return account.principal() == null || account.equals(tried)
                   ? attempt.reject(user, WRONG)
                   : verify(attempt, user, password, account, false);
             });
+  }
+
+  private Predicate<User> admits(LoginAttempt attempt) {
+    return user -> AccountRoles.acceptsPassword(user, attempt.connection().host(), superUsers);
   }
 
   private static BrokerException undecided() {
@@ -78,7 +94,7 @@ final class PasswordVerifier {
   }
 
   /** The listener calls one method at a time. */
-  private static final class Scram implements ScramLogin {
+  private final class Scram implements ScramLogin {
     private final LoginAttempt attempt;
     private final ScramMechanism mechanism;
     private final ClusterView view;
@@ -95,7 +111,7 @@ final class PasswordVerifier {
 
     @Override
     public ScramCredential credential(String name) {
-      PasswordAccount account = PasswordAccount.of(view, name, mechanism);
+      PasswordAccount account = PasswordAccount.of(view, name, mechanism, admits(attempt));
       user = name;
       principal = account.principal();
       return account.credential();

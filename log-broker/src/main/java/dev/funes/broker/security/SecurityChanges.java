@@ -125,7 +125,7 @@ final class SecurityChanges {
         propagation.awaitAll(MetadataPropagation.barrier(peers, BARRIER, ListAclsResponse.class)));
   }
 
-  private SecurityOutcome requireDone(SecurityOutcome outcome) {
+  SecurityOutcome requireDone(SecurityOutcome outcome) {
     BrokerError error =
         switch (outcome) {
           case SecurityOutcome.UserChanged _,

@@ -13,6 +13,8 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AddAclsResponse;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import dev.funes.proto.v1.AlterAccountsResponse;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
@@ -83,6 +85,7 @@ public final class SecurityOperations implements SecurityApi {
   private final ReadBarriers barriers;
   private final SecurityChanges changes;
   private final AccessKeys keys;
+  private final Accounts accounts;
   private final Authorizer authorizer;
   private final @Nullable NodeSecurity settings;
   private final Executor executor;
@@ -99,6 +102,7 @@ public final class SecurityOperations implements SecurityApi {
     this.barriers = routing.barriers();
     this.changes = new SecurityChanges(routing, peers, executor);
     this.keys = new AccessKeys(routing, changes, clock);
+    this.accounts = new Accounts(routing, changes, settings, executor);
     this.authorizer = authorizer;
     this.settings = settings;
     this.executor = executor;
@@ -149,6 +153,12 @@ public final class SecurityOperations implements SecurityApi {
         _ -> DeleteUserResponse.newBuilder().setAclCount(user(name).getAclCount()).build(),
         request.toBuilder().setForwarded(true).build(),
         DeleteUserResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<AlterAccountsResponse> alterAccounts(
+      RequestContext context, AlterAccountsRequest request) {
+    return accounts.alter(context, request);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static dev.funes.broker.security.SecurityRequestChecks.known;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.host.PasswordHashes;
 import dev.funes.proto.v1.AlterUserRequest;
 import dev.funes.proto.v1.CredentialInfo;
 import dev.funes.proto.v1.CredentialMechanism;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class UserMessages {
   private static final int PASSWORD_LENGTH_MIN = 8;
-  private static final int PASSWORD_LENGTH_MAX = 1_024;
+  static final int PASSWORD_LENGTH_MAX = 1_024;
   private static final int RANDOM_SALT_BYTES_MIN = 16;
   private static final int SALT_BYTES_MAX = 64;
 
@@ -76,7 +77,7 @@ final class UserMessages {
         .clearPassword()
         .clearSalt()
         .clearSet()
-        .addAllSet(set.stream().map(UserMessages::toProto).toList())
+        .addAllSet(set.stream().map(PasswordHashes::toProto).toList())
         .setForwarded(true)
         .build();
   }
@@ -88,7 +89,7 @@ final class UserMessages {
       for (ScramCredential credential : new TreeMap<>(user.credentials()).values()) {
         info.addCredentials(
             CredentialInfo.newBuilder()
-                .setMechanism(toProto(credential.mechanism()))
+                .setMechanism(PasswordHashes.toProto(credential.mechanism()))
                 .setIterations(credential.iterations()));
       }
     }
@@ -134,7 +135,7 @@ final class UserMessages {
             .anyMatch(each -> ByteString.copyFrom(each.salt()).equals(request.getSalt()));
   }
 
-  private static ScramCredential toCredential(RequestContext context, HashedPassword hashed) {
+  static ScramCredential toCredential(RequestContext context, HashedPassword hashed) {
     ScramMechanism mechanism = mechanism(hashed);
     int iterations = hashed.getIterations();
     if (iterations < ScramCredential.ITERATIONS_MIN
@@ -196,19 +197,5 @@ final class UserMessages {
 
   private static ScramMechanism mechanism(HashedPassword hashed) {
     return known("mechanism", MECHANISMS, hashed.getMechanism());
-  }
-
-  private static HashedPassword toProto(ScramCredential credential) {
-    return HashedPassword.newBuilder()
-        .setMechanism(toProto(credential.mechanism()))
-        .setIterations(credential.iterations())
-        .setSalt(ByteString.copyFrom(credential.salt()))
-        .setStoredKey(ByteString.copyFrom(credential.storedKey()))
-        .setServerKey(ByteString.copyFrom(credential.serverKey()))
-        .build();
-  }
-
-  private static CredentialMechanism toProto(ScramMechanism mechanism) {
-    return CredentialMechanism.valueOf("CREDENTIAL_MECHANISM_SCRAM_" + mechanism.name());
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.host.HostIntent;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
@@ -82,10 +83,11 @@ public final class ClientBindings {
   private CompletableFuture<Destination> authorize(BindingSpec spec) {
     validate(spec);
     String name = spec.destination();
-    CompletableFuture<Void> mayRead = requireRead(caller, spec);
+    GatewayCaller binder = binder(spec, HostIntent.Kind.BIND);
+    CompletableFuture<Void> mayRead = requireRead(binder, spec);
     if (spec.toExchange()) {
       return mayRead
-          .thenCompose(_ -> caller.requireOnExchange(Operation.WRITE, name))
+          .thenCompose(_ -> binder.requireOnExchange(Operation.WRITE, name))
           .thenCompose(_ -> use(name))
           .thenApply(exchange -> new Destination(DestinationType.EXCHANGE, exchange.getTopic(), 0));
     }
@@ -100,7 +102,7 @@ public final class ClientBindings {
                               DestinationType.EXCLUSIVE_QUEUE, caller.queueResource(name), 0));
                   case StoredQueue stored -> {
                     Queue queue = stored.declared().queue();
-                    yield caller
+                    yield binder
                         .requireWriteToQueue(name, queue.getTopic())
                         .thenApply(
                             _ ->
@@ -108,6 +110,11 @@ public final class ClientBindings {
                                     DestinationType.QUEUE, queue.getName(), queue.getQueueId()));
                   }
                 });
+  }
+
+  private GatewayCaller binder(BindingSpec spec, HostIntent.Kind kind) {
+    return caller.intending(
+        new HostIntent(kind, List.of(spec.exchange(), spec.destination()), spec.routingKey()));
   }
 
   private CompletableFuture<Exchange> use(String name) {
@@ -194,8 +201,12 @@ public final class ClientBindings {
     if (caller.broker().view().featureLevel() < FeatureLevel.DECLARED_ARGUMENTS) {
       binding.clearTypedArguments();
     }
+    HostIntent.Kind kind =
+        destination.type() == DestinationType.EXCLUSIVE_QUEUE
+            ? HostIntent.Kind.BIND_TRANSIENT_QUEUE
+            : HostIntent.Kind.BIND;
     return StoredBinding.newBuilder()
-        .setAuthor(caller.author())
+        .setAuthor(binder(spec, kind).author())
         .setSourceTopic(caller.exchangeTopic(spec.exchange()))
         .setBinding(binding)
         .build();

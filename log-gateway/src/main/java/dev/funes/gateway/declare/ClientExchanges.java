@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.HostIntent;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -55,7 +56,9 @@ public final class ClientExchanges {
 
   CompletableFuture<Exchange> findOrCreate(Exchange wanted) {
     Resource topic = Resource.topic(wanted.getTopic());
-    return (caller.allows(Operation.DESCRIBE, topic) ? routes.ready() : requireCreate(topic))
+    return (caller.naming(wanted.getName()).allows(Operation.DESCRIBE, topic)
+            ? routes.ready()
+            : requireCreate(wanted.getName()))
         .thenCompose(_ -> definitions.find(caller.virtualHost(), wanted.getName()))
         .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted))
         .thenCompose(
@@ -128,7 +131,7 @@ public final class ClientExchanges {
   private CompletableFuture<Exchange> create(Exchange wanted) {
     requireNotReserved(wanted.getName());
     Resource topic = Resource.topic(wanted.getTopic());
-    CompletableFuture<Void> allowed = requireCreate(topic);
+    CompletableFuture<Void> allowed = requireCreate(wanted.getName());
     if (wanted.getType() == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH) {
       allowed =
           allowed.thenCompose(
@@ -144,7 +147,7 @@ public final class ClientExchanges {
     if (wanted.hasAlternateExchange()) { // It acts as a binding.
       allowed =
           allowed
-              .thenCompose(_ -> caller.require(Operation.READ, topic))
+              .thenCompose(_ -> caller.requireOnExchange(Operation.READ, wanted.getName()))
               .thenCompose(
                   _ -> caller.requireOnExchange(Operation.WRITE, wanted.getAlternateExchange()));
     }
@@ -157,10 +160,10 @@ public final class ClientExchanges {
                 BrokerCalls.retryIdempotent(() -> definitions.createIfAbsent(wanted))));
   }
 
-  private CompletableFuture<Void> requireCreate(Resource topic) {
+  private CompletableFuture<Void> requireCreate(String name) {
     return caller.allows(Operation.CREATE, Resource.CLUSTER)
         ? completedFuture(null)
-        : caller.require(Operation.CREATE, topic);
+        : caller.requireOnExchange(Operation.CREATE, name);
   }
 
   private void requireNotReserved(String name) {
@@ -176,7 +179,14 @@ public final class ClientExchanges {
       exchange = exchange.toBuilder().clearOtherArguments().build();
     }
     return exchange.hasAlternateExchange()
-        ? exchange.toBuilder().setAlternateAuthor(caller.author()).build()
+        ? exchange.toBuilder()
+            .setAlternateAuthor(
+                caller
+                    .intending(
+                        HostIntent.of(
+                            HostIntent.Kind.BIND, spec.name(), exchange.getAlternateExchange()))
+                    .author())
+            .build()
         : exchange;
   }
 

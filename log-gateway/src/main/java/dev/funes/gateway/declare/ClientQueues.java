@@ -4,6 +4,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.host.HostIntent;
+import dev.funes.broker.host.VirtualHosts;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
@@ -25,10 +28,12 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +84,11 @@ public final class ClientQueues {
                     _ -> {
                       // A miss needs no read barrier, because the creation then meets a conflict.
                       QueueHandle known = lookUp(spec.name());
-                      return known == null ? create(spec, generated) : redeclare(known, spec);
+                      return known == null
+                          ? create(
+                              spec.in(VirtualHosts.get(routes.catalog(), caller.virtualHost())),
+                              generated)
+                          : redeclare(known, spec);
                     }));
   }
 
@@ -118,7 +127,9 @@ public final class ClientQueues {
   }
 
   private CompletableFuture<Void> requireDescribe(String name) {
-    return caller.require(Operation.DESCRIBE, Resource.group(caller.queueResource(name)));
+    return caller
+        .naming(name)
+        .require(Operation.DESCRIBE, Resource.group(caller.queueResource(name)));
   }
 
   private @Nullable QueueHandle lookUp(String name) {
@@ -188,7 +199,12 @@ public final class ClientQueues {
     if (spec.exclusive()) {
       exclusive.addStored(request.getName());
     }
-    return Futures.call(() -> caller.broker().queues().create(caller.context(), request))
+    List<String> names =
+        Stream.concat(Stream.of(spec.name()), spec.arguments().deadLetterExchange().stream())
+            .toList();
+    RequestContext context =
+        caller.intending(new HostIntent(HostIntent.Kind.DECLARE_QUEUE, names, null)).context();
+    return Futures.call(() -> caller.broker().queues().create(context, request))
         .thenCompose(
             response -> routes.ready().thenCompose(_ -> created(response.getQueue(), empty)))
         .exceptionallyCompose(

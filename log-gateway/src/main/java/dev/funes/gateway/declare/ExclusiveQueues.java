@@ -3,6 +3,7 @@ package dev.funes.gateway.declare;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.host.HostIntent;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
@@ -114,9 +115,11 @@ public final class ExclusiveQueues {
     requireRoom();
     String resource = caller.queueResource(spec.name());
     // As for a stored queue, because the transient queue receives what is published to this name.
-    return caller
+    GatewayCaller declarer =
+        caller.intending(HostIntent.of(HostIntent.Kind.DECLARE_TRANSIENT_QUEUE, spec.name()));
+    return declarer
         .require(Operation.READ, Resource.group(resource))
-        .thenCompose(_ -> caller.require(Operation.READ, Resource.topic(resource)))
+        .thenCompose(_ -> declarer.require(Operation.READ, Resource.topic(resource)))
         .thenCompose(_ -> transientQueues.open(spec.name(), _ -> forgetLost()))
         .thenCompose(transientQueue -> register(transientQueue, spec, resource));
   }

@@ -1,5 +1,6 @@
 package dev.funes.gateway.pubsub;
 
+import dev.funes.broker.host.HostIntent;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.RoutingKeyAccess;
@@ -13,6 +14,15 @@ import java.util.concurrent.CompletableFuture;
 
 /** Checks what one topic subscriber may read. Thread-safe. */
 record SubscriberAccess(GatewayCaller caller, SessionSpec.Dialect dialect) {
+
+  SubscriberAccess {
+    String prefix = "mqtt-subscription-" + caller.clientId();
+    List<String> queues =
+        dialect == SessionSpec.Dialect.MQTT
+            ? List.of(prefix + "qos0", prefix + "qos1")
+            : List.of("stomp-subscription-0");
+    caller = caller.intending(HostIntent.subscription(TopicSession.EXCHANGE, queues));
+  }
 
   RoutingKeyAccess current() {
     return caller.keys(Operation.READ, TopicSession.EXCHANGE);

@@ -186,6 +186,7 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
     }
     String resource = caller.queueResource(queue);
     return caller
+        .naming(queue)
         .require(Operation.READ, Resource.group(resource))
         .thenCompose(_ -> writer == null ? node.createRows(this, caller) : DONE)
         .thenApply(_ -> Objects.requireNonNull(writer).asMember(label))

@@ -190,6 +190,7 @@ final class EveryRpcTest {
               rpc("AlterUser", "", "ALTER cluster *"),
               rpc("DeleteUser", "name: 'nobody'", "ALTER cluster *"),
               rpc("ListUsers", "", "DESCRIBE cluster *"),
+              rpc("AlterAccounts", "", "ALTER cluster *"),
               rpc("CreateAccessKey", "user: 'absent'", "ALTER cluster *"),
               rpc("DeleteAccessKey", "user: 'absent'", "ALTER cluster *"),
               rpc("ListAccessKeys", "", "DESCRIBE cluster *"),

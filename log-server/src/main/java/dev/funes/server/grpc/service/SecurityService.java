@@ -3,6 +3,8 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.SecurityApi;
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AddAclsResponse;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import dev.funes.proto.v1.AlterAccountsResponse;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterQuotaResponse;
 import dev.funes.proto.v1.AlterUserRequest;
@@ -47,6 +49,13 @@ final class SecurityService extends SecurityServiceGrpc.SecurityServiceImplBase 
   @Override
   public void deleteUser(DeleteUserRequest request, StreamObserver<DeleteUserResponse> responses) {
     unary.call(responses, request.getForwarded(), context -> security.deleteUser(context, request));
+  }
+
+  @Override
+  public void alterAccounts(
+      AlterAccountsRequest request, StreamObserver<AlterAccountsResponse> responses) {
+    unary.call(
+        responses, request.getForwarded(), context -> security.alterAccounts(context, request));
   }
 
   @Override

@@ -105,6 +105,7 @@ public enum RpcAccess {
                   "AlterUser",
                   "DeleteUser",
                   "ListUsers",
+                  "AlterAccounts",
                   "CreateAccessKey",
                   "DeleteAccessKey",
                   "ListAccessKeys",

@@ -1,0 +1,43 @@
+package dev.funes.broker.host;
+
+import dev.funes.security.Acl;
+import dev.funes.security.Principal;
+import dev.funes.security.SecurityView;
+import dev.funes.security.User;
+import dev.funes.security.UserTag;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Decides whether the tags and the password of a {@link RabbitAccount} count. */
+public final class AccountRoles {
+  /** RabbitMQ lets this user log in only over loopback, because its password is well known. */
+  public static final String LOOPBACK_USER = "guest";
+
+  private AccountRoles() {}
+
+  /**
+   * Does not check the credential. A user whom a rule denies something is no administrator, because
+   * it could escape that rule by creating another user.
+   */
+  public static boolean has(SecurityView view, Principal principal, UserTag tag) {
+    String name = principal.name();
+    return view.account(name).has(tag)
+        && (tag != UserTag.ADMINISTRATOR
+            || view.acls().stream()
+                .noneMatch(
+                    rule -> rule.effect() == Acl.Effect.DENY && rule.principal().equals(name)));
+  }
+
+  /** The names that an administrator must not log in as. */
+  public static Set<String> namesWithRules(SecurityView view) {
+    return view.acls().stream().map(Acl::principal).collect(Collectors.toSet());
+  }
+
+  /** False if a login from this IP address would give a password more than it gives in RabbitMQ. */
+  public static boolean acceptsPassword(User user, String address, Set<String> superUsers) {
+    boolean isLoopback = address.startsWith("127.") || address.equals("0:0:0:0:0:0:0:1");
+    return !user.account().hasSetPassword()
+        || (!superUsers.contains(user.name())
+            && (isLoopback || !user.name().equals(LOOPBACK_USER)));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.funes.broker.host;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.ClusterView;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.StoredTap;
+import dev.funes.security.Resource;
+import dev.funes.security.ResourceType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queue or exchange of a virtual host, under the name that its clients use.
+ *
+ * <p>A native or SQS queue is none, and neither is a topic that existed before its queue or
+ * exchange, unless its name is a hash that only this resource can have.
+ */
+public record HostResource(String virtualHost, String name, boolean isExchange) {
+  /** Returns the queue or exchange that a stored resource belongs to; null if there is none. */
+  public static @Nullable HostResource of(Catalog catalog, Resource resource) {
+    boolean isTopic = resource.type() == ResourceType.TOPIC;
+    if (!isTopic && resource.type() != ResourceType.GROUP) {
+      return null;
+    }
+    CatalogEntry entry = entry(catalog, resource);
+    if (entry == null
+        || (isTopic && !entry.ownsTopic() && !ResourceNames.isHashedName(entry.name()))) {
+      return null;
+    }
+    return of(entry);
+  }
+
+  /** Returns null unless a client has declared the entry as a queue or exchange. */
+  public static @Nullable HostResource of(CatalogEntry entry) {
+    return switch (entry.key().kind()) {
+      case EXCHANGE -> {
+        Exchange exchange = ExchangeEntries.exchange(entry);
+        yield new HostResource(exchange.getVirtualHost(), exchange.getName(), true);
+      }
+      case TAP -> {
+        StoredTap queue = ExchangeEntries.tap(entry);
+        yield new HostResource(queue.getVirtualHost(), queue.getName(), false);
+      }
+      case QUEUE -> ofQueue(entry);
+      default -> null;
+    };
+  }
+
+  /** True if nothing has the name yet, so that a client may declare it. */
+  static boolean isVacant(ClusterView view, Catalog catalog, Resource resource) {
+    return entry(catalog, resource) == null
+        && switch (resource.type()) {
+          case GROUP -> true;
+          case TOPIC ->
+              view.topic(resource.name()) == null || ResourceNames.isHashedName(resource.name());
+          default -> false;
+        };
+  }
+
+  private static @Nullable CatalogEntry entry(Catalog catalog, Resource resource) {
+    if (resource.type() == ResourceType.TOPIC
+        && resource.name().startsWith(ResourceNames.EXCHANGE_PREFIX)) {
+      return catalog.get(CatalogKind.EXCHANGE, resource.name());
+    }
+    CatalogEntry queue = catalog.get(CatalogKind.QUEUE, resource.name());
+    // A transient queue has no topic, so a topic of its name is another's.
+    return queue != null || resource.type() == ResourceType.TOPIC
+        ? queue
+        : catalog.get(CatalogKind.TAP, resource.name());
+  }
+
+  private static @Nullable HostResource ofQueue(CatalogEntry entry) {
+    try {
+      Queue queue = Queue.parseFrom(entry.value());
+      String host = queue.getAttributesOrDefault(QueueAttributes.VIRTUAL_HOST, "");
+      String name = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, "");
+      return !queue.getInternal() && ResourceNames.isDeclaredAs(entry.name(), host, name)
+          ? new HostResource(host, name, false)
+          : null;
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the definition of queue " + entry.name() + " is corrupt", e);
+    }
+  }
+}

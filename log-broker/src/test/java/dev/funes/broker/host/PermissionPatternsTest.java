@@ -1,0 +1,78 @@
+package dev.funes.broker.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.funes.security.HostPermission;
+import dev.funes.security.RabbitAccount;
+import dev.funes.security.User;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class PermissionPatternsTest {
+  @Test
+  void anAcceptedExpressionMatchesAsABacktrackingEngineDoes() {
+    List<String> expressions =
+        List.of(
+            "a",
+            "^a|b$",
+            "^(?!amq\\.).*",
+            "^(?!.*b)a",
+            "^(?!a|b)",
+            "^(?![)|])(a|\\|)",
+            "^(?!(a)(b)).+$",
+            "^(?!\\)|a$).");
+    for (String expression : expressions) {
+      assertThat(PermissionPatterns.problem(HostPermission.uniform("/", expression)))
+          .as(expression)
+          .isNull();
+      for (String name : List.of("a", "b", "ab", "ba", "ca", "amq.x", "amqx", ")", "|", "c")) {
+        assertThat(PermissionPatterns.matches(expression, name))
+            .as("%s on %s", expression, name)
+            .isEqualTo(java.util.regex.Pattern.compile(expression).matcher(name).find());
+      }
+    }
+    assertThat(PermissionPatterns.matches("", "a")).isFalse();
+    assertThat(PermissionPatterns.matches("^.$", "é")).isFalse();
+  }
+
+  @Test
+  void otherExpressionsAreRejected() {
+    for (String expression :
+        List.of(
+            "^(?!a).*|b",
+            "^(?!a)?b",
+            "^(?!a",
+            "^((?!a).)*$",
+            "(a)\\1",
+            "a++",
+            "*",
+            "(a{999}){999}")) {
+      assertThat(PermissionPatterns.problem(HostPermission.uniform("/", expression)))
+          .as(expression)
+          .contains("cannot be enforced");
+    }
+  }
+
+  @Test
+  void theValueOfAVariableMatchesOnlyItself() {
+    String expression =
+        PermissionPatterns.expand("^{username}-{client_id}$", "{client_id}", "/", ".*");
+    assertThat(PermissionPatterns.matches(expression, "{client_id}-.*")).isTrue();
+    assertThat(PermissionPatterns.matches(expression, "{client_id}-other")).isFalse();
+  }
+
+  @Test
+  void aProvisionedPasswordAdmitsNeitherASuperUserNorARemoteGuest() {
+    var provisioned = new RabbitAccount(true, null, List.of(), Map.of());
+    User guest = new User("guest", Map.of(), 1, provisioned);
+    assertThat(AccountRoles.acceptsPassword(guest, "127.0.0.1", Set.of())).isTrue();
+    assertThat(AccountRoles.acceptsPassword(guest, "192.0.2.1", Set.of())).isFalse();
+    assertThat(AccountRoles.acceptsPassword(guest, "127.0.0.1", Set.of("guest"))).isFalse();
+    assertThat(
+            AccountRoles.acceptsPassword(
+                guest.withAccount(provisioned.withoutPassword()), "192.0.2.1", Set.of("guest")))
+        .isTrue();
+  }
+}
