@@ -24,11 +24,11 @@ import java.util.function.Consumer;
  */
 final class DefinitionsImport {
   /** Skipping these would leave users believing that their limits and permissions apply. */
-  static final List<String> UNSUPPORTED =
-      List.of("users", "permissions", "topic_permissions", "policies", "parameters");
+  static final List<String> UNSUPPORTED = List.of("policies", "parameters");
 
   private static final List<String> SUPPORTED =
-      List.of("vhosts", "exchanges", "queues", "bindings");
+      List.of(
+          "users", "vhosts", "permissions", "topic_permissions", "exchanges", "queues", "bindings");
 
   private record Name(String host, String name) {}
 
@@ -54,25 +54,28 @@ final class DefinitionsImport {
     this.call = call;
   }
 
-  void run() {
+  /** Returns warnings about what is imported differently. */
+  List<String> run() {
+    call.administer();
     JsonFields file = call.body();
     List<String> unsupported = UNSUPPORTED.stream().filter(name -> !file.isEmpty(name)).toList();
     if (!unsupported.isEmpty()) {
       throw file.invalid(
           String.join(", ", unsupported),
-          "cannot be imported; remove them from the file, and use Funes's own users, access rules and queue settings");
+          "cannot be imported; remove them from the file, and use queue settings");
     }
     if (SUPPORTED.stream().noneMatch(file.json()::has)) {
       throw HttpProblem.invalid(
           "body", "the body must have one of " + String.join(", ", SUPPORTED));
     }
-    RabbitJson.requirePlainHost(file);
-    file.children("vhosts").forEach(RabbitJson::requirePlainHost);
+    AccountsImport accounts = new AccountsImport(call, file);
     read(file, "exchanges", this::readExchange);
     read(file, "queues", this::readQueue);
     read(file, "bindings", this::readBinding);
     comparisons.forEach(Step::run);
+    List<String> warnings = accounts.run();
     creations.forEach(Step::run);
+    return warnings;
   }
 
   static boolean isReserved(String name) {

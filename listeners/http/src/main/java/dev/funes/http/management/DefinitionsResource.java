@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.VirtualHosts;
+import dev.funes.cluster.Catalog;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.VisibleDefinitions.HostBinding;
@@ -14,9 +16,10 @@ import dev.funes.proto.v1.Exchange;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Exports and imports the queues, exchanges and bindings of one virtual host, or of all. */
+/** Exports and imports the definitions of one virtual host, or of all. */
 final class DefinitionsResource {
   private DefinitionsResource() {}
 
@@ -27,8 +30,10 @@ final class DefinitionsResource {
           "POST",
           path,
           call -> {
-            new DefinitionsImport(call).run();
-            return WebResponse.noContent();
+            List<String> warnings = new DefinitionsImport(call).run();
+            return warnings.isEmpty()
+                ? WebResponse.noContent()
+                : WebResponse.json(object().putPOJO("warnings", warnings));
           });
     }
   }
@@ -57,10 +62,7 @@ final class DefinitionsResource {
         OverviewResource.versions()
             .put("rabbit_version", OverviewResource.API_VERSION)
             .put("rabbitmq_definition_format", call.hasHost() ? "single_virtual_host" : "cluster");
-    if (!call.hasHost()) {
-      json.putArray("vhosts")
-          .addAll(visible.hosts().stream().map(host -> object().put("name", host)).toList());
-    }
+    putAccounts(call, json);
     DefinitionsImport.UNSUPPORTED.forEach(json::putArray);
     json.set("queues", section(call, queues.stream().map(RabbitJson::definition)));
     json.set(
@@ -79,6 +81,23 @@ final class DefinitionsResource {
                 .filter(each -> resources.contains(destination(each)))
                 .map(BindingResource::definition)));
     return json;
+  }
+
+  private static void putAccounts(ManagementCall call, ObjectNode json) {
+    Catalog catalog = call.node().broker().catalog().current();
+    Function<String, ObjectNode> host =
+        name -> VirtualHostResource.definition(VirtualHosts.get(catalog, name));
+    if (!call.hasHost()) {
+      json.putArray("vhosts").addAll(call.visible().hosts().stream().map(host).toList());
+    } else if (call.user().isMonitor()) {
+      json.set("metadata", host.apply(call.host()).get("metadata"));
+    }
+    boolean hasUsers = !call.hasHost() && call.user().isAdministrator();
+    json.putArray("users").addAll(hasUsers ? UserResource.json(call, _ -> true) : List.of());
+    json.putArray("permissions")
+        .addAll(hasUsers ? PermissionResource.RESOURCES.list(call) : List.of());
+    json.putArray("topic_permissions")
+        .addAll(hasUsers ? PermissionResource.TOPICS.list(call) : List.of());
   }
 
   private static String destination(HostBinding binding) {

@@ -4,6 +4,7 @@ import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Gateway;
@@ -11,8 +12,13 @@ import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.JsonFields;
 import dev.funes.http.web.WebRequest;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import dev.funes.proto.v1.AlterAccountsResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.security.Operation;
+import dev.funes.security.SecurityView;
+import dev.funes.security.UserTag;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +36,8 @@ final class ManagementCall implements AutoCloseable {
   private final @Nullable String host;
   private final Map<String, GatewayClient> clients = new HashMap<>();
   private @Nullable VisibleDefinitions visible;
+  private @Nullable ManagementUser user;
+  private boolean administers;
 
   /** The virtual host is null if the path has none. */
   ManagementCall(ListenerContext node, WebRequest request, @Nullable String host) {
@@ -44,6 +52,37 @@ final class ManagementCall implements AutoCloseable {
 
   WebRequest request() {
     return request;
+  }
+
+  ManagementUser user() {
+    if (user == null) {
+      user = new ManagementUser(node.broker(), request);
+    }
+    return user;
+  }
+
+  /** Lets an administrator use every virtual host for the rest of the request. */
+  void administer() {
+    administers = true;
+  }
+
+  /** The context for the resources of a virtual host, or of all if it is null. */
+  RequestContext context(@Nullable String virtualHost) {
+    return administers && virtualHost != null
+        ? user().administering(virtualHost)
+        : user().in(virtualHost);
+  }
+
+  /** Returns the users and permissions, with every change that was made before the call. */
+  SecurityView security() {
+    request.call(node.broker().catalog()::sync);
+    return node.broker().view().security();
+  }
+
+  /** Returns the response, whose list of changes is empty if everything was so already. */
+  AlterAccountsResponse alter(AlterAccountsRequest.Builder change) {
+    return request.call(
+        () -> node.broker().security().alterAccounts(request.context(), change.build()));
   }
 
   boolean hasHost() {
@@ -67,7 +106,7 @@ final class ManagementCall implements AutoCloseable {
   /** The definitions at the time of the first call. */
   VisibleDefinitions visible() {
     if (visible == null) {
-      visible = new VisibleDefinitions(node.broker(), request, host);
+      visible = new VisibleDefinitions(this, host);
     }
     return visible;
   }
@@ -77,7 +116,9 @@ final class ManagementCall implements AutoCloseable {
         () ->
             node.broker()
                 .cluster()
-                .describe(request.context(), DescribeClusterRequest.getDefaultInstance()));
+                .describe(
+                    user().onCluster(UserTag.MONITORING, Operation.DESCRIBE),
+                    DescribeClusterRequest.getDefaultInstance()));
   }
 
   <T> T run(Function<GatewayClient, CompletableFuture<T>> operation) {
@@ -89,7 +130,7 @@ final class ManagementCall implements AutoCloseable {
     GatewayClient client =
         clients.computeIfAbsent(
             virtualHost,
-            _ -> await(node.component(Gateway.class).connect(request.context(), virtualHost)));
+            _ -> await(node.component(Gateway.class).connect(context(virtualHost), virtualHost)));
     return await(operation.apply(client));
   }
 

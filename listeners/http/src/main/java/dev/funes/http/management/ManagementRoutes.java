@@ -26,6 +26,9 @@ public final class ManagementRoutes {
     ManagementRoutes all = new ManagementRoutes(node);
     QueueRates rates = new QueueRates();
     new OverviewResource(rates).addTo(all);
+    new VirtualHostResource(rates).addTo(all);
+    UserResource.addTo(all);
+    PermissionResource.addTo(all);
     new QueueResource(rates).addTo(all);
     ExchangeResource.addTo(all);
     BindingResource.addTo(all);

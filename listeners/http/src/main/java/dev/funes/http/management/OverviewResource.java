@@ -3,22 +3,13 @@ package dev.funes.http.management;
 import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.QueueRates.Measured;
-import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.Node;
-import java.util.ArrayList;
+import dev.funes.security.UserTag;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
-/**
- * Describes the cluster, its nodes and its virtual hosts. Totals cover what the principal may
- * describe.
- */
+/** Describes the cluster and its nodes. Totals cover what the principal may describe. */
 record OverviewResource(QueueRates rates) {
   /** The release of RabbitMQ whose API this is. Clients choose their requests by it. */
   static final String API_VERSION = "4.2.5";
@@ -26,26 +17,11 @@ record OverviewResource(QueueRates rates) {
   void addTo(ManagementRoutes routes) {
     routes.item("overview", this::overview);
     routes.item("cluster-name", call -> object().put("name", clusterName(call)));
-    routes.item(
-        "whoami",
-        call ->
-            object()
-                .put("name", call.request().context().principal().name())
-                .putPOJO("tags", List.of()));
+    routes.item("whoami", OverviewResource::whoAmI);
     routes.list(
         "nodes",
         call -> call.cluster().getNodesList().stream().map(OverviewResource::node).toList());
     routes.list("feature-flags", OverviewResource::featureFlags);
-    routes.list("vhosts", this::hosts);
-    routes.item("vhosts/{vhost}", call -> hosts(call).getFirst());
-    routes.add(
-        "PUT",
-        "vhosts/{vhost}",
-        call -> {
-          GatewayLimits.requireName("a virtual host", call.host());
-          RabbitJson.requirePlainHost(call.body());
-          return WebResponse.noContent();
-        });
     // Funes has none, and rejects their creation.
     routes.listByHost("policies", _ -> List.of());
     routes.listByHost("operator-policies", _ -> List.of());
@@ -85,39 +61,38 @@ record OverviewResource(QueueRates rates) {
     return json;
   }
 
-  private List<ObjectNode> hosts(ManagementCall call) {
-    Map<String, List<Measured>> byHost =
-        rates.measure(call, call.visible()::queues).stream()
-            .collect(
-                Collectors.groupingBy(
-                    each -> DeclaredQueue.of(each.summary().getQueue()).virtualHost()));
-    List<ObjectNode> hosts = new ArrayList<>();
-    for (String host : call.visible().hosts()) {
-      List<Measured> queues = byHost.getOrDefault(host, List.of());
-      hosts.add(
-          QueueJson.depth(queues)
-              .put("name", host)
-              .put("tracing", false)
-              .put("default_queue_type", "classic"));
-      QueueRates.putStats(hosts.getLast(), queues);
-    }
-    return hosts;
+  private static ObjectNode whoAmI(ManagementCall call) {
+    ManagementUser user = call.user();
+    List<String> tags = call.node().broker().view().security().account(user.name()).tags();
+    return object()
+        .put("name", user.name())
+        .putPOJO(
+            "tags",
+            tags.isEmpty() && user.isAdministrator()
+                ? List.of(UserTag.ADMINISTRATOR.text())
+                : tags);
   }
 
+  /** Clients require the figures of the Erlang runtime too. They are 0. */
   private static ObjectNode node(Node node) {
     ObjectNode json =
         object()
             .put("name", nodeName(node.getAddress().getNodeId()))
             .put("type", "disc")
-            .put("running", node.getReachable());
-    return !node.getReachable()
-        ? json
-        : json.put("uptime", node.getUptimeMillis())
-            .put("mem_used", node.getHeapUsedBytes())
-            .put("mem_limit", node.getHeapMaxBytes())
-            .put("disk_free", node.getDataBytesFree())
-            .put("disk_free_limit", node.getDiskReserveBytes())
-            .put("disk_free_alarm", node.getDiskShort());
+            .put("running", node.getReachable())
+            .put("os_pid", "0")
+            .put("rates_mode", "basic")
+            .put("being_drained", false)
+            .put("rabbitmq_version", API_VERSION);
+    List.of("run_queue", "processors", "fd_total", "proc_total").forEach(name -> json.put(name, 0));
+    List.of("enabled_plugins", "applications", "partitions").forEach(json::putArray);
+    return json.put("uptime", node.getUptimeMillis())
+        .put("mem_alarm", false)
+        .put("mem_used", node.getHeapUsedBytes())
+        .put("mem_limit", node.getHeapMaxBytes())
+        .put("disk_free", node.getDataBytesFree())
+        .put("disk_free_limit", node.getDiskReserveBytes())
+        .put("disk_free_alarm", node.getDiskShort());
   }
 
   /**
@@ -139,6 +114,7 @@ record OverviewResource(QueueRates rates) {
         .put("name", name)
         .put("state", enabled ? "enabled" : "disabled")
         .put("desc", description)
+        .put("doc_url", "")
         .put("stability", "stable")
         .put("provided_by", "funes");
   }

@@ -46,6 +46,7 @@ final class QueueJson {
         .put("name", queue.getName())
         .put("vhost", queue.getVirtualHost())
         .put("durable", false)
+        .put("auto_delete", false)
         .put("exclusive", true)
         .put("type", "classic")
         .put("state", "running")

@@ -59,7 +59,7 @@ record QueueResource(QueueRates rates) {
         DescribeQueueRequest.newBuilder().setName(ResourceNames.queue(call.host(), name)).build();
     QueueSummary summary =
         request
-            .call(() -> call.node().broker().queues().describe(request.context(), describe))
+            .call(() -> call.node().broker().queues().describe(call.context(call.host()), describe))
             .getSummary();
     if (summary.getIncomplete()) {
       throw HttpProblem.of(BrokerErrors.unavailable("a partition of the queue did not respond"));

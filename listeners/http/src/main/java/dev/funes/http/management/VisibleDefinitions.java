@@ -1,10 +1,14 @@
 package dev.funes.http.management;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ExchangeOperations;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.exchange.ShownBindings;
+import dev.funes.broker.host.HostAccess;
+import dev.funes.broker.host.HostIntent;
+import dev.funes.broker.host.VirtualHosts;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -20,13 +24,12 @@ import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
+import dev.funes.security.UserTag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,25 +41,38 @@ final class VisibleDefinitions {
   /** A binding with its virtual host. */
   record HostBinding(String host, BindingSpec spec) {}
 
+  private final ManagementCall call;
   private final Broker broker;
   private final WebRequest request;
   private final @Nullable String onlyHost;
   private final Catalog catalog;
+  private final RequestContext context;
 
   /** Lists cover all virtual hosts if the given one is null. */
-  VisibleDefinitions(Broker broker, WebRequest request, @Nullable String onlyHost) {
-    this.broker = broker;
-    this.request = request;
+  VisibleDefinitions(ManagementCall call, @Nullable String onlyHost) {
+    this.call = call;
+    this.broker = call.node().broker();
+    this.request = call.request();
     this.onlyHost = onlyHost;
-    request.call(() -> broker.authorizer().ready(request.context()));
     this.catalog = request.call(broker.catalog()::sync);
+    this.context = call.context(onlyHost);
   }
 
-  /** Every virtual host exists. These are the default one and those in use. */
+  /** The virtual hosts in which the principal has a permission, or may describe something. */
   Set<String> hosts() {
-    Set<String> hosts =
-        new TreeSet<>(
-            Set.of(Objects.requireNonNullElse(onlyHost, ResourceNames.DEFAULT_VIRTUAL_HOST)));
+    if (onlyHost != null) {
+      return Set.of(onlyHost);
+    }
+    ManagementUser user = call.user();
+    Set<String> hosts = VirtualHosts.names(broker.view(), catalog);
+    if (user.isMonitor()) {
+      return hosts;
+    }
+    hosts.removeIf(
+        host ->
+            user.has(UserTag.MANAGEMENT)
+                ? !user.hasPermissionIn(host)
+                : !host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST));
     storedExchanges().forEach(exchange -> hosts.add(exchange.getVirtualHost()));
     defaultBindings().forEach(binding -> hosts.add(binding.host()));
     return hosts;
@@ -67,7 +83,7 @@ final class VisibleDefinitions {
     List<QueueSummary> found = new ArrayList<>();
     ListQueuesResponse page;
     do {
-      page = request.call(() -> broker.queues().list(request.context(), list.build()));
+      page = request.call(() -> broker.queues().list(context, list.build()));
       for (QueueSummary each : page.getQueuesList()) {
         if (covers(DeclaredQueue.of(each.getQueue()).virtualHost())) {
           found.add(each);
@@ -92,7 +108,7 @@ final class VisibleDefinitions {
 
   Optional<StoredTap> transientQueue(String host, String name) {
     String resource = ResourceNames.queue(host, name);
-    require(Resource.group(resource));
+    require(host, name, Resource.group(resource));
     return Optional.ofNullable(catalog.get(CatalogKind.TAP, resource)).map(ExchangeEntries::tap);
   }
 
@@ -105,13 +121,13 @@ final class VisibleDefinitions {
                 .filter(
                     each ->
                         catalog.get(ExchangeEntries.key(each)) == null
-                            && allows(Resource.topic(each.getTopic()))))
+                            && allowsExchange(each.getVirtualHost(), each.getName())))
         .toList();
   }
 
   Optional<Exchange> exchange(String host, String name) {
     String topic = ResourceNames.exchangeTopic(host, name);
-    require(Resource.topic(topic));
+    require(host, name, Resource.topic(topic));
     return Optional.ofNullable(catalog.get(CatalogKind.EXCHANGE, topic))
         .map(this::shown)
         .or(() -> builtIn(host).filter(each -> each.getName().equals(name)).findAny());
@@ -119,8 +135,7 @@ final class VisibleDefinitions {
 
   /** For a declaration, which the permission to create allows without that to describe. */
   boolean isNewExchange(String host, String name) {
-    return !allows(Resource.topic(ResourceNames.exchangeTopic(host, name)))
-        || exchange(host, name).isEmpty();
+    return !allowsExchange(host, name) || exchange(host, name).isEmpty();
   }
 
   Stream<HostBinding> bindings() {
@@ -136,7 +151,7 @@ final class VisibleDefinitions {
         .map(ExchangeEntries::binding)
         .filter(stored -> !stored.hasSubscriber())
         .map(StoredBinding::getBinding)
-        .filter(binding -> ShownBindings.isVisible(broker.authorizer(), request.context(), binding))
+        .filter(binding -> ShownBindings.isVisible(broker.authorizer(), context, binding))
         .flatMap(binding -> BindingSpec.of(source.getName(), binding).stream())
         .map(spec -> new HostBinding(source.getVirtualHost(), spec));
   }
@@ -159,7 +174,11 @@ final class VisibleDefinitions {
   }
 
   private Exchange shown(CatalogEntry entry) {
-    return ExchangeOperations.shown(broker.authorizer(), request.context(), entry);
+    Exchange exchange = ExchangeEntries.exchange(entry);
+    return ExchangeOperations.shown(
+        broker.authorizer(),
+        naming(exchange.getVirtualHost(), exchange.getAlternateExchange()),
+        entry);
   }
 
   private boolean covers(String host) {
@@ -167,12 +186,25 @@ final class VisibleDefinitions {
   }
 
   private boolean allows(Resource resource) {
-    return broker.authorizer().allows(request.context(), Operation.DESCRIBE, resource);
+    return broker.authorizer().allows(context, Operation.DESCRIBE, resource);
   }
 
-  private void require(Resource resource) {
+  private boolean allowsExchange(String host, String name) {
+    return broker
+        .authorizer()
+        .allows(
+            naming(host, name),
+            Operation.DESCRIBE,
+            Resource.topic(ResourceNames.exchangeTopic(host, name)));
+  }
+
+  private RequestContext naming(String host, String name) {
+    return HostAccess.intending(call.context(host), HostIntent.of(HostIntent.Kind.USE, name));
+  }
+
+  private void require(String host, String name, Resource resource) {
     request.call(
-        () -> broker.authorizer().require(request.context(), Operation.DESCRIBE, resource));
+        () -> broker.authorizer().require(naming(host, name), Operation.DESCRIBE, resource));
   }
 
   private static HostBinding defaultBinding(String host, String queue) {

@@ -1,0 +1,268 @@
+package dev.funes.http.management;
+
+import static dev.funes.http.management.ProvisionedBroker.isAllowed;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.client.AccessRule;
+import dev.funes.client.AccessRule.Operation;
+import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.Admin;
+import dev.funes.http.TestHttp;
+import dev.funes.http.management.ProvisionedBroker.ChannelWork;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What permissions and topic permissions allow over AMQP and MQTT. */
+@Tag("cluster")
+class HostPermissionsTest {
+  @RegisterExtension static final ProvisionedBroker BROKER = new ProvisionedBroker();
+
+  private static final byte[] BODY = {1};
+
+  /** Each name starts with the permissions that the user has on it. A colon makes it a hash. */
+  @Test
+  void eachOperationNeedsWhatItNeedsInRabbitMq() throws Exception {
+    Channel owner = owner("@v").createChannel();
+    List<String> names = List.of("c:1", "w:1", "r:1", "cw:1", "cr:1", "wr:1");
+    for (String name : names) {
+      owner.queueDeclare(name, true, false, false, null);
+      owner.exchangeDeclare(name, "direct");
+    }
+    BROKER.user("@u", "");
+    BROKER.permit("@u", "@v", "^[a-z]*c[a-z]*:", "^[a-z]*w[a-z]*:", "^[a-z]*r[a-z]*:");
+    Connection user = BROKER.connect("@u", "@v");
+
+    for (String name : names) {
+      Map<String, ChannelWork> work = new LinkedHashMap<>();
+      work.put("c declare queue", on -> on.queueDeclare(name + "2", true, false, false, null));
+      work.put("c declare exchange", on -> on.exchangeDeclare(name + "2", "direct"));
+      work.put("w publish", on -> on.basicPublish(name, "", null, BODY));
+      work.put("r get", on -> on.basicGet(name, true));
+      work.put("r purge", on -> on.queuePurge(name));
+      work.put("w bind to queue", on -> on.queueBind(name, "r:1", "k"));
+      work.put("r bind from exchange", on -> on.queueBind("wr:1", name, "k"));
+      work.put("w bind to exchange", on -> on.exchangeBind(name, "r:1", "e"));
+      work.put(
+          "w dead-letter to",
+          on ->
+              on.queueDeclare(
+                  "cr:d" + name, true, false, false, Map.of("x-dead-letter-exchange", name)));
+      work.put(
+          "cr dead-letter from",
+          on ->
+              on.queueDeclare(
+                  name + "3", true, false, false, Map.of("x-dead-letter-exchange", "w:1")));
+      work.put(
+          "w alternate",
+          on ->
+              on.exchangeDeclare(
+                  "cr:a" + name, "direct", true, false, Map.of("alternate-exchange", name)));
+      work.put(
+          "cr temporary queue",
+          on -> on.basicGet(on.queueDeclare(name + "4", false, true, true, null).getQueue(), true));
+      work.put("x publish by name", on -> on.basicPublish("", name, null, BODY));
+      for (var each : work.entrySet()) {
+        assertThat(isAllowed(user, each.getValue()))
+            .as("%s on %s", each.getKey(), name)
+            .isEqualTo(
+                each.getKey()
+                    .split(" ", 2)[0]
+                    .chars()
+                    .allMatch(needed -> name.indexOf(needed) >= 0));
+      }
+    }
+    assertThat(isAllowed(user, on -> on.queueBind("cr:14", "r:1", ""))).isFalse();
+    assertThat(isAllowed(user, on -> on.queueDelete("wr:1"))).isFalse();
+    assertThat(isAllowed(user, on -> on.exchangeDelete("wr:1"))).isFalse();
+    assertThat(isAllowed(user, on -> on.queueDelete("c:1"))).isTrue();
+    assertThat(isAllowed(user, on -> on.exchangeDelete("c:1"))).isTrue();
+
+    BROKER.permit("@u", "@v", "", "^amq.default$", "^(?!w|cw).*");
+    Connection again = BROKER.connect("@u", "@v");
+    assertThat(isAllowed(again, on -> on.basicPublish("", "r:1", null, BODY))).isTrue();
+    assertThat(isAllowed(again, on -> on.basicPublish("", "missing:1", null, BODY))).isTrue();
+    assertThat(isAllowed(again, on -> assertThat(on.basicGet("r:1", true)).isNotNull())).isTrue();
+    assertThat(isAllowed(again, on -> on.basicGet("cw:1", true))).isFalse();
+    assertThat(isAllowed(again, on -> on.queueDeclare())).isFalse();
+  }
+
+  @Test
+  void aTopicPermissionConfinesTheKeysOfOneExchange() throws Exception {
+    owner("@v").createChannel().exchangeDeclare("other", "topic");
+    BROKER.user("@u", "");
+    BROKER.permit("@u", "@v", ".*", ".*", ".*");
+    BROKER
+        .root()
+        .expect(
+            "201 PUT topic-permissions/@v/@u {'exchange':'amq.topic','write':'^{username}[.]','read':'^#[.]log$'}");
+    Connection user = BROKER.connect("@u", "@v");
+    String queue = user.createChannel().queueDeclare().getQueue();
+
+    assertThat(isAllowed(user, on -> on.queueBind(queue, "amq.topic", "#"))).isFalse();
+    assertThat(isAllowed(user, on -> on.queueBind(queue, "amq.topic", "#.log"))).isTrue();
+    assertThat(isAllowed(user, on -> on.queueBind(queue, "other", "#"))).isTrue();
+    assertThat(isAllowed(user, on -> on.basicPublish("amq.topic", "eve.log", null, BODY)))
+        .isFalse();
+    assertThat(
+            isAllowed(user, on -> on.basicPublish("amq.topic", BROKER.named("@u.log"), null, BODY)))
+        .isTrue();
+    Channel channel = user.createChannel();
+    await().until(() -> channel.basicGet(queue, true) != null);
+  }
+
+  @Test
+  void declarationsKeepForwardingWhenTheirAuthorIsDeleted() throws Exception {
+    Channel deployer = owner("@v").createChannel();
+    deployer.exchangeDeclare("rest", "fanout", true);
+    deployer.exchangeDeclare("in", "direct", true, false, Map.of("alternate-exchange", "rest"));
+    deployer.queueDeclare("dead", true, false, false, null);
+    deployer.queueDeclare(
+        "short",
+        true,
+        false,
+        false,
+        Map.of(
+            "x-message-ttl", 1, "x-dead-letter-exchange", "", "x-dead-letter-routing-key", "dead"));
+    deployer.queueBind("short", "rest", "");
+    BROKER.root().expect("204 DELETE users/@owner");
+    BROKER.user("@u", "");
+    BROKER.permit("@u", "@v", "", "^in$", "^dead$");
+
+    Channel channel = BROKER.connect("@u", "@v").createChannel();
+    channel.basicPublish("in", "k", null, BODY);
+    await().atMost(Duration.ofSeconds(60)).until(() -> channel.basicGet("dead", true) != null);
+  }
+
+  @Test
+  void removingAPermissionEndsItsConsumers() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    Channel channel = owner("@v").createChannel();
+    channel.queueDeclare("q", true, false, false, null);
+    channel.basicConsume("q", (_, _) -> {}, _ -> {});
+    BROKER.root().expect("204 DELETE permissions/@v/@owner");
+    await().until(() -> !channel.isOpen());
+  }
+
+  @Test
+  void aPermissionGivesNothingOutsideTheQueuesAndExchangesOfItsVirtualHost() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    String log = BROKER.named("@log");
+    String own = BROKER.named("@own");
+    // The stored names of these two virtual hosts have the same readable part.
+    owner("@a.b").createChannel().queueDeclare("q", true, false, false, null);
+    BROKER.user("@u", "management");
+    BROKER.permit("@u", "@a_b", ".*", ".*", ".*");
+    BROKER.permit("@u", "%2F", ".*", ".*", ".*");
+    TestHttp admin = BROKER.root().http;
+    for (String topic : List.of(log, "exchange." + log, log + "-attached")) {
+      admin.post("/api/v1/topics", "{\"name\":\"" + topic + "\"}").ok();
+    }
+    admin.post("/api/v1/queues", "{\"name\":\"" + log + "-native\"}").ok();
+    BROKER.root().expect("201 PUT queues/%2F/@log-attached {'durable':true}");
+
+    assertThat(isAllowed(BROKER.connect("@u", "@a.b"), on -> on.basicGet("q", true))).isFalse();
+    Connection user = BROKER.connect("@u", "/");
+    String foreign = ResourceNames.queue(BROKER.named("@a.b"), "q");
+    assertThat(isAllowed(user, on -> on.queueDeclare(own, true, false, false, null))).isTrue();
+    assertThat(isAllowed(user, on -> on.basicPublish("", foreign, null, BODY))).isTrue();
+    BROKER.root().reads("queues/@a.b/q?columns=messages", "{'messages':0}");
+    List<ChannelWork> denied =
+        List.of(
+            on -> on.queueDeclare(log, true, false, false, null),
+            on -> on.queueDeclare(log, false, true, true, null),
+            on -> on.basicPublish("", log, null, BODY),
+            on -> on.exchangeDeclare(log, "fanout"),
+            on -> on.basicGet(log + "-native", true),
+            on -> on.basicPublish("", log + "-native", null, BODY),
+            on -> on.queueDelete(log + "-native"),
+            on -> on.basicGet(log + "-attached", true),
+            on -> on.basicPublish("", log + "-attached", null, BODY),
+            on ->
+                on.queueDeclare(
+                    own + "2", true, false, false, Map.of("x-dead-letter-exchange", log)));
+    for (ChannelWork work : denied) {
+      assertThat(isAllowed(user, work)).as("operation %d", denied.indexOf(work)).isFalse();
+    }
+    assertThat(BROKER.as("@u").get("queues?columns=name").findValuesAsText("name"))
+        .contains(own)
+        .doesNotContain("q", log + "-native", log + "-attached");
+    assertThat(BROKER.as("@u").http.get("/api/v1/topics/" + own).status()).isEqualTo(403);
+
+    try (Admin client = TestHttp.admin(BROKER.cluster())) {
+      client
+          .security()
+          .addRules(
+              List.of(
+                  AccessRule.deny(BROKER.named("@u"), Operation.READ, ResourceType.GROUP, own)));
+    }
+    assertThat(isAllowed(user, on -> on.basicGet(own, true))).isFalse();
+  }
+
+  @Test
+  void anMqttSubscriberNeedsItsQueueAndItsTopics() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    BROKER.user("@u", "");
+    BROKER
+        .root()
+        .expect(
+            "201 PUT topic-permissions/%2F/@u {'exchange':'amq.topic','write':'','read':'^{client_id}[.][*]$'}");
+    BROKER.permit("@u", "%2F", "", ".*", ".*");
+    assertThat(subscribes("lamp/+")).isFalse();
+    BROKER.permit("@u", "%2F", "^mqtt-subscription-", ".*", ".*");
+    assertThat(subscribes("lamp/+")).isTrue();
+    assertThat(subscribes("#")).isFalse();
+  }
+
+  private static Connection owner(String host) throws Exception {
+    BROKER.root().expect("201 PUT vhosts/" + host + " {}");
+    BROKER.user("@owner", "");
+    BROKER.permit("@owner", host, ".*", ".*", ".*");
+    return BROKER.connect("@owner", host);
+  }
+
+  /** Speaks MQTT 3.1.1, with packets below 128 bytes. */
+  private static boolean subscribes(String filter) throws IOException {
+    String[] address = BROKER.cluster().address("mqtt", 1).split(":", 2);
+    try (Socket socket =
+        TestHttp.tls(BROKER.cluster(), null)
+            .getSocketFactory()
+            .createSocket(address[0], Integer.parseInt(address[1]))) {
+      socket.setSoTimeout(30_000);
+      send(
+          socket,
+          0x10,
+          text("MQTT")
+              + "\4\302\0\0"
+              + text("lamp")
+              + text(BROKER.named("@u"))
+              + text(ProvisionedBroker.PASSWORD));
+      assertThat(socket.getInputStream().readNBytes(4)).containsExactly(0x20, 2, 0, 0);
+      send(socket, 0x82, "\0\1" + text(filter) + "\0");
+      byte[] response = socket.getInputStream().readNBytes(5);
+      return response.length == 5 && response[4] == 0;
+    }
+  }
+
+  private static void send(Socket socket, int type, String body) throws IOException {
+    socket
+        .getOutputStream()
+        .write(
+            ("" + (char) type + (char) body.length() + body).getBytes(StandardCharsets.ISO_8859_1));
+  }
+
+  private static String text(String value) {
+    return "\0" + (char) value.length() + value;
+  }
+}
