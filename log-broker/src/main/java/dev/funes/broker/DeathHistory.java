@@ -45,11 +45,13 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
           DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "delivery_limit");
 
   /**
-   * The deaths of a message in one queue for one reason. All but the count describe the first.
+   * The deaths of a message in one queue for one reason. All but the count and the last exchange
+   * describe the first.
    *
    * @param reason {@code rejected}, {@code expired}, {@code maxlen} or {@code delivery_limit}
    * @param exchange where the message had been published
    * @param originalExpiration the time to live that the message had, in milliseconds
+   * @param lastExchange where the message had been published before the latest of these deaths
    */
   public record Death(
       String queue,
@@ -58,7 +60,19 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
       long timeMillis,
       String exchange,
       List<String> routingKeys,
-      @Nullable String originalExpiration) {}
+      @Nullable String originalExpiration,
+      String lastExchange) {
+    public Death(
+        String queue,
+        String reason,
+        long count,
+        long timeMillis,
+        String exchange,
+        List<String> routingKeys,
+        @Nullable String originalExpiration) {
+      this(queue, reason, count, timeMillis, exchange, routingKeys, originalExpiration, exchange);
+    }
+  }
 
   /**
    * The record from which a dead letter was made. It is a field of the most recent entry. An
@@ -148,7 +162,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
   private static Map<String, String> summary(String prefix, Death death) {
     return Map.of(
         prefix + "exchange",
-        death.exchange,
+        death.lastExchange,
         prefix + "queue",
         death.queue,
         prefix + "reason",
@@ -160,7 +174,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
     List<Death> changed = new ArrayList<>(List.of(death));
     for (Death earlier : deaths) {
       if (earlier.queue.equals(death.queue) && earlier.reason.equals(death.reason)) {
-        changed.set(0, countedAgain(earlier));
+        changed.set(0, countedAgain(earlier, death.exchange));
       } else if (changed.size() < DEATHS_MAX) {
         changed.add(earlier);
       }
@@ -183,7 +197,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
         .toList();
   }
 
-  private static Death countedAgain(Death death) {
+  private static Death countedAgain(Death death, String exchange) {
     return new Death(
         death.queue,
         death.reason,
@@ -191,7 +205,8 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
         death.timeMillis,
         death.exchange,
         death.routingKeys,
-        death.originalExpiration);
+        death.originalExpiration,
+        exchange);
   }
 
   private static byte[] format(Death death, @Nullable Origin origin) {
@@ -202,6 +217,9 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
     death.routingKeys.forEach(key -> text.add(field("routing-key", key)));
     if (death.originalExpiration != null) {
       text.add(field("expiration", death.originalExpiration));
+    }
+    if (!death.lastExchange.equals(death.exchange)) {
+      text.add(field("last-exchange", death.lastExchange));
     }
     return (text + (origin == null ? "" : origin.field())).getBytes(UTF_8);
   }
@@ -226,14 +244,16 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
           fields.put(parts[0], text);
         }
       }
+      String exchange = fields.getOrDefault("exchange", "");
       return new Death(
           fields.getOrDefault("queue", ""),
           fields.getOrDefault("reason", ""),
           Long.parseLong(fields.getOrDefault("count", "")),
           Long.parseLong(fields.getOrDefault("time", "")),
-          fields.getOrDefault("exchange", ""),
+          exchange,
           routingKeys,
-          fields.get("expiration"));
+          fields.get("expiration"),
+          fields.getOrDefault("last-exchange", exchange));
     } catch (IllegalArgumentException malformed) {
       return null;
     }

@@ -60,6 +60,19 @@ class DeathHistoryTest {
     assertThat(history.first().queue()).isEqualTo("q0");
   }
 
+  @Test
+  void theLastDeathNamesTheLatestExchangeAndItsEntryTheFirst() {
+    DeathHistory history =
+        DeathHistory.of(
+            NONE.with(new Death("jobs", "rejected", 1, 0, "orders", List.of("key"), null))
+                .with(new Death("jobs", "rejected", 1, 0, "retries", List.of("key"), null))
+                .headers());
+
+    assertThat(history.lastHeaders()).containsEntry("x-last-death-exchange", "retries");
+    assertThat(history.firstHeaders()).containsEntry("x-first-death-exchange", "orders");
+    assertThat(history.deaths()).extracting(Death::exchange).containsExactly("orders");
+  }
+
   private static Death death(String queue, String reason) {
     return new Death(queue, reason, 1, 0, "", List.of("key"), null);
   }
