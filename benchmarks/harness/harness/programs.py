@@ -53,3 +53,12 @@ class Program(NamedTuple):
         source = ROOT / "benchmarks" / "load" / f"{self.name}.java"
         java = self.jdk / "bin" / "java"
         return [str(each) for each in (java, *JVM_FLAGS, *class_path, source, *words)]
+
+
+def amqp_program(jdk: Path, name: str) -> Program:
+    """A client that uses RabbitMQ's Java library, which the build has downloaded."""
+    libs = ROOT / "system-tests" / "target"
+    jars = [jar for each in ("amqp-client", "slf4j-api") for jar in libs.glob(f"*/lib/{each}-*")]
+    if not jars:
+        raise Failed("no AMQP client: run mvn -Prelease -DskipTests package")
+    return Program(jdk, name, jars)
