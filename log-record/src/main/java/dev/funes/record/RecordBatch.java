@@ -290,20 +290,25 @@ public final class RecordBatch {
         producerId, producerEpoch, baseSequence, attributes() | BatchLayout.TRANSACTIONAL_BIT);
   }
 
-  private ByteBuffer copyWithProducer(
-      long producerId, short producerEpoch, int baseSequence, int attributes) {
+  /** Like {@link #withProducer}, but changes the underlying buffer instead of a copy. */
+  public void overwriteProducer(long producerId, short producerEpoch, int baseSequence) {
     if (producerId < 0 || producerEpoch < 0 || baseSequence < 0) {
       throw new IllegalArgumentException(
           "producer id, epoch and sequence must not be negative, was id %d, epoch %d, sequence %d"
               .formatted(producerId, producerEpoch, baseSequence));
     }
+    bytes.putLong(BatchLayout.PRODUCER_ID, producerId);
+    bytes.putShort(BatchLayout.PRODUCER_EPOCH, producerEpoch);
+    bytes.putInt(BatchLayout.BASE_SEQUENCE, baseSequence);
+    bytes.putInt(BatchLayout.CRC, computeCrc(bytes));
+  }
+
+  private ByteBuffer copyWithProducer(
+      long producerId, short producerEpoch, int baseSequence, int attributes) {
     ByteBuffer copy = ByteBuffer.allocate(bytes.capacity());
     copy.put(0, bytes, 0, bytes.capacity());
     copy.putShort(BatchLayout.ATTRIBUTES, (short) attributes);
-    copy.putLong(BatchLayout.PRODUCER_ID, producerId);
-    copy.putShort(BatchLayout.PRODUCER_EPOCH, producerEpoch);
-    copy.putInt(BatchLayout.BASE_SEQUENCE, baseSequence);
-    copy.putInt(BatchLayout.CRC, computeCrc(copy));
+    new RecordBatch(copy).overwriteProducer(producerId, producerEpoch, baseSequence);
     return copy;
   }
 

@@ -96,6 +96,7 @@ public final class OutcomeMapping {
               bookmarksMax);
       case Outcome.Appended _,
           Outcome.Done _,
+          Outcome.Each _,
           Outcome.GroupUpdated _,
           Outcome.RowsChanged _,
           TransactionOutcome _ ->

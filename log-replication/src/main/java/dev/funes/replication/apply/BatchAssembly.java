@@ -1,5 +1,6 @@
 package dev.funes.replication.apply;
 
+import dev.funes.replication.command.AppendShared.InParts;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.Outcome.Applied;
@@ -96,14 +97,22 @@ final class BatchAssembly implements AutoCloseable {
 
   /** Appends the batch if it is complete, and discards it in any case. */
   Applied finish(AppendParts command, Destination destination) throws IOException {
+    return use(new InParts(command.batchId(), command.sizeBytes(), true), destination);
+  }
+
+  /** Passes on the batch if it is complete. Changes to the buffer do not reach the file. */
+  Applied use(InParts parts, Destination destination) throws IOException {
     FileChannel open = file;
     try (Arena arena = Arena.ofConfined()) {
-      return open == null || command.batchId() != batchId || command.sizeBytes() != sizeBytes
+      return open == null || parts.batchId() != batchId || parts.sizeBytes() != sizeBytes
           ? AppendParts.INCOMPLETE
           : destination.append(
-              open.map(FileChannel.MapMode.READ_ONLY, 0, sizeBytes, arena).asByteBuffer());
+              open.map(FileChannel.MapMode.PRIVATE, 0, sizeBytes, arena).asByteBuffer());
     } finally {
-      close();
+      lastPartMillis = timeMillis;
+      if (parts.isLastUse()) {
+        close();
+      }
     }
   }
 

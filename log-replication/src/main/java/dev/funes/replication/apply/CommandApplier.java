@@ -5,6 +5,7 @@ import dev.funes.cluster.TopicName;
 import dev.funes.log.PartitionLog;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendCopies;
@@ -121,6 +122,7 @@ final class CommandApplier implements AutoCloseable {
         yield new Done();
       }
       case AppendParts parts -> assembly.finish(parts, batch -> append(parts, batch));
+      case AppendShared shared -> append(shared);
       case PutPartition put -> put(put);
       case DropPartition(PartitionId partition) -> drop(partition);
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
@@ -148,6 +150,16 @@ final class CommandApplier implements AutoCloseable {
     return parts.term() == AppendParts.ANY_TERM
         ? append(new Append(parts.partition(), batch, parts.expectedOffset()))
         : append(new AppendInTerm(parts.partition(), batch, parts.term()));
+  }
+
+  private Applied append(AppendShared shared) throws IOException {
+    BatchAssembly.Destination each =
+        records -> SharedRecords.append(records, shared.targets(), this::append);
+    return switch (shared.records()) {
+      case AppendShared.Inline(ByteBuffer batch) ->
+          each.append(ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip());
+      case AppendShared.InParts parts -> assembly.use(parts, each);
+    };
   }
 
   private Applied append(AppendCopies copies) throws IOException {

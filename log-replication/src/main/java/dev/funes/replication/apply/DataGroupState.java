@@ -178,7 +178,7 @@ public final class DataGroupState implements GroupStateMachine {
     try {
       DataEntry entry = DataEntry.decode(command);
       reply = open.applier().apply(term, index, entry, data);
-      sizeBytes += entry.directBytes();
+      sizeBytes += entry.externalBytes();
     } catch (MalformedEntryException e) {
       // Skipping is deterministic: every replica has the same bytes and skips them too.
       LOG.error("raft group {}: skipping malformed entry {}", group, index, e);

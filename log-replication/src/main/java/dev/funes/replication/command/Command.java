@@ -17,6 +17,7 @@ public sealed interface Command
         Command.ExpireProducers,
         Command.OfSlots,
         Command.RowsAfterAppends,
+        AppendShared,
         GroupCommand,
         CompactionCommand,
         TierCommand,

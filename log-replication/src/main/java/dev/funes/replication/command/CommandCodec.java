@@ -69,6 +69,7 @@ public final class CommandCodec {
               WireFormat.PARTITION_BYTES + WireFormat.stringBytes(name) + WireFormat.SETTINGS_BYTES;
           case DropPartition _ -> WireFormat.PARTITION_BYTES;
           case TrimBefore _ -> WireFormat.PARTITION_BYTES + Long.BYTES;
+          case AppendShared shared -> AppendSharedCodec.sizeBytes(shared);
           case GroupCommand ofGroup -> GroupCommandCodec.sizeBytes(ofGroup);
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
@@ -146,6 +147,7 @@ public final class CommandCodec {
           }
           case CompactionCommand compaction -> CompactionCommandCodec.encode(compaction, out);
           case TransactionCommand transaction -> TransactionCommandCodec.encode(transaction, out);
+          case AppendShared shared -> AppendSharedCodec.encode(shared, out);
           case GroupCommand ofGroup -> GroupCommandCodec.encode(ofGroup, out);
           case OfSlots slots -> SlotCommandCodec.encode(slots, out);
           case RowCommand rows -> RowCommandCodec.encode(rows, out);
@@ -212,6 +214,9 @@ public final class CommandCodec {
   private static Command decodeOther(byte type, ByteBuffer body) {
     if (RowCommandCodec.hasType(type)) {
       return RowCommandCodec.decode(type, body);
+    }
+    if (AppendSharedCodec.hasType(type)) {
+      return AppendSharedCodec.decode(type, body);
     }
     if (TierCommandCodec.hasType(type)) {
       return TierCommandCodec.decode(type, body);

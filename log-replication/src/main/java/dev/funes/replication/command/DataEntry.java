@@ -35,12 +35,14 @@ public record DataEntry(long timeMillis, List<Command> commands) {
     return out.flip();
   }
 
-  /** Returns the size of the direct batches, which are stored outside the entry. */
-  public long directBytes() {
+  /** Returns the size of the batches that it appends without containing them. */
+  public long externalBytes() {
     long bytes = 0;
     for (Command command : commands) {
       if (command instanceof DirectAppend direct) {
         bytes += direct.batch().sizeBytes();
+      } else if (command instanceof AppendShared shared) {
+        bytes += shared.writtenBytes();
       }
     }
     return bytes;

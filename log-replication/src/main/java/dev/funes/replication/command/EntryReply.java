@@ -50,27 +50,38 @@ public record EntryReply(List<Applied> outcomes) {
   private static final byte NO_OPEN_SLOT = 25;
   private static final byte TRANSACTION = 40;
   private static final byte ROWS_CHANGED = 60;
+  private static final byte EACH = 70;
 
   public EntryReply {
     outcomes = List.copyOf(outcomes);
   }
 
   public ByteBuffer encode() {
-    int size = Byte.BYTES + Integer.BYTES;
+    ByteBuffer out = ByteBuffer.allocate(Byte.BYTES + listBytes(outcomes)).put(VERSION);
+    encodeList(outcomes, out);
+    return out.flip();
+  }
+
+  private static int listBytes(List<Applied> outcomes) {
+    int size = Integer.BYTES;
     for (Applied outcome : outcomes) {
       size += sizeBytes(outcome);
     }
-    ByteBuffer out = ByteBuffer.allocate(size).put(VERSION).putInt(outcomes.size());
+    return size;
+  }
+
+  private static void encodeList(List<Applied> outcomes, ByteBuffer out) {
+    out.putInt(outcomes.size());
     for (Applied outcome : outcomes) {
       encode(outcome, out);
     }
-    return out.flip();
   }
 
   private static int sizeBytes(Applied outcome) {
     return Byte.BYTES
         + switch (outcome) {
           case Appended _, Conflict _, VersionConflict _, Outcome.RowsChanged _ -> Long.BYTES;
+          case Outcome.Each(List<Applied> each) -> listBytes(each);
           case GroupUpdated _ -> 2 * Long.BYTES;
           case NotOwner _ -> WireFormat.PARTITION_BYTES;
           case BookmarksFull _ -> Integer.BYTES;
@@ -98,6 +109,7 @@ public record EntryReply(List<Applied> outcomes) {
       case TransactionOutcome transaction ->
           TransactionOutcomeCodec.encode(transaction, out.put(TRANSACTION));
       case NoOpenSlot _ -> out.put(NO_OPEN_SLOT);
+      case Outcome.Each(List<Applied> each) -> encodeList(each, out.put(EACH));
       case Done _ -> out.put(DONE);
       case UnknownPartition _ -> out.put(UNKNOWN_PARTITION);
       case OutOfOrder(int expected, int sequence) ->
@@ -131,13 +143,18 @@ public record EntryReply(List<Applied> outcomes) {
     if (WireFormat.readByte(in) != VERSION) {
       throw new MalformedEntryException("expected reply version " + VERSION);
     }
+    EntryReply reply = new EntryReply(decodeList(in));
+    WireFormat.readEnd(in);
+    return reply;
+  }
+
+  private static List<Applied> decodeList(ByteBuffer in) {
     int count = WireFormat.readCount(in, Byte.BYTES);
     List<Applied> outcomes = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       outcomes.add(decodeOne(in));
     }
-    WireFormat.readEnd(in);
-    return new EntryReply(outcomes);
+    return outcomes;
   }
 
   private static Applied decodeOne(ByteBuffer in) {
@@ -147,6 +164,7 @@ public record EntryReply(List<Applied> outcomes) {
       case DUPLICATE -> new Appended(WireFormat.readLong(in), true);
       case TRANSACTION -> TransactionOutcomeCodec.decode(in);
       case NO_OPEN_SLOT -> new NoOpenSlot();
+      case EACH -> new Outcome.Each(decodeList(in));
       case DONE -> new Done();
       case UNKNOWN_PARTITION -> new UnknownPartition();
       case OUT_OF_ORDER -> new OutOfOrder(WireFormat.readInt(in), WireFormat.readInt(in));

@@ -3,6 +3,7 @@ package dev.funes.replication.command;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.disk.DiskReserve;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a {@link Command}. */
@@ -11,6 +12,7 @@ public sealed interface Outcome {
   /** A result of apply, which is the same on every replica. */
   sealed interface Applied extends Outcome
       permits Appended,
+          Each,
           Done,
           UnknownPartition,
           OutOfOrder,
@@ -38,6 +40,9 @@ public sealed interface Outcome {
    * @param duplicate true if the batch was appended earlier, at this offset
    */
   record Appended(long baseOffset, boolean duplicate) implements Applied {}
+
+  /** One outcome for each target of an {@link AppendShared}. */
+  record Each(List<Applied> outcomes) implements Applied {}
 
   /** The command succeeded. */
   record Done() implements Applied {}

@@ -14,6 +14,7 @@ import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.PartitionSlots;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.OpenSlot;
@@ -207,6 +208,16 @@ public final class DataGroup {
     return proposeTo(append.partition(), append, oneFollows);
   }
 
+  /** Like {@link #append}. If a partition cannot be created, its batch has UnknownPartition. */
+  public CompletableFuture<Outcome> append(AppendShared append) {
+    for (AppendShared.Target target : append.targets()) {
+      if (state.leads() && log(target.partition()) == null) {
+        var _ = create(target.partition());
+      }
+    }
+    return propose(append, false);
+  }
+
   /** Opens a slot, creating the partition like {@link #append}. A batch must follow at once. */
   public CompletableFuture<Outcome> open(OpenSlot open) {
     return proposeTo(open.partition(), open, true);
@@ -218,19 +229,27 @@ public final class DataGroup {
       return propose(command, oneFollows);
     }
     synchronized (partitionChangeLock) {
+      Outcome rejection = create(partition);
+      return rejection == null ? propose(command) : CompletableFuture.completedFuture(rejection);
+    }
+  }
+
+  /** Proposes a partition that is missing. Returns null, or why it must not be created. */
+  private @Nullable Outcome create(PartitionId partition) {
+    synchronized (partitionChangeLock) {
       ClusterView view = views.get();
       Topic topic = view.topic(partition.topicId());
       if (isDeleted(view, partition.topicId())
           || (topic != null && !topic.hasPartition(partition.partition()))) {
-        return CompletableFuture.completedFuture(new UnknownPartition());
+        return new UnknownPartition();
       }
       if (topic == null || !isViewSynced() || !view.placement().raftGroupOf(partition).equals(id)) {
         // The partition is committed, but newer than this view or the one that chose this group.
-        return CompletableFuture.completedFuture(new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
+        return new Busy(EntryBatcher.BUSY_RETRY_MILLIS);
       }
       // A failure shows in the outcome of the next command.
       var _ = propose(new PutPartition(partition, topic.name(), settingsOf(topic)));
-      return propose(command);
+      return null;
     }
   }
 

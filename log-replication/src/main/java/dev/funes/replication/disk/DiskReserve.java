@@ -5,6 +5,7 @@ import dev.funes.replication.ReplicaLimits;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,6 +63,7 @@ public final class DiskReserve {
   private final LongSupplier expectedBytes;
   private final LongSupplier nanoClock;
   private final AtomicLong admittedBytes = new AtomicLong();
+  private final AtomicLong unwrittenBytes = new AtomicLong();
   private final Map<NodeId, Sample> peers = new ConcurrentHashMap<>();
   private final long reserveBytes;
   private volatile Sample own;
@@ -141,7 +143,7 @@ public final class DiskReserve {
 
   /** Returns the bytes admitted and written so far. Call it before requesting a peer's state. */
   public long mark() {
-    return admittedBytes.get() - pendingBytes.getAsLong();
+    return admittedBytes.get() - pendingBytes.getAsLong() - unwrittenBytes.get();
   }
 
   /** Records the state that a peer has reported. It expires after a few seconds. */
@@ -180,5 +182,12 @@ public final class DiskReserve {
   /** Counts bytes that were accepted for writing. */
   public void admitted(long bytes) {
     admittedBytes.addAndGet(bytes);
+  }
+
+  /** Like {@link #admitted(long)}, for copies that take no memory and so are not pending. */
+  public void admitted(long bytes, CompletableFuture<?> written) {
+    unwrittenBytes.addAndGet(bytes);
+    admitted(bytes);
+    var _ = written.whenComplete((_, _) -> unwrittenBytes.addAndGet(-bytes));
   }
 }

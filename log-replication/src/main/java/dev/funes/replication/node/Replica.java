@@ -15,6 +15,7 @@ import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
 import dev.funes.replication.TierLimits;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Outcome;
@@ -196,6 +197,22 @@ public final class Replica implements AutoCloseable {
   /** Like {@link #append}, for the batches of a mirror's copier. */
   public CompletableFuture<Outcome> appendCopies(Command.AppendCopies copies) {
     return append(copies, copies.batches().remaining(), false);
+  }
+
+  /** Like {@link #append}, for partitions of one Raft group. All copies must fit on the disks. */
+  public CompletableFuture<Outcome> appendShared(RaftGroupId raftGroup, AppendShared append) {
+    DataGroup group = parts.dataGroup(raftGroup);
+    if (group == null) {
+      return notHere(raftGroup);
+    }
+    long bytes = group.leads() ? append.writtenBytes() : 0;
+    Shortage shortage = diskReserve().shortage(placement().replicas(raftGroup), bytes);
+    if (bytes > 0 && shortage != null) {
+      return CompletableFuture.completedFuture(new Outcome.DiskFull(shortage));
+    }
+    CompletableFuture<Outcome> outcome = group.append(append);
+    diskReserve().admitted(bytes, outcome);
+    return outcome;
   }
 
   private CompletableFuture<Outcome> append(

@@ -1,21 +1,32 @@
 package dev.funes.replication.propose;
 
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.AppendShared;
+import dev.funes.replication.command.AppendShared.InParts;
+import dev.funes.replication.command.AppendShared.Inline;
+import dev.funes.replication.command.AppendShared.Target;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendCopies;
 import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
+import dev.funes.replication.command.CommandCodec;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.propose.CommandQueue.Pending;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Splits appends that are too large for one Raft entry into parts. Thread-safe. */
 public final class BatchSplitter {
   /** With their framing, a whole number of parts fills an entry. */
   static final int PART_BYTES = (256 << 10) - 64;
+
+  /** What one command may write to segments, so that others do not wait long for apply. */
+  static final int WRITTEN_BYTES_MAX = 16 << 20;
 
   private final AtomicLong lastBatchId = new AtomicLong();
 
@@ -27,11 +38,14 @@ public final class BatchSplitter {
       case Append append -> append.batch().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
       case AppendInTerm append -> append.batch().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
       case AppendCopies append -> append.batches().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
+      case AppendShared shared ->
+          shared.writtenBytes() > WRITTEN_BYTES_MAX
+              || CommandCodec.sizeBytes(shared) > RecordBatch.UNSPLIT_BYTES_MAX;
       default -> false;
     };
   }
 
-  /** Returns the parts of a large append, and last the command that has its outcome. */
+  /** Returns the parts of a large append, and then the commands that use them. */
   List<Command> split(Command large) {
     long id = lastBatchId.incrementAndGet();
     return switch (large) {
@@ -46,17 +60,63 @@ public final class BatchSplitter {
               batches,
               new AppendParts(
                   partition, id, batches.remaining(), expected, AppendParts.ANY_TERM, ages));
+      case AppendShared(Inline(ByteBuffer batch), List<Target> targets) ->
+          split(batch, id, targets);
       default -> throw new IllegalArgumentException("expected an append, was " + large);
     };
   }
 
+  /** Combines the outcomes of the commands that {@link #split} has returned. */
+  static CompletableFuture<Outcome> outcome(List<Pending> commands) {
+    List<CompletableFuture<Outcome>> appends =
+        commands.stream()
+            .filter(each -> !(each.command() instanceof BatchPart))
+            .map(Pending::outcome)
+            .toList();
+    return appends.size() == 1
+        ? appends.getFirst().copy()
+        : CompletableFuture.allOf(appends.toArray(CompletableFuture<?>[]::new))
+            .thenApply(_ -> combine(appends.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private static Outcome combine(List<Outcome> outcomes) {
+    List<Outcome.Applied> all = new ArrayList<>();
+    for (Outcome outcome : outcomes) {
+      if (!(outcome instanceof Outcome.Each(List<Outcome.Applied> some))) {
+        return outcomes.stream().allMatch(outcome::equals)
+            ? outcome
+            : new Outcome.UnknownOutcome("only some of the batches were appended");
+      }
+      all.addAll(some);
+    }
+    return new Outcome.Each(all);
+  }
+
+  private static List<Command> split(ByteBuffer batch, long id, List<Target> targets) {
+    List<Command> commands = parts(batch, id);
+    for (int from = 0, to = 0; from < targets.size(); from = to) {
+      long bytes = targets.get(to++).sizeBytes();
+      while (to < targets.size() && bytes + targets.get(to).sizeBytes() <= WRITTEN_BYTES_MAX) {
+        bytes += targets.get(to++).sizeBytes();
+      }
+      InParts records = new InParts(id, batch.remaining(), to == targets.size());
+      commands.add(new AppendShared(records, targets.subList(from, to)));
+    }
+    return commands;
+  }
+
   private static List<Command> split(ByteBuffer batch, AppendParts last) {
+    List<Command> commands = parts(batch, last.batchId());
+    commands.add(last);
+    return commands;
+  }
+
+  private static List<Command> parts(ByteBuffer batch, long id) {
     List<Command> commands = new ArrayList<>();
     for (int at = 0; at < batch.remaining(); at += PART_BYTES) {
       int bytes = Math.min(PART_BYTES, batch.remaining() - at);
-      commands.add(new BatchPart(last.batchId(), at, batch.slice(batch.position() + at, bytes)));
+      commands.add(new BatchPart(id, at, batch.slice(batch.position() + at, bytes)));
     }
-    commands.add(last);
     return commands;
   }
 }

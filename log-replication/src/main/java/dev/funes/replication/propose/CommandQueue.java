@@ -2,6 +2,7 @@ package dev.funes.replication.propose;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendParts;
@@ -37,8 +38,30 @@ final class CommandQueue {
   /** The placeholder producer id of a rewrite's lane. */
   private static final long COMPACTOR = Long.MIN_VALUE;
 
+  /** Writing a byte to a segment costs about this much less than also replicating it. */
+  private static final int WRITE_DISCOUNT = 8;
+
+  private static final int WRITE_SHARE_BYTES_MAX = 1 << 20;
+
+  /**
+   * @param shareBytes how much of an entry and of its producer's turn the command takes
+   */
   record Pending(
-      Command command, int sizeBytes, long queuedNanos, CompletableFuture<Outcome> outcome) {
+      Command command,
+      int sizeBytes,
+      int shareBytes,
+      long queuedNanos,
+      CompletableFuture<Outcome> outcome) {
+    Pending(Command command, int sizeBytes, long queuedNanos, CompletableFuture<Outcome> outcome) {
+      this(command, sizeBytes, Math.max(sizeBytes, writeShare(command)), queuedNanos, outcome);
+    }
+
+    private static int writeShare(Command command) {
+      return command instanceof AppendShared shared
+          ? (int) Math.min(shared.writtenBytes() / WRITE_DISCOUNT, WRITE_SHARE_BYTES_MAX)
+          : 0;
+    }
+
     static long sizeBytes(List<Pending> commands) {
       long bytes = 0;
       for (Pending each : commands) {
@@ -125,6 +148,8 @@ final class CommandQueue {
       case Command.AppendInTerm(var partition, var batch, _) ->
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
       case Command.AppendCopies copies -> new Source(copies.partition(), /* producerId= */ -1);
+      case AppendShared(_, List<AppendShared.Target> targets) ->
+          new Source(targets.getFirst().partition(), targets.getFirst().producerId());
       case RewriteChunk chunk -> new Source(chunk.partition(), COMPACTOR);
       default -> null;
     };
@@ -140,7 +165,7 @@ final class CommandQueue {
   }
 
   private ProducerTurns<Lane> turnsOf(Lane lane) {
-    return lane.appends.element().isLarge() ? large : small;
+    return lane.appends.element().shareBytes > SMALL_BYTES_MAX ? large : small;
   }
 
   boolean isEmpty() {
@@ -172,9 +197,9 @@ final class CommandQueue {
     if (!large.isEmpty() && !small.isEmpty()) {
       // Small appends go first, but leave half of the room, and enough for one large append. If
       // that leaves them nothing, they get every second entry.
-      long largeNext = smallSkipped ? 0 : large.next().appends.element().sizeBytes;
+      long largeNext = smallSkipped ? 0 : large.next().appends.element().shareBytes;
       long reserved = Math.max(left / 2, largeNext);
-      smallSkipped = !smallSkipped && small.next().appends.element().sizeBytes > left - reserved;
+      smallSkipped = !smallSkipped && small.next().appends.element().shareBytes > left - reserved;
       if (!smallSkipped) {
         left = reserved + take(small, taken, left - reserved);
       }
@@ -188,13 +213,18 @@ final class CommandQueue {
 
   /** Gives the next large batch its turn if the entry completes one. */
   private List<Pending> endEntry(List<Pending> taken) {
-    if (sendsParts && taken.stream().anyMatch(each -> each.command instanceof AppendParts)) {
+    if (sendsParts && taken.stream().anyMatch(each -> endsParts(each.command))) {
       sendsParts = false;
       if (!awaitingTurn.isEmpty()) {
         enqueue(awaitingTurn.remove());
       }
     }
     return taken;
+  }
+
+  private static boolean endsParts(Command command) {
+    return command instanceof AppendParts
+        || (command instanceof AppendShared(AppendShared.InParts parts, _) && parts.isLastUse());
   }
 
   /** Like {@link #take}, but skips large appends, so the result may be empty. */
@@ -237,13 +267,13 @@ final class CommandQueue {
   }
 
   private static boolean fits(Queue<Pending> waiting, List<Pending> taken, long bytesLeft) {
-    return !waiting.isEmpty() && (taken.isEmpty() || waiting.element().sizeBytes <= bytesLeft);
+    return !waiting.isEmpty() && (taken.isEmpty() || waiting.element().shareBytes <= bytesLeft);
   }
 
   private int addTaken(Pending pending, List<Pending> taken) {
     taken.add(pending);
     bytes -= pending.sizeBytes;
     largeBytes -= pending.isLarge() ? pending.sizeBytes : 0;
-    return pending.sizeBytes;
+    return pending.shareBytes;
   }
 }

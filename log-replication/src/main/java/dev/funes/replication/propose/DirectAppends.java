@@ -6,6 +6,7 @@ import dev.funes.raft.SubmissionOutcome;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.CloseSlot;
@@ -223,6 +224,12 @@ public final class DirectAppends implements ProposalSink {
           writes.hasMarker = true;
         } else {
           writes.appendsOnly = false;
+        }
+      } else if (command instanceof AppendShared shared) {
+        for (AppendShared.Target target : shared.targets()) {
+          writesByPartition.computeIfAbsent(target.partition(), _ -> new PartitionWrites())
+                  .appendsOnly =
+              false;
         }
       } else if (command instanceof SwapSegments swap && swap.expected().reachesEnd()) {
         writesByPartition.computeIfAbsent(swap.partition(), _ -> new PartitionWrites())

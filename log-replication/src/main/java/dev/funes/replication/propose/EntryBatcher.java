@@ -154,7 +154,7 @@ public final class EntryBatcher implements AutoCloseable {
         largeBatches.add(append, parts.getLast().outcome());
         // Only the copy times out. The replicas take no checkpoint until the parts that they have
         // collected are appended, so the last command must be sent in any case.
-        outcome = parts.getLast().outcome().copy();
+        outcome = BatchSplitter.outcome(parts);
         queue.addParts(append, parts);
       }
       oneFollows = false;
@@ -163,7 +163,8 @@ public final class EntryBatcher implements AutoCloseable {
       lock.unlock();
     }
     // With a fixed limit, no retry of a large batch could succeed over a slow link.
-    long millis = limits.proposalMillisMax() * Math.ceilDiv(sizeBytes, COMMAND_BYTES_MAX);
+    long shareBytes = parts.stream().mapToLong(Pending::shareBytes).sum();
+    long millis = limits.proposalMillisMax() * Math.ceilDiv(shareBytes, COMMAND_BYTES_MAX);
     return outcome.completeOnTimeout(timedOut(millis), millis, TimeUnit.MILLISECONDS);
   }
 

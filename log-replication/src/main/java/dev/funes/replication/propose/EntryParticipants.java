@@ -2,6 +2,7 @@ package dev.funes.replication.propose;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.ExpectedAppend;
 import dev.funes.replication.command.Command.RowsAfterAppends;
@@ -117,8 +118,16 @@ public final class EntryParticipants {
   private static Map<PartitionId, Map<Integer, Command>> commandsByPartition(List<Pending> entry) {
     Map<PartitionId, Map<Integer, Command>> commands = new LinkedHashMap<>();
     for (int i = 0; i < entry.size(); i++) {
-      if (entry.get(i).command() instanceof Command.OfPartition command) {
-        commands.computeIfAbsent(command.partition(), _ -> new LinkedHashMap<>()).put(i, command);
+      Command command = entry.get(i).command();
+      List<PartitionId> partitions =
+          switch (command) {
+            case Command.OfPartition one -> List.of(one.partition());
+            case AppendShared(_, var targets) ->
+                targets.stream().map(AppendShared.Target::partition).toList();
+            default -> List.of();
+          };
+      for (PartitionId id : partitions) {
+        commands.computeIfAbsent(id, _ -> new LinkedHashMap<>()).put(i, command);
       }
     }
     return commands;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.cluster.PartitionId;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.GroupCommand;
@@ -78,6 +79,7 @@ final class ModelGroup {
           Command.BatchPart _,
           Command.AppendParts _,
           Command.AppendCopies _,
+          AppendShared _,
           Command.RowsAfterAppends _,
           Command.AppendInTerm _ ->
           throw new AssertionError("not modelled");

@@ -6,6 +6,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.replication.disk.DiskReserve.State;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,20 @@ class DiskReserveTest {
 
     assertThat(reserve.shortage(BOTH)).isNotNull();
     pending.set(0);
+    poll(reserve, 1_000);
+    assertThat(reserve.shortage(BOTH)).isNull();
+  }
+
+  @Test
+  void subtractsCopiesUntilTheyAreWritten() throws Exception {
+    DiskReserve reserve = reserve(800);
+    CompletableFuture<Void> written = new CompletableFuture<>();
+    reserve.admitted(150, written);
+
+    poll(reserve, 1_000);
+
+    assertThat(reserve.shortage(BOTH)).isNotNull();
+    written.complete(null);
     poll(reserve, 1_000);
     assertThat(reserve.shortage(BOTH)).isNull();
   }
