@@ -1,5 +1,7 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.AppendSharedRequest;
+import dev.funes.proto.v1.AppendSharedResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -7,6 +9,13 @@ import java.util.concurrent.CompletableFuture;
 public interface LogApi {
   /** Opens an ordered stream of appends. */
   Appender openAppender(RequestContext context);
+
+  /**
+   * Appends the same records to many partitions of a Raft group, and replicates each once. Only
+   * nodes may call it. Concurrent calls have no order.
+   */
+  CompletableFuture<AppendSharedResponse> appendShared(
+      RequestContext context, AppendSharedRequest request);
 
   /** Validates a fetch and returns its session, which sends nothing until it is started. */
   FetchSession openFetch(RequestContext context, FetchSpec spec, FetchSink sink);

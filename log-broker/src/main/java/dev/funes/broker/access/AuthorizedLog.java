@@ -2,6 +2,8 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.Appender;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.FetchPoll;
 import dev.funes.broker.FetchSession;
 import dev.funes.broker.FetchSink;
@@ -12,6 +14,8 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.AppendSharedRequest;
+import dev.funes.proto.v1.AppendSharedResponse;
 import dev.funes.security.Operation;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -34,6 +38,15 @@ final class AuthorizedLog implements LogApi {
   @Override
   public Appender openAppender(RequestContext context) {
     return new AuthorizedAppender(log.openAppender(context), context, guard, streams);
+  }
+
+  @Override
+  public CompletableFuture<AppendSharedResponse> appendShared(
+      RequestContext context, AppendSharedRequest request) {
+    return RuleAuthorizer.isTrusted(context)
+        ? log.appendShared(context, request)
+        : CompletableFuture.failedFuture(
+            new BrokerException(BrokerErrors.nodesOnly("send a shared append")));
   }
 
   @Override

@@ -55,7 +55,7 @@ final class LeaderAppender {
       return appendMirrored(request, topic, valid);
     }
     MirrorMarks.requireWritable(log.replica().metadata().catalog(), topic);
-    requireWithinTopicLimit(topic, valid);
+    requireWithinTopicLimit(topic, valid.remaining());
     long expected = expectedOffset(request);
     OptionalLong appendTime =
         topic.usesLogAppendTime() ? OptionalLong.of(log.clock().millis()) : OptionalLong.empty();
@@ -222,12 +222,12 @@ final class LeaderAppender {
         claim.transactionalId(), header.producerId(), header.producerEpoch());
   }
 
-  private static void requireWithinTopicLimit(Topic topic, ByteBuffer batch) {
+  static void requireWithinTopicLimit(Topic topic, int batchBytes) {
     int limit = topic.batchBytesMax();
-    if (batch.remaining() > limit) {
+    if (batchBytes > limit) {
       String message =
           "the batch has %d bytes; the limit of topic %s is %d (max.message.bytes)"
-              .formatted(batch.remaining(), topic.name(), limit);
+              .formatted(batchBytes, topic.name(), limit);
       throw new BrokerException(
           BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "max.message.bytes", message, limit));
     }

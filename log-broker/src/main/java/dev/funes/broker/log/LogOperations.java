@@ -16,6 +16,8 @@ import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.Routing;
+import dev.funes.proto.v1.AppendSharedRequest;
+import dev.funes.proto.v1.AppendSharedResponse;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,7 @@ public final class LogOperations implements LogApi {
   private final LogContext log;
   private final FetchContext fetches;
   private final FetchPolls polls;
+  private final SharedAppends shared;
   private final ProducerIdAllocator producerIds;
 
   public LogOperations(
@@ -53,6 +56,7 @@ public final class LogOperations implements LogApi {
             decompression,
             executor);
     this.fetches = fetches;
+    this.shared = new SharedAppends(routing, limits, clock);
     this.polls = new FetchPolls(log.replica(), routing.barriers(), fetches);
     this.producerIds = new ProducerIdAllocator(routing, limits, audit);
   }
@@ -60,6 +64,12 @@ public final class LogOperations implements LogApi {
   @Override
   public Appender openAppender(RequestContext context) {
     return new RoutingAppender(log, producerIds, context);
+  }
+
+  @Override
+  public CompletableFuture<AppendSharedResponse> appendShared(
+      RequestContext context, AppendSharedRequest request) {
+    return shared.append(context, request);
   }
 
   @Override

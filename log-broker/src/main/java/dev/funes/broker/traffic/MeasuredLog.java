@@ -15,6 +15,8 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PollSpec;
 import dev.funes.broker.ProducerGrant;
 import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.AppendSharedRequest;
+import dev.funes.proto.v1.AppendSharedResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,6 +33,15 @@ final class MeasuredLog implements LogApi {
   @Override
   public Appender openAppender(RequestContext context) {
     return new MeasuredAppender(log.openAppender(context), listener(context));
+  }
+
+  @Override
+  public CompletableFuture<AppendSharedResponse> appendShared(
+      RequestContext context, AppendSharedRequest request) {
+    CompletableFuture<AppendSharedResponse> appended = log.appendShared(context, request);
+    return context.forwarded()
+        ? appended
+        : appended.whenComplete(new SharedAppendMeasurement(request, listener(context)));
   }
 
   @Override

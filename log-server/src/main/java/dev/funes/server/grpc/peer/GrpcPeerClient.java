@@ -39,6 +39,7 @@ import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
+import dev.funes.proto.v1.SharedAppendPeerServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TransactionPeerServiceGrpc;
 import dev.funes.proto.v1.TransactionServiceGrpc;
@@ -81,6 +82,7 @@ public final class GrpcPeerClient implements PeerClient {
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
               DeduplicationPeerServiceGrpc.getServiceDescriptor(),
+              SharedAppendPeerServiceGrpc.getServiceDescriptor(),
               ConnectionServiceGrpc.getServiceDescriptor(),
               BackupPeerServiceGrpc.getServiceDescriptor(),
               DiskServiceGrpc.getServiceDescriptor(),

@@ -99,6 +99,7 @@ public final class GrpcListener implements Listener {
             new LogService(
                 broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
             new DeduplicationPeerService(broker.deduplication(), unary),
+            new SharedAppendPeerService(broker.log(), unary),
             new MirrorService(broker.mirrors(), unary),
             new TopicService(broker.topics(), unary),
             new SecurityService(broker.security(), unary),

@@ -1,11 +1,13 @@
 package dev.funes.server.grpc.transport;
 
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
+import dev.funes.proto.v1.SharedAppendPeerServiceGrpc;
 import dev.funes.record.RecordBatch;
 import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
+import java.util.Set;
 
 /**
  * Limits the size of a request by its method. gRPC has one limit for all methods, and shows a
@@ -20,8 +22,10 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
 
   private static final int ANONYMOUS_BYTES_MAX = 1 << 10;
   private static final int REFLECTION_BYTES_MAX = 4 << 10;
-  private static final String APPEND_ONCE =
-      DeduplicationPeerServiceGrpc.getAppendOnceMethod().getFullMethodName();
+  private static final Set<String> UNSPLIT_APPENDS =
+      Set.of(
+          DeduplicationPeerServiceGrpc.getAppendOnceMethod().getFullMethodName(),
+          SharedAppendPeerServiceGrpc.getAppendSharedMethod().getFullMethodName());
   private static final ServerStreamTracer UNLIMITED = new ServerStreamTracer() {};
 
   private final int bytesMax;
@@ -39,7 +43,7 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
     if (method.startsWith(ServerReflectionGrpc.SERVICE_NAME)) {
       return new Limited("a reflection request", REFLECTION_BYTES_MAX);
     }
-    return method.equals(APPEND_ONCE) ? UNLIMITED : new Limited("a request", bytesMax);
+    return UNSPLIT_APPENDS.contains(method) ? UNLIMITED : new Limited("a request", bytesMax);
   }
 
   /** Throws where gRPC enforces its own limit, so the call ends in the same way. */

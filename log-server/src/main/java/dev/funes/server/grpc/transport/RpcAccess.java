@@ -26,6 +26,7 @@ import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.SessionServiceGrpc;
+import dev.funes.proto.v1.SharedAppendPeerServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TraceServiceGrpc;
 import dev.funes.proto.v1.TransactionPeerServiceGrpc;
@@ -207,6 +208,7 @@ public enum RpcAccess {
               NODES.to(AddressServiceGrpc.SERVICE_NAME, "AdvertisedAddress"),
               NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),
+              NODES.to(SharedAppendPeerServiceGrpc.SERVICE_NAME, "AppendShared"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
               NODES.to(
                   RowPeerServiceGrpc.SERVICE_NAME, "AccessRows", "RecallRows", "FindSubscribers"),
