@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.ConnectionThrottle;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
@@ -43,6 +44,10 @@ public final class ClientPublisher {
   private static final int MESSAGE_OVERHEAD_BYTES = 512;
 
   private static final int COPY_OVERHEAD_BYTES = 128;
+
+  /** Copies take no memory, but a client must not queue more than the disks write in seconds. */
+  private static final int COPY_DISCOUNT = 16;
+
   private static final CompletableFuture<Void> DONE = completedFuture(null);
 
   private final GatewayCaller caller;
@@ -320,7 +325,8 @@ public final class ClientPublisher {
       throttle.charge(record.bytes() * Math.max(1, dispatched.copies()));
     }
     if (dispatched.copies() > 2) {
-      long more = (long) COPY_OVERHEAD_BYTES * dispatched.copies();
+      long each = COPY_OVERHEAD_BYTES + record.bytes() / COPY_DISCOUNT;
+      long more = Math.min(each * dispatched.copies(), LargeRequests.BYTES_MIN - 1);
       quota.begin(more);
       var _ = dispatched.committed().whenComplete((_, _) -> quota.end(more));
     }

@@ -85,7 +85,7 @@ final class CopyAppender implements AutoCloseable {
         () -> {
           CompletableFuture<?> stored =
               copies.overflows().isEmpty()
-                  ? publisher.append(topic, record, record.bytes(), sender).committed()
+                  ? publisher.append(copies.remaining(), sender).getFirst().committed()
                   : deadLetter(copies, true);
           return new Dispatched(1, stored.thenApply(_ -> true), Optional::empty);
         };
@@ -146,11 +146,10 @@ final class CopyAppender implements AutoCloseable {
     List<MessageCopy> copies = checked.accepted();
     boolean isRouted = checked.isRouted();
     List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
-    QueuedPublish last = null;
-    for (MessageCopy copy : copies) {
-      last = publisher.append(copy.topic(), copy.record(), copy.bytes(), sender);
+    List<QueuedPublish> queued = publisher.append(copies, sender);
+    for (QueuedPublish each : queued) {
       // A queue that is deleted meanwhile would have lost the message anyway.
-      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, last.committed()));
+      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, each.committed()));
     }
     CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
     var _ = all.whenComplete((_, _) -> checked.written().complete(null));
@@ -174,7 +173,7 @@ final class CopyAppender implements AutoCloseable {
               (isRouted || overflows ? routed : unroutable).increment();
               return isRouted || overflows;
             }),
-        last == null ? Optional::empty : last::position);
+        queued.isEmpty() ? Optional::empty : queued.getLast()::position);
   }
 
   /**

@@ -12,23 +12,27 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.concurrent.Scheduler;
+import dev.funes.proto.v1.AppendSharedResponse;
 import dev.funes.record.Murmur2;
 import dev.funes.record.RecordBatch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +60,8 @@ final class GatewayPublisher implements AutoCloseable {
 
   // Guarded by this.
   private final Map<NamedPartition, PartitionPublisher> publishers = new HashMap<>();
-  private final Set<PartitionPublisher> toVisit = new LinkedHashSet<>();
+  private final SequencedSet<PartitionPublisher> toVisit = new LinkedHashSet<>();
+  private final SharedLanes lanes = new SharedLanes();
   private final Set<PartitionPublisher> awaitingLarge = new LinkedHashSet<>();
   private List<Runnable> completions = new ArrayList<>();
   private long sentBytes;
@@ -96,29 +101,39 @@ final class GatewayPublisher implements AutoCloseable {
   }
 
   /**
-   * Queues a record that has passed {@link #check}. Its result fails with UNKNOWN_TOPIC if the
-   * topic is deleted.
+   * Queues the copies of a message that have passed {@link #check}. A result fails with
+   * UNKNOWN_TOPIC if its topic is deleted.
    */
-  QueuedPublish append(Topic topic, PublishRecord record, long bytes, PublishSource sender) {
-    int partition = partition(topic, record, sender);
-    QueuedPublish queued;
-    CompletableFuture<Void> room;
-    boolean startsBatch;
+  List<QueuedPublish> append(List<MessageCopy> copies, PublishSource sender) {
+    int[] partitions = new int[copies.size()];
+    Arrays.setAll(
+        partitions, i -> partition(copies.get(i).topic(), copies.get(i).record(), sender));
+    boolean[] shared = SharedLanes.select(broker.view(), copies, partitions);
+    List<QueuedPublish> queued = new ArrayList<>(copies.size());
+    CompletableFuture<Void> room = null;
+    boolean startsBatch = false;
+    long now = System.nanoTime();
     synchronized (this) {
-      if (closed) {
-        var failure = new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
-        return new QueuedPublish(record, partition, failedFuture(failure), 0);
-      }
-      PartitionPublisher publisher =
-          publishers.computeIfAbsent(
-              new NamedPartition(topic.name(), partition), this::newPublisher);
-      publisher.useTopic(topic.topicId());
-      queued = publisher.add(record, bytes, batchBytesMax(topic), System.nanoTime());
-      room = publisher.room();
-      // An existing batch is already due for a visit, or waits for a result that causes one.
-      startsBatch = queued.index() == 0;
-      if (startsBatch) {
-        toVisit.add(publisher);
+      for (int i = 0; i < partitions.length; i++) {
+        MessageCopy copy = copies.get(i);
+        if (closed) {
+          var failure = new BrokerException(BrokerErrors.unavailable("this node is shutting down"));
+          queued.add(new QueuedPublish(copy.record(), partitions[i], failedFuture(failure), 0));
+          continue;
+        }
+        Topic topic = copy.topic();
+        PartitionPublisher publisher =
+            publishers.computeIfAbsent(
+                new NamedPartition(topic.name(), partitions[i]), this::newPublisher);
+        publisher.useTopic(topic.topicId());
+        queued.add(
+            publisher.add(copy.record(), copy.bytes(), shared[i], batchBytesMax(topic), now));
+        room = publisher.room() == null ? room : publisher.room();
+        // An existing batch is already due for a visit, or waits for a result that causes one.
+        if (queued.getLast().index() == 0) {
+          startsBatch = true;
+          schedule(publisher);
+        }
       }
     }
     if (room != null) {
@@ -177,38 +192,15 @@ final class GatewayPublisher implements AutoCloseable {
     }
   }
 
+  private void schedule(PartitionPublisher publisher) {
+    if (!lanes.add(publisher, broker.view())) {
+      toVisit.add(publisher);
+    }
+  }
+
   private void send() {
-    while (true) {
-      PartitionPublisher publisher;
-      PartitionPublisher.Attempt attempt;
-      synchronized (this) {
-        if (toVisit.isEmpty() || sentBytes >= sentBytesMax) {
-          sending.set(false);
-          return;
-        }
-        Iterator<PartitionPublisher> first = toVisit.iterator();
-        publisher = first.next();
-        first.remove();
-        if (sentLargeBytes >= sentBytesMax && publisher.hasLargeBatchNext()) {
-          awaitingLarge.add(publisher);
-          continue;
-        }
-        attempt = publisher.next(identities::next, System.nanoTime());
-        if (attempt == null) {
-          continue;
-        }
-        toVisit.add(publisher);
-        countSent(attempt.batch(), 1);
-      }
-      CompletableFuture<Void> queued = new CompletableFuture<>();
-      var _ =
-          Futures.call(
-                  () -> writer.write(publisher.partition, attempt, () -> queued.complete(null)))
-              .whenComplete(
-                  (receipt, failure) -> {
-                    queued.complete(null);
-                    execute(() -> onResult(publisher, attempt, receipt, failure));
-                  });
+    for (Supplier<CompletableFuture<Void>> write = next(); write != null; write = next()) {
+      CompletableFuture<Void> queued = write.get();
       if (!queued.isDone()) {
         var _ = queued.thenRun(() -> execute(this::send));
         return;
@@ -216,37 +208,125 @@ final class GatewayPublisher implements AutoCloseable {
     }
   }
 
-  private void onResult(
-      PartitionPublisher publisher,
-      PartitionPublisher.Attempt attempt,
-      BatchReceipt receipt,
-      @Nullable Throwable failure) {
-    long delayMillis = 0;
-    synchronized (this) {
-      countSent(attempt.batch(), -1);
-      if (failure == null) {
-        publisher.onCommitted(attempt, receipt, System.nanoTime());
-      } else {
-        delayMillis = publisher.onFailed(attempt, BrokerErrors.from(failure), System.nanoTime());
+  /** Returns the next write, whose result completes when it has its place in the order. */
+  private synchronized @Nullable Supplier<CompletableFuture<Void>> next() {
+    while (sentBytes < sentBytesMax) {
+      boolean allowsLarge = sentLargeBytes < sentBytesMax;
+      SharedRequest request = lanes.take(identities::next, allowsLarge);
+      if (request != null) {
+        countSent(request.bytes(), 1);
+        return () -> write(request);
+      }
+      if (toVisit.isEmpty()) {
+        break;
+      }
+      PartitionPublisher publisher = toVisit.removeFirst();
+      PublishBatch batch = publisher.unsent();
+      if (batch == null || lanes.add(publisher, broker.view())) {
+        continue;
+      }
+      if (batch.isLarge() && !allowsLarge) {
+        awaitingLarge.add(publisher);
+        continue;
+      }
+      PartitionPublisher.Attempt attempt = publisher.next(identities::next, System.nanoTime());
+      if (attempt != null) {
+        toVisit.add(publisher);
+        countSent(batch.bytes, 1);
+        return () -> write(publisher, attempt);
       }
     }
+    sending.set(false);
+    return null;
+  }
+
+  private CompletableFuture<Void> write(
+      PartitionPublisher publisher, PartitionPublisher.Attempt attempt) {
+    CompletableFuture<Void> queued = new CompletableFuture<>();
+    var _ =
+        Futures.call(() -> writer.write(publisher.partition, attempt, () -> queued.complete(null)))
+            .whenComplete(
+                (receipt, failure) -> {
+                  queued.complete(null);
+                  update(
+                      () -> {
+                        countSent(attempt.batch().bytes, -1);
+                        if (failure == null) {
+                          onCommitted(publisher, attempt, receipt);
+                        } else {
+                          onFailed(publisher, attempt, BrokerErrors.from(failure));
+                        }
+                      });
+                });
+    return queued;
+  }
+
+  private CompletableFuture<Void> write(SharedRequest request) {
+    var _ =
+        Futures.call(() -> writer.write(request))
+            .whenComplete(
+                (response, failure) -> update(() -> onResult(request, response, failure)));
+    return CompletableFuture.completedFuture(null);
+  }
+
+  private void onResult(
+      SharedRequest request, AppendSharedResponse response, @Nullable Throwable failure) {
+    countSent(request.bytes(), -1);
+    lanes.completed(request);
+    for (int i = 0; i < request.parts().size(); i++) {
+      PartitionPublisher publisher = request.parts().get(i).publisher();
+      PartitionPublisher.Attempt attempt = request.parts().get(i).attempt();
+      if (failure != null) {
+        onFailed(publisher, attempt, BrokerErrors.from(failure));
+        continue;
+      }
+      AppendSharedResponse.Result result = response.getResults(i);
+      if (result.getErrorCode().isEmpty()) {
+        int count = attempt.batch().records.size();
+        onCommitted(publisher, attempt, new BatchReceipt.Whole(result.getBaseOffset(), count));
+      } else {
+        ErrorCode code = ErrorCode.valueOf(result.getErrorCode());
+        onFailed(publisher, attempt, BrokerErrors.of(code, result.getErrorMessage()));
+      }
+    }
+  }
+
+  private void onCommitted(
+      PartitionPublisher publisher, PartitionPublisher.Attempt attempt, BatchReceipt receipt) {
+    publisher.onCommitted(attempt, receipt, System.nanoTime());
+    visit(publisher);
+  }
+
+  private void onFailed(
+      PartitionPublisher publisher, PartitionPublisher.Attempt attempt, BrokerError error) {
+    long delayMillis = publisher.onFailed(attempt, error, System.nanoTime());
     if (delayMillis > 0) {
-      CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, this::execute)
+      CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, this::update)
           .execute(() -> visit(publisher));
-      wake();
     } else {
       visit(publisher);
     }
-    complete();
+  }
+
+  /** Makes a change with the lock held, on another thread, and acts on its consequences. */
+  private void update(Runnable change) {
+    execute(
+        () -> {
+          synchronized (this) {
+            change.run();
+          }
+          wake();
+          complete();
+        });
   }
 
   /** Large batches are counted apart, so that they do not hold back other partitions. */
-  private void countSent(PublishBatch batch, int sign) {
-    if (!batch.isLarge()) {
-      sentBytes += sign * batch.bytes;
+  private void countSent(long bytes, int sign) {
+    if (bytes < LargeRequests.BYTES_MIN) {
+      sentBytes += sign * bytes;
       return;
     }
-    sentLargeBytes += sign * batch.bytes;
+    sentLargeBytes += sign * bytes;
     if (sentLargeBytes < sentBytesMax) {
       toVisit.addAll(awaitingLarge);
       awaitingLarge.clear();
@@ -254,12 +334,8 @@ final class GatewayPublisher implements AutoCloseable {
   }
 
   private void visit(PartitionPublisher publisher) {
-    synchronized (this) {
-      failIfDeleted(publisher);
-      toVisit.add(publisher);
-    }
-    wake();
-    complete();
+    failIfDeleted(publisher);
+    schedule(publisher);
   }
 
   private void tick() {
@@ -270,7 +346,7 @@ final class GatewayPublisher implements AutoCloseable {
         if (publisher.bytes() > 0) {
           failIfDeleted(publisher);
           publisher.expire(now);
-          toVisit.add(publisher);
+          schedule(publisher);
         }
       }
     }

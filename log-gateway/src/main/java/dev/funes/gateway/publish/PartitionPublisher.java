@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * a batch, it continues under a new identity.
  *
  * <p>A batch with deduplication ids is in flight alone, because only its result tells how many
- * sequences it has used. Not thread-safe.
+ * sequences it has used. So are the batches of a {@link SharedRequest} together, because such
+ * requests have no order. Not thread-safe.
  */
 final class PartitionPublisher {
   /** How many batches of a producer a partition remembers. */
@@ -55,6 +56,9 @@ final class PartitionPublisher {
   /** True from a failure until the first batch succeeds. Only that one is sent meanwhile. */
   private boolean recovering;
 
+  /** True if the latest attempt was part of a shared request. */
+  private boolean sharing;
+
   private long backoffMillis;
   private long retryNanos;
 
@@ -66,7 +70,8 @@ final class PartitionPublisher {
     this.completions = completions;
   }
 
-  QueuedPublish add(PublishRecord record, long size, int topicBatchBytesMax, long now) {
+  QueuedPublish add(
+      PublishRecord record, long size, boolean shared, int topicBatchBytesMax, long now) {
     PublishBatch last = batches.peekLast();
     if (last == null
         || last.sealed
@@ -77,6 +82,7 @@ final class PartitionPublisher {
     }
     last.records.add(record);
     last.bytes += size;
+    last.shares |= shared;
     last.deduplicates |= record.deduplicationId() != null;
     bytes += size;
     usedNanos = now;
@@ -94,18 +100,34 @@ final class PartitionPublisher {
     return room;
   }
 
-  /** True if the first batch that has not been sent is large. */
-  boolean hasLargeBatchNext() {
+  /** Returns the first batch that has to be sent; null if there is none. */
+  @Nullable PublishBatch unsent() {
     for (PublishBatch batch : batches) {
       if (!batch.inFlight && batch.receipt == null) {
-        return batch.isLarge();
+        return batch;
       }
     }
-    return false;
+    return null;
   }
 
   /** Returns the next attempt, which now counts as in flight; null if nothing may be sent now. */
   @Nullable Attempt next(Supplier<@Nullable PublisherIdentity> identities, long now) {
+    return sharing && hasAttemptInFlight() ? null : next(identities, now, /* shared= */ false);
+  }
+
+  /**
+   * Like {@link #next}, for a shared request.
+   *
+   * @param continues true if the request has this publisher's previous attempt
+   */
+  @Nullable Attempt nextShared(
+      Supplier<@Nullable PublisherIdentity> identities, long now, boolean continues) {
+    return !continues && hasAttemptInFlight() ? null : next(identities, now, /* shared= */ true);
+  }
+
+  private @Nullable Attempt next(
+      Supplier<@Nullable PublisherIdentity> identities, long now, boolean shared) {
+    sharing = shared;
     if (recovering && (hasAttemptInFlight() || now - retryNanos < 0)) {
       return null;
     }
@@ -116,7 +138,9 @@ final class PartitionPublisher {
       }
       if (!batch.inFlight && batch.receipt == null) {
         boolean mayGrow = !batch.sealed && position == batches.size() - 1;
-        return mayGrow && position >= EAGER_BATCHES_MAX ? null : start(batch, position, identities);
+        return mayGrow && !shared && position >= EAGER_BATCHES_MAX
+            ? null
+            : start(batch, position, identities);
       }
       if (++position == WINDOW) {
         break;

@@ -34,6 +34,9 @@ final class PublishBatch {
   /** True if an attempt under the partition publisher's identity may have written it. */
   boolean uncertain;
 
+  /** True if a record also goes to other partitions of the Raft group. */
+  boolean shares;
+
   /** True if a record has a deduplication id. */
   boolean deduplicates;
 

@@ -7,10 +7,14 @@ import dev.funes.broker.Appender;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.DeduplicationApi;
+import dev.funes.broker.LogApi;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.AppendOnceRequest;
+import dev.funes.proto.v1.AppendSharedRequest;
+import dev.funes.proto.v1.AppendSharedResponse;
 import dev.funes.record.Compression;
+import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -23,11 +27,15 @@ final class PublishBatchWriter implements AutoCloseable {
   private final RequestContext context;
   private final Appender appender;
   private final DeduplicationApi deduplication;
+  private final LogApi log;
   private final RecordBatchBuilder builder;
+  private final RecordBatchBuilder sharedBuilder =
+      new RecordBatchBuilder(Compression.NONE, RecordBatch.BYTES_MAX);
 
   PublishBatchWriter(Broker broker, RequestContext context) {
     this.context = context;
     this.appender = broker.log().openAppender(context);
+    this.log = broker.log();
     this.deduplication = broker.deduplication();
     this.builder = new RecordBatchBuilder(Compression.NONE, broker.limits().batchBytesMax());
   }
@@ -61,20 +69,53 @@ final class PublishBatchWriter implements AutoCloseable {
                 });
   }
 
+  /** The response has one result for each part. */
+  CompletableFuture<AppendSharedResponse> write(SharedRequest parts) {
+    int[] sizes = new int[parts.records().size()];
+    for (int i = 0; i < sizes.length; i++) {
+      int before = sharedBuilder.estimatedBytes();
+      append(sharedBuilder, parts.records().get(i));
+      sizes[i] = sharedBuilder.estimatedBytes() - before;
+    }
+    var request =
+        AppendSharedRequest.newBuilder()
+            .setRaftGroup(parts.group.value())
+            .setRecords(UnsafeByteOperations.unsafeWrap(sharedBuilder.build()));
+    for (SharedRequest.Part part : parts.parts()) {
+      PartitionPublisher.Attempt attempt = part.attempt();
+      var target =
+          AppendSharedRequest.Target.newBuilder()
+              .setTopic(part.publisher().partition.topic())
+              .setPartition(part.publisher().partition.partition())
+              .setProducerId(attempt.identity().producerId())
+              .setProducerEpoch(attempt.identity().epoch())
+              .setBaseSequence(attempt.sequence());
+      int bytes = RecordBatch.HEADER_BYTES;
+      for (PublishRecord record : attempt.batch().records) {
+        int position = parts.position(record);
+        target.addIndexes(position);
+        bytes += sizes[position];
+      }
+      request.addTargets(target.setSizeBytes(bytes));
+    }
+    return log.appendShared(context, request.build());
+  }
+
   @Override
   public void close() {
     appender.close();
   }
 
   private ByteBuffer encode(PartitionPublisher.Attempt attempt) {
-    for (PublishRecord record : attempt.batch().records) {
-      if (!builder.append(
-          record.timestampMillis(), record.key(), record.value(), record.headers())) {
-        var _ = builder.build(); // Empties it for the next batch.
-        throw new IllegalStateException("a batch is larger than its estimate");
-      }
-    }
+    attempt.batch().records.forEach(record -> append(builder, record));
     PublisherIdentity identity = attempt.identity();
     return builder.producer(identity.producerId(), identity.epoch(), attempt.sequence()).build();
+  }
+
+  private static void append(RecordBatchBuilder batch, PublishRecord record) {
+    if (!batch.append(record.timestampMillis(), record.key(), record.value(), record.headers())) {
+      var _ = batch.build(); // Empties it for the next batch.
+      throw new IllegalStateException("a batch is larger than its estimate");
+    }
   }
 }

@@ -47,7 +47,7 @@ class PartitionPublisherTest {
 
   @Test
   void aFullPublisherPausesItsSendersUntilItHasCapacity() {
-    var _ = publisher.add(record(), PartitionPublisher.BYTES_MAX, Integer.MAX_VALUE, now);
+    var _ = publisher.add(record(), PartitionPublisher.BYTES_MAX, false, Integer.MAX_VALUE, now);
     CompletableFuture<Void> room = publisher.room();
     assertThat(room).isNotDone();
 
@@ -194,7 +194,7 @@ class PartitionPublisherTest {
   }
 
   private void addWithId() {
-    publisher.add(record().withDeduplicationId(new byte[] {1}), 15, BATCH_BYTES, now);
+    publisher.add(record().withDeduplicationId(new byte[] {1}), 15, false, BATCH_BYTES, now);
   }
 
   private static BatchReceipt deduplicated(boolean... duplicates) {
@@ -206,7 +206,7 @@ class PartitionPublisherTest {
   }
 
   private void add() {
-    queued.add(publisher.add(record(), 15, BATCH_BYTES, now));
+    queued.add(publisher.add(record(), 15, false, BATCH_BYTES, now));
     results.add(queued.getLast().committed());
   }
 
