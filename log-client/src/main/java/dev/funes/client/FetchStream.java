@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import dev.funes.proto.InPlace;
+import dev.funes.proto.PartJoiningCall;
 import dev.funes.proto.ResponseStreams;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
@@ -68,7 +69,12 @@ final class FetchStream {
     FetchStream stream =
         new FetchStream(address, List.copyOf(partitions), nowNanos, responsesAhead, events);
     ClientCalls.asyncServerStreamingCall(
-        channel.newCall(FETCH, CallOptions.DEFAULT), request, stream.responses);
+        new PartJoiningCall<>(
+            channel.newCall(FETCH, CallOptions.DEFAULT),
+            FetchResponse.parser(),
+            FetchResponse::getPart),
+        request.toBuilder().setAcceptsParts(true).build(),
+        stream.responses);
     return stream;
   }
 

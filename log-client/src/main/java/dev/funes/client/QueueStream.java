@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.PartJoiningCall;
 import dev.funes.proto.v1.ConsumeRequest;
 import dev.funes.proto.v1.ConsumeResponse;
 import dev.funes.proto.v1.OpenConsumer;
@@ -51,7 +52,7 @@ final class QueueStream {
     this.loop = loop;
     this.leases = leases;
     this.config = config;
-    this.open = open;
+    this.open = open.setAcceptsParts(true);
   }
 
   /** Completes when the first stream is open. Any thread. */
@@ -252,7 +253,11 @@ final class QueueStream {
     Attempt(ServerAddress address, Channel channel) {
       this.address = address;
       this.channel = channel;
-      this.call = channel.newCall(QueueServiceGrpc.getConsumeMethod(), CallOptions.DEFAULT);
+      this.call =
+          new PartJoiningCall<>(
+              channel.newCall(QueueServiceGrpc.getConsumeMethod(), CallOptions.DEFAULT),
+              ConsumeResponse.parser(),
+              ConsumeResponse::getPart);
       this.requests =
           ClientCalls.asyncBidiStreamingCall(
               call,

@@ -7,6 +7,7 @@ import dev.funes.broker.FetchSink;
 import dev.funes.broker.PeerClient.RemoteFetch;
 import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.broker.quota.FetchBytes;
+import dev.funes.broker.quota.LargeRequests;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.concurrent.CoalescingTask;
@@ -105,7 +106,7 @@ final class FetchPump implements Consumer<PartitionId> {
       ResultFormat format) {
     this.replica = replica;
     this.sink = sink;
-    this.buffered = context.bytes().of(sink.isSpooled());
+    this.buffered = context.bytes();
     this.throttle = throttle;
     this.format = format;
     Executor executor = format.filter == null ? context.executor() : context.filterExecutor();
@@ -261,7 +262,7 @@ final class FetchPump implements Consumer<PartitionId> {
 
   /** A large batch that must wait wakes the pump again. */
   private boolean admits(int bytes) {
-    boolean admitted = buffered.admits(bytes);
+    boolean admitted = buffered.of(sink.isSpooled()).admits(bytes);
     if (!admitted && retryPending.compareAndSet(false, true)) {
       CompletableFuture.delayedExecutor(FetchBytes.LARGE_RETRY_MILLIS, TimeUnit.MILLISECONDS)
           .execute(
@@ -292,9 +293,12 @@ final class FetchPump implements Consumer<PartitionId> {
     int bytes = sink.send(response);
     throttle.charge(bytes);
     awaitQuota();
-    if (!sink.isSpooled() && !sink.isReady()) {
+    if (!sink.isReady()) {
       release();
       stalledBytes = UNSENT_BYTES_MAX + (long) bytes;
+      if (sink.isSpooled() && stalledBytes >= LargeRequests.BYTES_MIN) {
+        stalledBytes = 2L * UNSENT_BYTES_MAX; // Of a large response, only a part is in memory.
+      }
       buffered.stalled(stalledBytes);
     }
     return true;

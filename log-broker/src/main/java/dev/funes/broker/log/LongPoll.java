@@ -221,6 +221,7 @@ final class LongPoll implements FetchPoll {
 
   private synchronized void hold(long bytes) {
     context.bytes().released(heldBytes);
+    context.bytes().countPolled((closed ? 0 : bytes) - heldBytes);
     heldBytes = closed ? 0 : bytes;
     context.bytes().stalled(heldBytes);
     if (closed) {

@@ -22,6 +22,7 @@ public final class FetchBytes {
   private final long bytesMax;
   private final AtomicLong waiting = new AtomicLong();
   private final AtomicLong largeWaiting = new AtomicLong();
+  private final AtomicLong polled = new AtomicLong();
 
   private final FetchBytes spooled;
 
@@ -49,7 +50,12 @@ public final class FetchBytes {
    * A listener disconnects stalled consumers at a lower total, so this does not last.
    */
   public boolean isExhausted() {
-    return waiting.get() >= Math.max(EXHAUSTED_BYTES_MIN, 3 * bytesMax);
+    return polled.get() >= Math.max(EXHAUSTED_BYTES_MIN, 3 * bytesMax);
+  }
+
+  /** Counts the results of a poll towards {@link #isExhausted}; negative to undo it. */
+  public void countPolled(long change) {
+    polled.addAndGet(change);
   }
 
   /** False if the response is large, and must wait until clients have read other large ones. */

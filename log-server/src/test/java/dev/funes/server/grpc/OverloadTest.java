@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Consumer;
+import dev.funes.client.Producer;
+import dev.funes.client.ProducerRecord;
+import dev.funes.client.QueueConsumer;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchPartition;
@@ -16,6 +22,7 @@ import dev.funes.proto.v1.ProduceResponse;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.Record;
+import dev.funes.proto.v1.ResponsePart;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.server.testing.FunesCluster;
@@ -29,9 +36,11 @@ import io.netty.util.internal.PlatformDependent;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -231,6 +240,66 @@ class OverloadTest {
 
     assertThat(reader.fetch(request).next().getRecords().getRecords(0).getValue().size())
         .isEqualTo(5 * MIB);
+  }
+
+  @Test
+  void streamsThatAcceptPartsNeitherDelayOthersNorWaitForThem() throws Exception {
+    create("parts");
+    var _ =
+        QueueServiceGrpc.newBlockingStub(connect())
+            .createQueue(
+                CreateQueueRequest.newBuilder().setName("parts").setTopic("parts").build());
+    byte[] value = new byte[5 * MIB];
+    new SplittableRandom(1).nextBytes(value);
+    ClientConfig config = ClientConfig.builder().servers(NODE.addresses()).build();
+    try (Producer producer = Producer.open(config)) {
+      producer.send(ProducerRecord.of("parts", null, value)).get();
+    }
+    FetchRequest inParts =
+        fetch("parts").setFormat(FetchFormat.FETCH_FORMAT_RECORDS).setAcceptsParts(true).build();
+    List<Iterator<FetchResponse>> stalled = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      stalled.add(LogServiceGrpc.newBlockingStub(connect()).fetch(inParts));
+      assertThat(stalled.getLast().hasNext()).isTrue();
+    }
+
+    // A client without parts is served, and then takes all the memory of such clients.
+    var responded = new CountDownLatch(1);
+    var unread = connect().newCall(LogServiceGrpc.getFetchMethod(), CallOptions.DEFAULT);
+    unread.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onHeaders(Metadata headers) {
+            responded.countDown();
+          }
+        },
+        new Metadata());
+    unread.sendMessage(fetch("parts").build());
+    unread.halfClose();
+    assertThat(responded.await(1, TimeUnit.MINUTES)).isTrue();
+
+    try (Consumer consumer = Consumer.open(config, null);
+        QueueConsumer worker = QueueConsumer.open(config, "parts")) {
+      consumer.assign(consumer.partitions("parts"));
+      Duration patience = Duration.ofMinutes(1);
+      assertThat(Arrays.equals(consumer.poll(patience).getFirst().record().value(), value))
+          .isTrue();
+      assertThat(Arrays.equals(worker.receive(patience).orElseThrow().record().value(), value))
+          .isTrue();
+    }
+
+    for (Iterator<FetchResponse> parts : stalled) {
+      ResponsePart first = parts.next().getPart();
+      ByteString joined = first.getData();
+      while (joined.size() < first.getTotalBytes()) {
+        joined = joined.concat(parts.next().getPart().getData());
+      }
+      ByteString read = FetchResponse.parseFrom(joined).getRecords().getRecords(0).getValue();
+      assertThat(Arrays.equals(read.toByteArray(), value)).isTrue();
+      assertThat(parts.next().hasEndReached()).isTrue();
+      assertThat(parts.hasNext()).isFalse();
+    }
+    unread.cancel("done", null);
   }
 
   private ManagedChannel connect() {

@@ -13,6 +13,7 @@ import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.OpenConsumer;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.GrpcCaller;
+import dev.funes.server.grpc.transport.SpooledResponses;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -29,9 +30,14 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
   /** Allows the next response to be buffered while the client reads one. */
   private static final int UNSENT_BYTES_MAX = 1 << 20;
 
+  private static final int SPOOLED_BYTES_MIN = 512 << 10;
+
   private final QueueApi queues;
   private final RequestContext context;
   private final ServerCallStreamObserver<ConsumeResponse> responses;
+
+  /** Replaced when the first request tells whether the client accepts parts. */
+  private volatile SpooledResponses<ConsumeResponse> output;
 
   // Guarded by this, which also serializes the responses.
   private @Nullable QueueSession session;
@@ -43,6 +49,16 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
     this.queues = queues;
     this.context = GrpcCaller.current().context(false);
     this.responses = responses;
+    this.output = output(SpooledResponses.NEVER);
+  }
+
+  private SpooledResponses<ConsumeResponse> output(int spooledBytesMin) {
+    return new SpooledResponses<>(
+        responses,
+        context.connection().quota().spool(),
+        spooledBytesMin,
+        part -> ConsumeResponse.newBuilder().setPart(part).build(),
+        this::fail);
   }
 
   static ConsumeCall start(QueueApi queues, ServerCallStreamObserver<ConsumeResponse> responses) {
@@ -93,7 +109,12 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
 
   @Override
   public boolean isReady() {
-    return responses.isReady();
+    return output.isReady();
+  }
+
+  @Override
+  public boolean isSpooled() {
+    return output.isSpooled();
   }
 
   @Override
@@ -108,6 +129,9 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
 
   private void open(OpenConsumer open) {
     opened = true;
+    if (open.getAcceptsParts()) {
+      output = output(SPOOLED_BYTES_MIN);
+    }
     var _ =
         CompletableFuture.completedFuture(open)
             .thenCompose(_ -> queues.consume(context, open, this))
@@ -142,6 +166,7 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
   }
 
   private synchronized void onReady() {
+    output.drain();
     if (session != null) {
       session.onReady();
     }
@@ -149,13 +174,14 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
 
   private synchronized void send(ConsumeResponse response) {
     if (!ended) {
-      responses.onNext(response);
+      output.send(response);
     }
   }
 
   private synchronized void end(Runnable lastCall) {
     if (!ended) {
       ended = true;
+      output.discard();
       if (session != null) {
         session.detach();
       }
