@@ -8,7 +8,10 @@ import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.ExchangeTypes;
 import dev.funes.gateway.RabbitJson;
+import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.DescribeExchangeRequest;
+import dev.funes.proto.v1.DescribeExchangeResponse;
 import dev.funes.proto.v1.Exchange;
 
 /** Lists, declares and deletes exchanges. */
@@ -21,7 +24,7 @@ final class ExchangeResource {
     routes.listByHost(
         "exchanges",
         call -> call.visible().exchanges().stream().map(ExchangeResource::json).toList());
-    routes.item(PATH, call -> json(existing(call)));
+    routes.item(PATH, ExchangeResource::details);
     routes.add("PUT", PATH, ExchangeResource::declare);
     routes.add("DELETE", PATH, ExchangeResource::delete);
   }
@@ -58,6 +61,24 @@ final class ExchangeResource {
         .put("auto_delete", exchange.getAutoDelete())
         .put("internal", exchange.getInternal())
         .set("arguments", arguments);
+  }
+
+  private static ObjectNode details(ManagementCall call) {
+    Exchange exchange = existing(call);
+    if (!exchange.getDelayed()) {
+      return json(exchange);
+    }
+    WebRequest request = call.request();
+    var describe =
+        DescribeExchangeRequest.newBuilder()
+            .setVirtualHost(call.host())
+            .setName(exchange.getName());
+    DescribeExchangeResponse found =
+        request.call(
+            () -> call.node().broker().exchanges().describe(request.context(), describe.build()));
+    return found.getIncomplete()
+        ? json(exchange)
+        : json(exchange).put("messages_delayed", found.getScheduled());
   }
 
   private static WebResponse declare(ManagementCall call) {

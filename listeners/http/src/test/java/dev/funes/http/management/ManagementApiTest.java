@@ -81,6 +81,20 @@ class ManagementApiTest {
   }
 
   @Test
+  void aDelayedExchangeCountsItsScheduledMessages() {
+    expect(
+        admin,
+        """
+        201 PUT exchanges/s/e {'type':'x-delayed-message','arguments':{'x-delayed-type':'direct'}}
+        200 POST exchanges/s/e/publish {'routing_key':'k','payload':'','payload_encoding':'string','properties':{'headers':{'x-delay':3600000}}}
+        """);
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(
+            () -> get("exchanges/s/e?columns=messages_delayed"), "{'messages_delayed':1}"::equals);
+  }
+
+  @Test
   void messagesKeepTheirPropertiesAndCountInTheirQueue() {
     expect(
         admin,
