@@ -204,6 +204,9 @@ public final class FeedSubscriber {
       return null;
     }
     boolean takes = isReady && !subscribing;
+    if (!isReady) {
+      outbox.stall();
+    }
     RoutingKeyAccess keys = access.current();
     if (takes && !keys.topics().hasPermission() && outbox.hasWaiting()) {
       return (SubscriberPump.Read) access::requireAny; // Ends the connection, and skips nothing.
