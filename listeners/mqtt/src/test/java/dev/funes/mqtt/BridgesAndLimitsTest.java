@@ -25,7 +25,7 @@ class BridgesAndLimitsTest {
   private final String topic = unique();
 
   @Test
-  void aBridgeReportsItsStateAndDoesNotGetItsOwnMessagesBack() {
+  void aBridgeReportsItsStatePassesARejectedTopicAndDoesNotGetItsOwnMessagesBack() {
     String state = "$SYS/broker/connection/" + topic + "/state";
     RawClient local = node.client().subscribe(1, state);
     RawClient bridge = node.socket();
@@ -36,6 +36,7 @@ class BridgesAndLimitsTest {
     assertThat(RawClient.outcome(bridge.send(connect).next(MqttMessageType.CONNACK)))
         .startsWith("00");
 
+    bridge.publish("$SYS/broker/uptime", "discarded");
     bridge.subscribe(1, topic).publish(state, "1").publish(topic, "own");
     local.tryPublish(topic, "retained", true);
 

@@ -16,6 +16,8 @@ public final class MqttMeters {
   enum Event {
     PUBLISHED,
     FAILED,
+    /** It failed, and its publisher got no error. */
+    DISCARDED,
     DELIVERED,
     ACKED,
     DROPPED

@@ -2,6 +2,7 @@ package dev.funes.mqtt.session;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.broker.PrintableText;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
@@ -26,20 +27,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the messages of one client, and acknowledges them in the order in which they arrived. Only
  * the event loop calls it.
  */
 final class MqttPublishes {
+  private static final Logger LOG = LoggerFactory.getLogger(MqttPublishes.class);
+
   /** Of each kind. The gateway counts neither releases nor messages that already have a result. */
   static final int UNSENT_RESPONSES_MAX = 10_000;
+
+  private static final int LOGGED_LENGTH_MAX = 500;
 
   /** A message whose acknowledgement has not been sent. */
   private record Pending(int qos, int packetId, CompletableFuture<Void> stored) {}
 
   private final MqttSessionContext link;
   private final TopicSession session;
+  private final boolean isBridge;
   private final Map<Long, String> aliases = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>(1);
 
@@ -48,8 +56,10 @@ final class MqttPublishes {
 
   private CompletableFuture<Void> idle = MqttSessionContext.DONE;
   private int releasing;
+  private boolean hasWarned;
 
-  MqttPublishes(MqttSessionContext link, TopicSession session) {
+  MqttPublishes(MqttSessionContext link, TopicSession session, boolean isBridge) {
+    this.isBridge = isBridge;
     this.link = link;
     this.session = session;
   }
@@ -76,7 +86,7 @@ final class MqttPublishes {
     } catch (MqttException e) {
       return () -> {
         add(new Pending(qos, packetId, failedFuture(e)));
-        return canReject(qos, e) ? room() : idle;
+        return canReject(qos, e) || discards(e) ? room() : idle;
       };
     }
   }
@@ -200,13 +210,46 @@ final class MqttPublishes {
             : null;
     link.meters().count(error == null ? MqttMeters.Event.PUBLISHED : MqttMeters.Event.FAILED);
     if (error != null && !canReject(message.qos, error)) {
-      link.fail(error);
+      if (discards(message.stored.exceptionNow())) {
+        discard(message, error);
+      } else {
+        link.fail(error);
+      }
     } else if (message.qos > 0) {
       if (error != null) {
         unreleased.remove(message.packetId);
         link.meters().countError(error.reason());
       }
       link.output().acknowledge(message.qos, message.packetId, error);
+    }
+  }
+
+  /**
+   * True if a message is dropped when no packet can report this failure. A client that is
+   * disconnected sends the message again, so it would never get past it. A bridge cannot correct an
+   * invalid message either.
+   */
+  private boolean discards(Throwable failure) {
+    return switch (MqttFailures.of(failure).reason()) {
+      case NOT_AUTHORIZED ->
+          GatewayException.from(failure).kind() == GatewayException.Kind.ACCESS_DENIED;
+      case IMPLEMENTATION_SPECIFIC_ERROR, TOPIC_NAME_INVALID -> isBridge;
+      default -> false;
+    };
+  }
+
+  private void discard(Pending message, MqttException error) {
+    link.meters().count(MqttMeters.Event.DISCARDED);
+    link.meters().countError(error.reason());
+    if (!hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "discarding rejected messages of an MQTT client that cannot be sent an error: {}",
+          PrintableText.of(String.valueOf(error.getMessage()), LOGGED_LENGTH_MAX));
+    }
+    if (message.qos > 0) {
+      unreleased.remove(message.packetId);
+      link.output().acknowledge(message.qos, message.packetId, null);
     }
   }
 

@@ -49,7 +49,7 @@ public final class MqttSession {
     this.topics = topics;
     this.queues = new QueueFeeds(link, session, outbox);
     this.commands = new MqttCommandQueue(link);
-    this.publishes = new MqttPublishes(link, session);
+    this.publishes = new MqttPublishes(link, session, isBridge);
     this.subscriptions = new MqttSubscriptions(link, session, queues, isBridge);
     link.meters().sessions.incrementAndGet();
     outbox.whenReady(this::resume);

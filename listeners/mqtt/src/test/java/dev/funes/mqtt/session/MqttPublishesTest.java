@@ -45,7 +45,8 @@ class MqttPublishesTest {
                   TopicSession.class.getClassLoader(),
                   new Class<?>[] {TopicSession.class},
                   (_, method, _) ->
-                      method.getName().equals("capacity") ? MqttSessionContext.DONE : commit));
+                      method.getName().equals("capacity") ? MqttSessionContext.DONE : commit),
+          false);
 
   @AfterEach
   void close() {
