@@ -50,7 +50,10 @@ public interface TopicSession {
    *     members, so that the queue needs an expiry
    */
   CompletableFuture<Void> joinShared(
-      String queue, String label, Function<Boolean, CompletableFuture<Void>> open);
+      String queue,
+      String bindingKey,
+      String label,
+      Function<Boolean, CompletableFuture<Void>> open);
 
   /** Ends a membership of this connection, if it has one. */
   CompletableFuture<Void> leaveShared(String queue);

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
@@ -16,6 +17,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.SessionInfo;
+import dev.funes.proto.v1.Author;
 import dev.funes.server.NodeBrokers;
 import dev.funes.server.testing.FunesCluster;
 import io.netty.buffer.ByteBufUtil;
@@ -219,6 +221,61 @@ class MqttSecurityTest {
   }
 
   @Test
+  void aSharedSubscriptionDeliversWhileAnyMemberMayRead() throws Exception {
+    for (String user : List.of("ann", "bob")) {
+      admin.security().addRules(List.of(onTopics(user, "fleet/#")));
+      allowPrefix(user, Operation.ALL, ResourceType.TOPIC, "mqtt.share.f_");
+      allowPrefix(user, Operation.READ, ResourceType.GROUP, "mqtt.share.f_");
+    }
+    String filter = "$share/f/fleet/+/t";
+    RawClient ann = socket(certificate("ann")).connected(connect("")).subscribe(1, filter);
+    socket(certificate("bob")).connected(persistent("bob")).subscribe(1, filter).disconnect();
+    assertThat(listedMembers()).containsExactly("ann", "bob");
+    ann.disconnect();
+    RawClient root = socket(certificate("admin")).connected(connect(""));
+
+    admin.security().removeRules(List.of(AccessRuleFilter.ALL.withPrincipal("ann")), false);
+    root.publish("fleet/1/t", "offline");
+    RawClient bob = socket(certificate("bob")).connected(persistent("bob"));
+    root.publish("fleet/2/t", "online");
+    assertThat(bob.bodies(2)).containsExactly("offline", "online");
+
+    admin.security().removeRules(List.of(AccessRuleFilter.of(onTopics("bob", "fleet/#"))), false);
+    root.publish("fleet/3/t", "nobody may read");
+    admin.security().addRules(List.of(onTopics("bob", "fleet/#")));
+    root.publish("fleet/4/t", "restored");
+    assertThat(bob.bodies(1)).containsExactly("restored");
+
+    root.subscribe(1, filter).disconnect();
+    await().atMost(RawClient.PATIENCE).until(() -> listedMembers().equals(List.of("bob")));
+  }
+
+  @Test
+  void aDeniedMessageIsDiscardedWhereNoPacketCanReportIt() throws Exception {
+    admin.security().addRules(List.of(onTopics("edge", "edge/#")));
+    var meters = NodeBrokers.of(cluster.node(1)).metrics().registry();
+    var discarded = meters.counter("mqtt.messages", "event", "discarded");
+    double before = discarded.count();
+    RawClient watcher =
+        socket(certificate("admin")).connected(connect("")).subscribe(1, "edge/#", "core");
+    RawClient old =
+        socket(certificate("edge"))
+            .connected(connect("edge").protocolVersion(MqttVersion.MQTT_3_1_1).cleanSession(false));
+
+    old.send(message("core", "denied", 0, false, 0)).publish("core", "denied");
+    old.send(message("core", "denied", 2, true, 77)).next(MqttMessageType.PUBREC);
+    old.reply(MqttMessageType.PUBREL, 77).next(MqttMessageType.PUBCOMP);
+    old.publish("edge/a", "3.1.1");
+    socket(certificate("edge"))
+        .connected(connect(""))
+        .send(message("core", "denied", 0, false, 0))
+        .publish("edge/a", "5");
+
+    assertThat(watcher.bodies(2)).containsExactly("3.1.1", "5");
+    assertThat(discarded.count() - before).isEqualTo(4);
+  }
+
+  @Test
   void quotasLimitConnectionsAndDelayAFastPublisher() throws Exception {
     allow("quinn", Operation.WRITE, TOPICS);
     admin
@@ -339,6 +396,16 @@ Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
       assertThat(HexFormat.of().formatHex(socket.getInputStream().readAllBytes()))
           .matches(".*88..03e8.*");
     }
+  }
+
+  private static List<String> listedMembers() {
+    return ExchangeEntries.bindingsFrom(NodeBrokers.of(cluster.node(1)).catalog().current(), TOPICS)
+        .stream()
+        .map(ExchangeEntries::binding)
+        .filter(each -> each.getBinding().getRoutingKey().startsWith("fleet."))
+        .flatMap(each -> each.getMembersList().stream())
+        .map(Author::getPrincipal)
+        .toList();
   }
 
   private static List<SessionInfo> sessionsOf(String user) {

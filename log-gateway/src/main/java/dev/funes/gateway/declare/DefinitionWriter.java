@@ -126,7 +126,8 @@ public final class DefinitionWriter {
         GatewayLimits.EXCHANGE_BINDINGS_MAX);
   }
 
-  CompletableFuture<Void> change(CatalogChange change) {
+  /** Fails with UNAVAILABLE after a conflict. */
+  public CompletableFuture<Void> change(CatalogChange change) {
     return Futures.call(() -> broker.catalog().change(change))
         .thenApply(result -> result instanceof CatalogResult.Changed)
         .exceptionallyCompose(

@@ -186,7 +186,7 @@ public final class BindingRouter {
   private boolean isAuthorized(
       StoredBinding stored, List<String> keys, String queue, RouteTargets targets) {
     try {
-      authors.require(stored, keys);
+      authors.require(stored, routes.members(stored), keys);
       return true;
     } catch (GatewayException denial) {
       deny(queue, denial, targets);

@@ -51,9 +51,34 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
     }
   }
 
-  /** Requires the permissions to forward a message with these routing keys along the binding. */
-  void require(StoredBinding stored, List<String> keys) {
+  /**
+   * Requires the permissions to forward a message with these routing keys along the binding.
+   *
+   * @param members of its shared subscription, any of whom may stand in for the author
+   */
+  void require(StoredBinding stored, List<Author> members, List<String> keys) {
+    for (Author member : members) {
+      if (allowsMember(member, stored, keys, Scope.NAME)) {
+        return;
+      }
+    }
     require(stored, keys, Scope.NAME);
+  }
+
+  /** True if a member may forward every message that the binding matches. It audits nothing. */
+  public boolean allowsMember(Author member, StoredBinding stored) {
+    String filter = RoutingKeyAccess.filterOf(stored.getBinding().getRoutingKey());
+    return allowsMember(member, stored, List.of(filter), Scope.EVERY);
+  }
+
+  private boolean allowsMember(
+      Author member, StoredBinding stored, List<String> keys, Scope scope) {
+    RoutingKeyAccess source =
+        RoutingKeyAccess.of(broker, member, Operation.READ, stored.getSourceTopic());
+    Topic topic = topicOf(stored.getBinding().getResource());
+    return keys.stream().anyMatch(key -> source.allows(key, scope))
+        && topic != null
+        && broker.authorizer().allowsAuthor(member, Operation.WRITE, Resource.topic(topic.name()));
   }
 
   private void require(StoredBinding stored, List<String> keys, Scope scope) {
@@ -78,8 +103,11 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
     }
   }
 
-  /** True if the author may forward every message that the binding matches. */
+  /** True if the author or a member may forward every message that the binding matches. */
   public boolean allows(StoredBinding stored) {
+    if (stored.getMembersList().stream().anyMatch(member -> allowsMember(member, stored))) {
+      return true;
+    }
     try {
       require(
           stored,

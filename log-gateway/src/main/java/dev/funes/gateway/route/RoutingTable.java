@@ -11,6 +11,7 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.NotificationFormat;
+import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
@@ -49,6 +50,10 @@ public final class RoutingTable {
   private final Map<Long, SubscriberBinding> urls = new ConcurrentHashMap<>();
   private final Map<String, Source> sources = new ConcurrentHashMap<>();
   private final Map<String, StoredTap> transientQueues = new ConcurrentHashMap<>();
+
+  /** The matchers hold bindings without their members, so that a change of those misses nothing. */
+  private final Map<StoredBinding, List<Author>> members = new ConcurrentHashMap<>();
+
   private final AtomicInteger bindingCount = new AtomicInteger();
   private final AtomicLong indexedVersion = new AtomicLong();
   private volatile boolean hasSynced;
@@ -157,11 +162,16 @@ public final class RoutingTable {
     return sources.get(topic);
   }
 
+  /** Returns the members of the shared subscription that a matched binding belongs to. */
+  List<Author> members(StoredBinding matched) {
+    return members.isEmpty() ? List.of() : members.getOrDefault(matched, List.of());
+  }
+
   /** Old bindings go first and new ones last, because an update can replace their exchange. */
   private void apply(CatalogUpdate update) {
     for (CatalogKey key : update.keys()) {
       CatalogEntry before = update.before().get(key);
-      if (key.kind() == CatalogKind.BINDING && before != null) {
+      if (key.kind() == CatalogKind.BINDING && before != null && !changesOnlyMembers(update, key)) {
         remove(before, update.after().get(key));
       }
     }
@@ -177,15 +187,39 @@ public final class RoutingTable {
     for (CatalogKey key : update.keys()) {
       CatalogEntry after = update.after().get(key);
       if (key.kind() == CatalogKind.BINDING && after != null) {
-        add(after);
+        setMembers(ExchangeEntries.binding(after));
+        if (!changesOnlyMembers(update, key)) {
+          add(after);
+        }
       }
     }
     indexedVersion.accumulateAndGet(update.after().version(), Math::max);
   }
 
+  private static boolean changesOnlyMembers(CatalogUpdate update, CatalogKey key) {
+    CatalogEntry before = update.before().get(key);
+    CatalogEntry after = update.after().get(key);
+    return before != null
+        && after != null
+        && before.id() == after.id()
+        && withoutMembers(ExchangeEntries.binding(before))
+            .equals(withoutMembers(ExchangeEntries.binding(after)));
+  }
+
+  private void setMembers(StoredBinding binding) {
+    members.compute(
+        withoutMembers(binding),
+        (_, _) -> binding.getMembersCount() == 0 ? null : binding.getMembersList());
+  }
+
+  private static StoredBinding withoutMembers(StoredBinding binding) {
+    return binding.getMembersCount() == 0 ? binding : binding.toBuilder().clearMembers().build();
+  }
+
   /** An altered subscriber stays until it is replaced, so that it misses no message. */
   private void remove(CatalogEntry entry, @Nullable CatalogEntry successor) {
-    StoredBinding binding = ExchangeEntries.binding(entry);
+    StoredBinding binding = withoutMembers(ExchangeEntries.binding(entry));
+    members.remove(binding);
     Source source = sources.get(binding.getSourceTopic());
     if (source == null) {
       return;
@@ -205,7 +239,7 @@ public final class RoutingTable {
   }
 
   private void add(CatalogEntry entry) {
-    StoredBinding binding = ExchangeEntries.binding(entry);
+    StoredBinding binding = withoutMembers(ExchangeEntries.binding(entry));
     Source source = sources.get(binding.getSourceTopic());
     if (source == null) {
       return;

@@ -180,7 +180,10 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
 
   @Override
   public CompletableFuture<Void> joinShared(
-      String queue, String label, Function<Boolean, CompletableFuture<Void>> open) {
+      String queue,
+      String bindingKey,
+      String label,
+      Function<Boolean, CompletableFuture<Void>> open) {
     if (!node.shares.isEnabled()) {
       return whileOpen(() -> open.apply(false));
     }
@@ -190,10 +193,15 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
         .require(Operation.READ, Resource.group(resource))
         .thenCompose(_ -> writer == null ? node.createRows(this, caller) : DONE)
         .thenApply(_ -> Objects.requireNonNull(writer).asMember(label))
+        .thenApply(member -> ShareAuthors.identified(member, caller, resource, bindingKey))
         .thenCompose(
             member ->
                 inTurn(
-                    () -> node.shares.join(resource, member).thenCompose(_ -> open.apply(true))));
+                    () ->
+                        node.shares
+                            .join(resource, member)
+                            .thenCompose(_ -> open.apply(true))
+                            .thenCompose(_ -> node.shares.authors.add(member))));
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.funes.gateway.pubsub.RowTableClient;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.StoredShareMember;
 import dev.funes.proto.v1.TableRow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -36,6 +37,27 @@ record ShareMembers(RowTableClient rows, SessionRows sessions) {
                     : completedFuture(null));
   }
 
+  /** Returns the rows, of which some may belong to former members. */
+  CompletableFuture<List<StoredShareMember>> list(String queue) {
+    return list(queue, prefix(queue), new ArrayList<>());
+  }
+
+  private CompletableFuture<List<StoredShareMember>> list(
+      String queue, ByteString from, List<StoredShareMember> found) {
+    return page(queue, from)
+        .thenCompose(
+            page -> {
+              page.getRowsList().forEach(row -> found.add(parse(row)));
+              return page.hasNext() ? list(queue, page.getNext(), found) : completedFuture(found);
+            });
+  }
+
+  private CompletableFuture<AccessRowsResponse> page(String queue, ByteString from) {
+    return rows.scan(
+        rows.api().shardOf(queue),
+        RowTableClient.range(from, RowTableClient.endOf(prefix(queue)), PAGE_BYTES_MAX));
+  }
+
   /**
    * Deletes the rows of former members, and returns whether a member is left.
    *
@@ -48,8 +70,7 @@ record ShareMembers(RowTableClient rows, SessionRows sessions) {
   private CompletableFuture<Boolean> prune(
       String queue, ByteString from, boolean all, boolean foundBefore) {
     int shard = rows.api().shardOf(queue);
-    return rows.scan(
-            shard, RowTableClient.range(from, RowTableClient.endOf(prefix(queue)), PAGE_BYTES_MAX))
+    return page(queue, from)
         .thenCompose(
             page -> {
               List<CompletableFuture<Boolean>> kept =

@@ -42,12 +42,14 @@ final class SharedSubscriptions {
   private final ForwardContext node;
   private final RowTableClient rows;
   private final ShareMembers members;
+  final ShareAuthors authors;
   private int ticks;
 
   SharedSubscriptions(ForwardContext node, SessionRows sessions) {
     this.node = node;
     this.rows = new RowTableClient(node.broker().rows(), RowTable.ROW_TABLE_SESSIONS);
     this.members = new ShareMembers(rows, sessions);
+    this.authors = new ShareAuthors(node, members);
   }
 
   boolean isEnabled() {
@@ -92,11 +94,15 @@ final class SharedSubscriptions {
             Futures.ended(
                 Futures.all(
                     heads.stream()
-                        .map(row -> endIfUnused(row.getKey().substring(1).toStringUtf8(), true))
+                        .map(row -> sweep(row.getKey().substring(1).toStringUtf8()))
                         .toList())));
         from = RowTableClient.after(heads.getLast().getKey());
       }
     }
+  }
+
+  private CompletableFuture<Void> sweep(String queue) {
+    return endIfUnused(queue, true).thenCompose(_ -> authors.refresh(queue));
   }
 
   /** Returns the head that remains, which is not an ended one. */

@@ -84,6 +84,7 @@ final class QueueFeed implements MessageSink {
                   _ ->
                       session.joinShared(
                           shared.queue(),
+                          shared.bindingKey(),
                           options.noteSuffix(),
                           hasMembers -> openShared(shared, hasMembers)));
       case MqttTopicFilter.Named(_, String queue) ->
