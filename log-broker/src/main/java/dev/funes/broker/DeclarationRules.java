@@ -1,11 +1,13 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Subscriber;
+import dev.funes.proto.v1.VirtualHost;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +22,10 @@ public interface DeclarationRules {
   void validate(Subscriber subscriber);
 
   /** Rejects the settings of a virtual host that Funes does not have. */
-  void validateHost(Map<String, ?> host);
+  VirtualHost host(String name, Map<String, ?> settings);
+
+  /** Reads an entry of the section users, permissions or topic_permissions. */
+  AccountUpdate account(String section, Map<String, ?> entry);
 
   Optional<Exchange> builtIn(String virtualHost, String name);
 

@@ -15,10 +15,13 @@ import java.util.stream.Stream;
 public final class RabbitAccounts {
   private RabbitAccounts() {}
 
-  /** Returns the users of a definitions file, followed by its permissions. */
+  /**
+   * Returns the users of a definitions file, its topic permissions, and then the permissions that
+   * those confine.
+   */
   public static List<AccountUpdate> updates(JsonFields file) {
     Map<List<?>, AccountUpdate> updates = new LinkedHashMap<>();
-    for (String section : List.of("users", "permissions", "topic_permissions")) {
+    for (String section : List.of("users", "topic_permissions", "permissions")) {
       for (JsonFields entry : file.children(section)) {
         AccountUpdate update = update(section, entry);
         List<?> id =

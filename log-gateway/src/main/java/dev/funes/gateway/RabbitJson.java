@@ -8,7 +8,6 @@ import dev.funes.proto.v1.ExchangeType;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -93,22 +92,6 @@ public final class RabbitJson {
   public static BindingSpec binding(JsonFields entry) {
     boolean toExchange = entry.choice("destination_type", "queue", "exchange").equals("exchange");
     return binding(entry.text("source"), entry.text("destination"), toExchange, entry);
-  }
-
-  /** Virtual hosts are not stored, so this rejects the settings that would have to be. */
-  public static void requirePlainHost(JsonFields host) {
-    if (!host.isEmpty("limits")) {
-      throw host.invalid("limits", "are not supported");
-    }
-    if (host.flag("tracing")) {
-      throw host.invalid("tracing", "is not supported");
-    }
-    for (JsonFields each : List.of(host, host.child("metadata"))) {
-      if (!each.text("default_queue_type", "").matches("|classic|undefined")) {
-        throw each.invalid(
-            "default_queue_type", "must be classic; give queues the argument x-queue-type instead");
-      }
-    }
   }
 
   public static ObjectNode definition(DeclaredQueue queue) {

@@ -58,6 +58,15 @@ public final class PermissionPatterns {
     return null;
   }
 
+  public static HostPermission fromProto(VirtualHostPermission proto) {
+    return new HostPermission(
+        new HostPermission.Key(
+            proto.getVirtualHost(), proto.hasExchange() ? proto.getExchange() : null),
+        proto.hasExchange() ? "" : proto.getConfigure(),
+        proto.getWrite(),
+        proto.getRead());
+  }
+
   public static VirtualHostPermission toProto(HostPermission permission) {
     var proto =
         VirtualHostPermission.newBuilder()

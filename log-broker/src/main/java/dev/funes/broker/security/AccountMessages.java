@@ -48,7 +48,7 @@ final class AccountMessages {
               name, tags(name, update.getPut()), password(context, name, update.getPut(), user));
       case DELETE -> new RemoveUser(name);
       case GRANT -> new Grant(name, permission(name, update.getGrant()));
-      case REVOKE -> new Revoke(name, key(name, update.getRevoke()));
+      case REVOKE -> new Revoke(name, permission(name, update.getRevoke()).key());
       case CHANGE_NOT_SET -> throw invalid(name, "the update has no change");
     };
   }
@@ -171,23 +171,14 @@ final class AccountMessages {
   }
 
   private static HostPermission permission(String name, VirtualHostPermission given) {
-    var permission =
-        new HostPermission(
-            key(name, given),
-            given.hasExchange() ? "" : given.getConfigure(),
-            given.getWrite(),
-            given.getRead());
-    require(name, PermissionPatterns.problem(permission));
-    return permission;
-  }
 
-  private static HostPermission.Key key(String name, VirtualHostPermission given) {
     require(name, VirtualHosts.nameProblem("vhost", given.getVirtualHost()));
     if (!given.getExchange().isEmpty()) {
       require(name, VirtualHosts.nameProblem("exchange", given.getExchange()));
     }
-    return new HostPermission.Key(
-        given.getVirtualHost(), given.hasExchange() ? given.getExchange() : null);
+    HostPermission permission = PermissionPatterns.fromProto(given);
+    require(name, PermissionPatterns.problem(permission));
+    return permission;
   }
 
   private static void require(String name, @Nullable String problem) {

@@ -15,8 +15,10 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.JsonFields;
 import dev.funes.gateway.QueueSpec;
+import dev.funes.gateway.RabbitAccounts;
 import dev.funes.gateway.RabbitJson;
 import dev.funes.gateway.route.SubscriberBinding;
+import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -24,6 +26,7 @@ import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Subscriber;
+import dev.funes.proto.v1.VirtualHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +77,13 @@ record GatewayRules(Broker broker) implements DeclarationRules {
   }
 
   @Override
-  public void validateHost(Map<String, ?> host) {
-    check(() -> RabbitJson.requirePlainHost(fields(host)));
+  public VirtualHost host(String name, Map<String, ?> settings) {
+    return convert(() -> RabbitAccounts.host(name, fields(settings)));
+  }
+
+  @Override
+  public AccountUpdate account(String section, Map<String, ?> entry) {
+    return convert(() -> RabbitAccounts.update(section, fields(entry)));
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.funes.proto.v1.AssessChangesRequest;
 import dev.funes.proto.v1.AssessChangesResponse;
 import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.DefinitionChange;
+import dev.funes.server.config.ConfigSection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -32,6 +33,7 @@ final class Plan {
 
   /** Steps run in this order, and within a phase in the order in which they were added. */
   enum Phase {
+    VIRTUAL_HOSTS,
     SCHEMAS,
     TOPICS,
     EXCHANGES,
@@ -49,6 +51,7 @@ final class Plan {
     SCHEMA_DELETIONS,
     REGISTRY_LOCK,
     QUOTAS,
+    USERS,
     /** Last, so that the other steps run with the permissions that were checked. */
     ACCESS_RULES
   }
@@ -138,6 +141,11 @@ final class Plan {
           "%s: nothing was applied: %s; 'funes apply --allow-data-loss' accepts that"
               .formatted(file, reason));
     }
+  }
+
+  /** Notes an entry of RabbitMQ's definitions that has no effect. */
+  void skip(ConfigSection entry, String what, String reason) {
+    note("line %d: %s is not carried over: %s".formatted(entry.mapping().line(), what, reason));
   }
 
   void note(String note) {

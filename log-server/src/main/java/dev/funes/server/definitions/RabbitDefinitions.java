@@ -25,18 +25,11 @@ final class RabbitDefinitions {
   private static final Set<String> MARKS =
       Set.of("rabbit_version", "rabbitmq_version", "rabbitmq_definition_format", "vhosts");
   private static final Set<String> ENTRY_MARKS = Set.of("auto_delete", "destination_type");
-  private static final Set<String> CARRIED = Set.of("vhosts", "exchanges", "queues", "bindings");
-  private static final String USE_RULES = "write access rules instead";
+  private static final Set<String> CARRIED =
+      Set.of(
+          "vhosts", "users", "permissions", "topic_permissions", "exchanges", "queues", "bindings");
   private static final Map<String, String> ADVICE =
-      Map.of(
-          "users",
-          "create the user with 'funes user create'",
-          "permissions",
-          USE_RULES,
-          "topic_permissions",
-          USE_RULES,
-          "policies",
-          "give its settings to each queue or exchange");
+      Map.of("policies", "give its settings to each queue or exchange");
 
   /**
    * The gateway has one error code for these and for malformed entries, which must fail the file.
@@ -49,18 +42,22 @@ final class RabbitDefinitions {
 
   private final DeclarationRules rules;
   private final Plan plan;
+  private final RabbitHosts hosts;
+  private final RabbitUsers users;
   private final ExchangeSection exchanges;
   private final QueueSection queues;
   private final BindingSection bindings;
   private final Set<String> skipped = new HashSet<>();
 
   RabbitDefinitions(
-      DeclarationRules rules,
+      ClusterAccess cluster,
       Plan plan,
       ExchangeSection exchanges,
       QueueSection queues,
       BindingSection bindings) {
-    this.rules = rules;
+    this.rules = cluster.rules();
+    this.hosts = new RabbitHosts(cluster, plan);
+    this.users = new RabbitUsers(cluster, plan);
     this.plan = plan;
     this.exchanges = exchanges;
     this.queues = queues;
@@ -115,8 +112,8 @@ final class RabbitDefinitions {
                                 ADVICE.getOrDefault(key, "Funes has no equivalent")));
               }
             });
-    readHost(file, host);
-    FileValues.entries(file, "vhosts").forEach(entry -> readHost(entry, entry.text("name")));
+    hosts.read(file, host);
+    users.read(file);
     read(file, exchanges, host, this::exchange);
     read(file, queues, host, this::queue);
     read(file, bindings, host, this::binding);
@@ -135,14 +132,6 @@ final class RabbitDefinitions {
               reader
                   .apply(entry, entry.has("vhost") ? entry.text("vhost") : host)
                   .ifPresent(value -> section.add(entry, value)));
-    }
-  }
-
-  private void readHost(ConfigSection entry, String name) {
-    try {
-      rules.validateHost(FileValues.typed(entry.mapping()));
-    } catch (BrokerException e) {
-      skip(entry, "a setting of vhost " + name, e.error().message());
     }
   }
 
@@ -167,7 +156,8 @@ final class RabbitDefinitions {
         shown,
         ResourceNames.queue(host, name),
         fields -> {
-          QueueDefinition queue = queues.declared(rules.queue(host, fields));
+          QueueDefinition queue =
+              queues.declared(rules.queue(host, hosts.withQueueType(host, name, fields)));
           if (rules.isClientState(queue.queue()) || name.startsWith("mqtt-subscription-")) {
             throw Plan.invalid(
                 "Funes does not support declaring the queue of a client's subscription");
@@ -209,7 +199,6 @@ final class RabbitDefinitions {
   }
 
   private void skip(ConfigSection entry, String what, String reason) {
-    plan.note(
-        "line %d: %s is not carried over: %s".formatted(entry.mapping().line(), what, reason));
+    plan.skip(entry, what, reason);
   }
 }

@@ -54,7 +54,7 @@ final class Sections {
         throw Plan.invalid(
             "RabbitMQ's definitions cannot be applied with pruning, because they cannot list all queues and exchanges of Funes");
       }
-      new RabbitDefinitions(cluster.rules(), plan, exchanges, queues, bindings).read(file);
+      new RabbitDefinitions(cluster, plan, exchanges, queues, bindings).read(file);
       planLists();
       return;
     }

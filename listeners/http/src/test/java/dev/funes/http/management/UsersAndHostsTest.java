@@ -1,5 +1,6 @@
 package dev.funes.http.management;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,6 +12,7 @@ import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
+import dev.funes.client.DefinitionsPlan;
 import dev.funes.http.TestHttp;
 import dev.funes.http.management.ProvisionedBroker.Client;
 import java.util.List;
@@ -110,6 +112,37 @@ class UsersAndHostsTest {
               assertThat(reply.json().get("reason").asText()).contains(BROKER.named(named));
             });
     assertThat(BROKER.metadata()).isEqualTo(before);
+  }
+
+  @Test
+  void applyingAFileCreatesItsUsersAndNotesWhatItLeavesOut() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    try (Admin client = TestHttp.admin(BROKER.cluster())) {
+      String faulty = FILE.replace("'^a'", "'a(?!b)'").replace("_md5'", "_bcrypt'");
+      assertThat(apply(client, faulty).notes())
+          .satisfiesExactly(
+              note -> assertThat(note).contains(BROKER.named("user @md5 is not carried over")),
+              note ->
+                  assertThat(note)
+                      .contains(
+                          BROKER.named(
+                              "topic permission of @sha256 on exchange in in vhost @v is not carried over")),
+              note ->
+                  assertThat(note).endsWith("it would allow more without its topic permission"));
+      root.expect("404 GET permissions/@v/@sha256\n200 GET permissions/@v/@plain");
+
+      apply(client, FILE);
+      assertImported();
+      root.reads("queues/@v/q?columns=type", "{'type':'quorum'}");
+      assertThat(apply(client, FILE).changes()).isEmpty();
+    }
+  }
+
+  private static DefinitionsPlan apply(Admin client, String file) {
+    byte[] bytes = BROKER.named(file).replace('\'', '"').getBytes(UTF_8);
+    DefinitionsPlan plan = client.definitions().plan("definitions.json", bytes, false);
+    client.definitions().apply(plan);
+    return plan;
   }
 
   @Test
