@@ -1,6 +1,12 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.ChannelSummary;
+import dev.funes.proto.v1.ConsumerSummary;
 import dev.funes.security.Principal;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Who is on a connection, for the list of connections. Its listener fills it in. Thread-safe. */
@@ -10,6 +16,11 @@ public final class ClientIdentity {
   private volatile String user = "";
   private volatile String name = "";
   private volatile String software = "";
+  private volatile String virtualHost = "";
+
+  // A supplier may return figures that are slightly out of date, and must not block.
+  private final Set<Supplier<ChannelSummary>> channels = ConcurrentHashMap.newKeySet();
+  private final Set<ConsumerSummary> consumers = ConcurrentHashMap.newKeySet();
 
   /** Empty until the connection is admitted. */
   public String user() {
@@ -22,6 +33,38 @@ public final class ClientIdentity {
 
   public String software() {
     return software;
+  }
+
+  public String virtualHost() {
+    return virtualHost;
+  }
+
+  public int channelCount() {
+    return channels.size();
+  }
+
+  public Stream<ChannelSummary> channels() {
+    return channels.stream().map(Supplier::get);
+  }
+
+  public Stream<ConsumerSummary> consumers() {
+    return consumers.stream();
+  }
+
+  public void opened(String chosenHost) {
+    virtualHost = chosenHost;
+  }
+
+  /** The caller runs the result when the channel closes. */
+  public Runnable addChannel(Supplier<ChannelSummary> channel) {
+    channels.add(channel);
+    return () -> channels.remove(channel);
+  }
+
+  /** The caller runs the result when the consumer ends. */
+  public Runnable addConsumer(ConsumerSummary consumer) {
+    consumers.add(consumer);
+    return () -> consumers.remove(consumer);
   }
 
   public void admittedAs(Principal principal) {

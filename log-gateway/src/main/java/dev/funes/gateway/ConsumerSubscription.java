@@ -1,5 +1,6 @@
 package dev.funes.gateway;
 
+import dev.funes.broker.ClientIdentity;
 import java.util.concurrent.CompletableFuture;
 
 /** One consumer of a queue. Thread-safe. */
@@ -8,6 +9,9 @@ public interface ConsumerSubscription {
 
   /** The name of the queue, as the client knows it. */
   String queue();
+
+  /** Lists the consumer with its connection until it ends. */
+  void listOn(ClientIdentity connection);
 
   /** Allows this many more deliveries. Unused credit must not exceed {@link #CREDIT_MAX}. */
   void grant(int messages);

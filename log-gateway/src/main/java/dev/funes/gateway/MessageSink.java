@@ -1,5 +1,6 @@
 package dev.funes.gateway;
 
+import dev.funes.proto.v1.ConsumerSummary;
 import java.util.List;
 
 /** The listener's side of a {@link ConsumerSubscription}. One thread at a time calls it. */
@@ -12,4 +13,9 @@ public interface MessageSink {
 
   /** The subscription has ended: with NOT_FOUND if its queue was deleted. */
   void fail(GatewayException cause);
+
+  /** Returns what only the listener knows for the list of consumers. */
+  default ConsumerSummary describe() {
+    return ConsumerSummary.getDefaultInstance();
+  }
 }

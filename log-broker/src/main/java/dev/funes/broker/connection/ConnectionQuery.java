@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /** A validated request for a page of connections. */
-record ConnectionQuery(String search, String protocol, ConnectionId after, int limit) {
+record ConnectionQuery(
+    String search, String protocol, ConnectionId after, int limit, boolean details) {
   private static final int SEARCH_LENGTH_MAX = 255;
   private static final List<String> PROTOCOLS =
       StreamSupport.stream(Listener.installed().spliterator(), false)
@@ -36,13 +37,15 @@ record ConnectionQuery(String search, String protocol, ConnectionId after, int l
         protocol.isEmpty() || PROTOCOLS.contains(protocol),
         "protocol",
         "be one of " + String.join(", ", PROTOCOLS));
+    require(!request.getDetails() || request.getNodeId() != 0, "details", "come with node_id");
     return new ConnectionQuery(
         request.getSearch().strip().toLowerCase(Locale.ROOT),
         protocol,
         request.getAfter().isEmpty()
             ? ConnectionId.BEFORE_ALL
             : ConnectionId.parse("after", request.getAfter()),
-        limit);
+        limit,
+        request.getDetails());
   }
 
   boolean matches(ConnectionSummary connection) {

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class NodeSockets implements ClientSockets {
   private static final Logger LOG = LoggerFactory.getLogger(NodeSockets.class);
 
+  private static final int PAGE_BYTES = 1 << 20;
+  private static final int CONSUMERS_SHOWN_MAX = 2_000;
+
   private final NodeId self;
   private final InstantSource clock;
   private final Counter closes;
@@ -52,12 +55,15 @@ public final class NodeSockets implements ClientSockets {
 
   ListConnectionsResponse list(ConnectionQuery query) {
     ListConnectionsResponse.Builder page = ListConnectionsResponse.newBuilder();
+    long bytes = 0;
     for (OpenSocket socket : open.tailMap(query.after(), false).values()) {
       ConnectionSummary summary = socket.summary();
       if (socket.isClient() && query.matches(summary)) {
         page.setTotal(page.getTotal() + 1);
-        if (page.getConnectionsCount() < query.limit()) {
-          page.addConnections(summary);
+        if (page.getConnectionsCount() < query.limit() && bytes < PAGE_BYTES) {
+          ConnectionSummary shown = query.details() ? socket.withDetails(summary) : summary;
+          bytes += query.details() ? shown.getSerializedSize() : 0;
+          page.addConnections(shown);
         }
       }
     }
@@ -110,6 +116,16 @@ public final class NodeSockets implements ClientSockets {
           .setSoftware(identity.software())
           .setTls(tls)
           .setConnectedMillis(connectedMillis)
+          .setVirtualHost(identity.virtualHost())
+          .setChannelCount(identity.channelCount())
+          .build();
+    }
+
+    ConnectionSummary withDetails(ConnectionSummary summary) {
+      ClientIdentity identity = connection.identity();
+      return summary.toBuilder()
+          .addAllChannels(identity.channels().toList())
+          .addAllConsumers(identity.consumers().limit(CONSUMERS_SHOWN_MAX).toList())
           .build();
     }
   }

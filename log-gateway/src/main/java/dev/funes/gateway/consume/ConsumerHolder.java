@@ -3,6 +3,7 @@ package dev.funes.gateway.consume;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
 import dev.funes.concurrent.Futures;
@@ -13,6 +14,7 @@ import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.declare.QueueHandle;
+import dev.funes.proto.v1.ConsumerSummary;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.Settlement;
@@ -39,6 +41,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
   private final LeaseSettler settler;
   private final Consumer<ConsumerHolder> onEnd;
   private final CompletableFuture<QueueSession> session = new CompletableFuture<>();
+  private final CompletableFuture<Void> unlisted = new CompletableFuture<>();
 
   // Guarded by this.
   private long unsettled;
@@ -58,7 +61,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
       Executor executor,
       Consumer<ConsumerHolder> onEnd) {
     this.queue = queue;
-    this.options = options;
+    this.options = options.withNewId();
     this.sink = sink;
     this.settler =
         new LeaseSettler(queue::settle, BrokerCalls::retryIdempotent, executor, this::release);
@@ -89,6 +92,18 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
   }
 
   @Override
+  public void listOn(ClientIdentity connection) {
+    ConsumerSummary summary =
+        Objects.requireNonNull(sink).describe().toBuilder()
+            .setQueue(queue.name())
+            .setExclusive(options.exclusive())
+            .setPriority(options.priority())
+            .setId(options.id())
+            .build();
+    var _ = unlisted.thenRun(connection.addConsumer(summary));
+  }
+
+  @Override
   public void grant(int messages) {
     session.join().grant(messages);
   }
@@ -112,6 +127,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
       }
       cancelled = result;
     }
+    unlisted.complete(null);
     var _ =
         (sink != null && queue.hasSingleActiveConsumer() ? handOver() : unsubscribe())
             .whenComplete((_, _) -> result.complete(null));
@@ -141,6 +157,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
       isListening = cancelled == null && !failed;
       failed = true;
     }
+    unlisted.complete(null);
     onEnd.accept(this);
     var _ = leave();
     if (sink != null && isListening) {

@@ -30,7 +30,6 @@ import dev.funes.proto.v1.Settlement;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -94,9 +93,7 @@ final class StoredQueue implements QueueHandle {
   public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
     // A repeated attempt is the same holder, so it cannot be locked out by its own first attempt.
     OpenConsumer.Builder open =
-        newHolder(options.keepsLeases())
-            .setExclusive(options.exclusive())
-            .setPriority(options.priority());
+        newHolder(options).setExclusive(options.exclusive()).setPriority(options.priority());
     return idempotent(
         () ->
             queues.consume(caller.context(), open.setAttempt(open.getAttempt() + 1).build(), sink));
@@ -104,7 +101,12 @@ final class StoredQueue implements QueueHandle {
 
   @Override
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return idempotent(() -> queues.hold(caller.context(), newHolder(true).build(), sink));
+    return idempotent(
+        () ->
+            queues.hold(
+                caller.context(),
+                newHolder(new ConsumerOptions(false, 0, true).withNewId()).build(),
+                sink));
   }
 
   @Override
@@ -186,14 +188,14 @@ final class StoredQueue implements QueueHandle {
     return declared.queue().getQueueId();
   }
 
-  private OpenConsumer.Builder newHolder(boolean keepsLeases) {
+  private OpenConsumer.Builder newHolder(ConsumerOptions options) {
     long lease =
         declared.isNative() ? declared.consumerTimeoutMillis(DeclaredQueue.LEASE_MILLIS) : 0;
     return OpenConsumer.newBuilder()
         .setQueue(resource)
         .setQueueId(id())
-        .setHolder(caller.context().connection().listener() + "-" + UUID.randomUUID())
-        .setLeaseMillis(keepsLeases ? QueueTimeLimits.LEASE_MILLIS_MAX : lease);
+        .setHolder(caller.context().connection().listener() + "-" + options.id())
+        .setLeaseMillis(options.keepsLeases() ? QueueTimeLimits.LEASE_MILLIS_MAX : lease);
   }
 
   private CompletableFuture<QueueSummary> describe() {

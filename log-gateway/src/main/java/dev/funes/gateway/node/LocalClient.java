@@ -3,6 +3,7 @@ package dev.funes.gateway.node;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.broker.ClientIdentity;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
@@ -56,6 +57,7 @@ final class LocalClient implements GatewayClient {
   private final ClientSessions sessions;
   private final SubscriberSearch search;
   private final ClientConsumers consumers;
+  private final ClientIdentity identity;
   private final Runnable onClosed;
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -74,6 +76,7 @@ final class LocalClient implements GatewayClient {
       ClientSessions sessions,
       SubscriberSearch search,
       ClientConsumers consumers,
+      ClientIdentity identity,
       Runnable onClosed) {
     this.exchanges = exchanges;
     this.notifications = notifications;
@@ -85,6 +88,7 @@ final class LocalClient implements GatewayClient {
     this.sessions = sessions;
     this.search = search;
     this.consumers = consumers;
+    this.identity = identity;
     this.onClosed = onClosed;
   }
 
@@ -193,7 +197,15 @@ final class LocalClient implements GatewayClient {
   public CompletableFuture<ConsumerSubscription> subscribe(
       String queue, ConsumerOptions options, MessageSink sink) {
     return run(
-        () -> queues.open(queue).thenCompose(opened -> consumers.subscribe(opened, options, sink)));
+        () ->
+            queues
+                .open(queue)
+                .thenCompose(opened -> consumers.subscribe(opened, options, sink))
+                .thenApply(
+                    subscription -> {
+                      subscription.listOn(identity);
+                      return subscription;
+                    }));
   }
 
   @Override

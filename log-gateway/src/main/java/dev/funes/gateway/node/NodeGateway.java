@@ -2,6 +2,7 @@ package dev.funes.gateway.node;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.RequestContext;
@@ -151,6 +152,10 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
     var notifications = new ClientNotifications(caller, routes, definitions, exchanges);
     var publisher = dispatcher.open(caller, number);
     clients.add(owner);
+    ClientIdentity identity = caller.context().connection().identity();
+    if (GatewayCaller.RABBIT_PROTOCOLS.contains(caller.context().connection().listener())) {
+      identity.opened(caller.virtualHost());
+    }
     return new LocalClient(
         exchanges,
         notifications,
@@ -162,6 +167,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
         sessions.of(caller, publisher),
         search,
         new ClientConsumers(node.executor()),
+        identity,
         () -> clients.remove(owner));
   }
 

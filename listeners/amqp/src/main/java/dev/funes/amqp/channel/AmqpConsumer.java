@@ -6,6 +6,7 @@ import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
+import dev.funes.proto.v1.ConsumerSummary;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,16 @@ final class AmqpConsumer implements MessageSink {
   @Override
   public void fail(GatewayException cause) {
     session.loop().execute(() -> owner.ended(this, cause));
+  }
+
+  @Override
+  public ConsumerSummary describe() {
+    return ConsumerSummary.newBuilder()
+        .setTag(tag)
+        .setChannel(owner.channel())
+        .setAutoAck(noAck)
+        .setPrefetch(prefetch == Integer.MAX_VALUE ? 0 : prefetch)
+        .build();
   }
 
   void start(ConsumerSubscription started) {

@@ -3,6 +3,7 @@ package dev.funes.amqp.channel;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.amqp.wire.AmqpOutput;
+import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.HoldingLimits;
@@ -29,7 +30,8 @@ public record AmqpSession(
     AmqpMeters meters,
     InstantSource clock,
     boolean ignoresDelay,
-    HoldingLimits holding) {
+    HoldingLimits holding,
+    ClientIdentity identity) {
   static final CompletableFuture<Void> DONE = completedFuture(null);
 
   /** Continues on the event loop when an operation has succeeded. */

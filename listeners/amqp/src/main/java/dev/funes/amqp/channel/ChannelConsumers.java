@@ -178,6 +178,14 @@ final class ChannelConsumers {
     }
   }
 
+  int channel() {
+    return responder.channel();
+  }
+
+  int prefetch() {
+    return consumerPrefetch;
+  }
+
   long heapBytes() {
     return (long) byTag.size() * CONSUMER_HEAP_BYTES;
   }

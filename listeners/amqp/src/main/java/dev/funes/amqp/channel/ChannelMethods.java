@@ -10,6 +10,7 @@ import dev.funes.broker.quota.UncommittedMessages;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GetResult;
 import dev.funes.gateway.HeldMessages;
+import dev.funes.proto.v1.ChannelSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,7 @@ final class ChannelMethods {
   private final HeldMessages held;
   private final ChannelSettlements settlements;
   private final ChannelConsumers consumers;
+  private final Runnable unlist;
   private @Nullable ChannelTransaction transaction;
   private boolean failed;
 
@@ -55,6 +57,19 @@ final class ChannelMethods {
             held,
             settlements,
             e -> failChannel.accept(e, AmqpMethod.BASIC_CONSUME));
+    this.unlist = session.identity().addChannel(this::describe);
+  }
+
+  /** Another thread calls this, so it reads only single fields. */
+  private ChannelSummary describe() {
+    return ChannelSummary.newBuilder()
+        .setNumber(responder.channel())
+        .setConfirms(publishes.usesConfirms())
+        .setTransactional(transaction != null)
+        .setPrefetch(consumers.prefetch())
+        .setUnacknowledged(held.size())
+        .setUnconfirmed(publishes.unconfirmed())
+        .build();
   }
 
   /** Returns a future that completes when the next method may start. */
@@ -111,6 +126,7 @@ final class ChannelMethods {
    * active consumer starts with those messages. Never fails.
    */
   CompletableFuture<Void> release() {
+    unlist.run();
     CompletableFuture<Void> cancelled =
         consumers
             .stop()

@@ -60,6 +60,10 @@ final class ChannelPublishes {
     transactional = true;
   }
 
+  int unconfirmed() {
+    return usesConfirms() ? pending.size() : 0;
+  }
+
   boolean usesConfirms() {
     return nextSequence > 0;
   }

@@ -213,7 +213,8 @@ final class AmqpHandshake {
                     server.meters(),
                     server.clock(),
                     server.ignoresDelay(),
-                    server.holding()));
+                    server.holding(),
+                    client.connection().identity()));
   }
 
   private static GatewayClient rejectVirtualHost(Throwable failure) {

@@ -9,6 +9,7 @@ import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.AmqpOutput;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
+import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.gateway.GatewayClient;
@@ -125,6 +126,7 @@ class ChannelPublishesTest {
         new AmqpMeters(registry),
         InstantSource.system(),
         false,
-        new HoldingLimits(1, 0));
+        new HoldingLimits(1, 0),
+        new ClientIdentity());
   }
 }

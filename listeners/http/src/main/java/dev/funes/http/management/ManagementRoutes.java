@@ -29,6 +29,7 @@ public final class ManagementRoutes {
     new VirtualHostResource(rates).addTo(all);
     UserResource.addTo(all);
     PermissionResource.addTo(all);
+    ConnectionResource.addTo(all);
     new QueueResource(rates).addTo(all);
     ExchangeResource.addTo(all);
     BindingResource.addTo(all);

@@ -42,6 +42,8 @@ final class VirtualHostRemoval {
   void run() {
     requireDeletable();
     revokePermissions();
+    var connections = new VisibleConnections(call);
+    connections.list(false).forEach(connections::close);
     for (CatalogEntry queue : contents(CatalogKind.QUEUE)) {
       var delete =
           DeleteQueueRequest.newBuilder().setName(queue.name()).setQueueId(queue.id()).build();

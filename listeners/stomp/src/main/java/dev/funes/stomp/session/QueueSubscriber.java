@@ -2,22 +2,26 @@ package dev.funes.stomp.session;
 
 import static dev.funes.gateway.ConsumerSubscription.CREDIT_MAX;
 
+import dev.funes.broker.PrintableText;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
+import dev.funes.proto.v1.ConsumerSummary;
 import dev.funes.record.Header;
 import dev.funes.stomp.message.StompDestination;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
 
 /** Consumes a queue. The gateway calls the sink's methods on its own threads. */
 final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements MessageSink {
   private static final int OVERHEAD_BYTES = 128;
+  private static final int TAG_CHARS_MAX = 200;
 
   private final StompDeliveries deliveries;
   private @Nullable ConsumerSubscription subscription;
@@ -72,6 +76,15 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
                 context.fail().accept(cause);
               }
             });
+  }
+
+  @Override
+  public ConsumerSummary describe() {
+    return ConsumerSummary.newBuilder()
+        .setTag(PrintableText.of(options.id(), TAG_CHARS_MAX))
+        .setAutoAck(options.mode() == AckMode.AUTO)
+        .setPrefetch(options.prefetch() == Options.UNLIMITED ? 0 : options.prefetch())
+        .build();
   }
 
   @Override
