@@ -62,6 +62,8 @@ class InterfaceConsistencyTest {
       dead_letters.target | dead_letters {action: TO_QUEUE target: 'plain'} | --dead-letters queue:plain | 'deadLetters':'queue:plain'
       dead_letters.routing_key | dead_letters {action: TO_EXCHANGE target: 'x' routing_key: 'k'} | --dead-letters exchange:x --dead-letter-routing-key k | 'deadLetters':'exchange:x','deadLetterRoutingKey':'k'
       dead_letters.discard_expired | dead_letters {discard_expired: true} | --discard-expired | 'discardExpired':true
+      keep_at_delivery_limit | keep_at_delivery_limit: true | --keep-at-delivery-limit | 'keepAtDeliveryLimit':true
+      keep_unroutable | keep_unroutable: true | --keep-unroutable | 'keepUnroutable':true
       """;
 
   /** Deliberately omitted: these fields say how a request changes others, and are not stored. */

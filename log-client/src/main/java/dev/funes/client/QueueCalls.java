@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
  */
 final class QueueCalls {
   private static final int POLICIES_FEATURE_LEVEL = 7;
+  private static final int KEEPING_FEATURE_LEVEL = 11;
 
   private final UnaryCalls calls;
 
@@ -49,6 +50,9 @@ final class QueueCalls {
 
   /** Throws if the node would ignore one of the settings. */
   void requireSupport(dev.funes.proto.v1.QueueSettings settings) {
+    if (settings.getKeepAtDeliveryLimit() || settings.getKeepUnroutable()) {
+      NodeFeatures.require(calls, KEEPING_FEATURE_LEVEL, "keepAtDeliveryLimit and keepUnroutable");
+    }
     if (settings.getPriorityMax() != 0
         || settings.getFairPriorities()
         || settings.getOverflowValue() != 0

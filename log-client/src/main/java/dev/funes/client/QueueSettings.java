@@ -83,6 +83,22 @@ public final class QueueSettings {
     return message.hasSingleActiveConsumer() ? message.getSingleActiveConsumer() : null;
   }
 
+  /**
+   * Returns whether a queue that discards its dead letters still keeps the records that reach the
+   * delivery limit. The default is false.
+   */
+  public @Nullable Boolean keepAtDeliveryLimit() {
+    return message.hasKeepAtDeliveryLimit() ? message.getKeepAtDeliveryLimit() : null;
+  }
+
+  /**
+   * Returns whether a dead letter stays, without a time limit, until its target has passed it to a
+   * queue. The default is false.
+   */
+  public @Nullable Boolean keepUnroutable() {
+    return message.hasKeepUnroutable() ? message.getKeepUnroutable() : null;
+  }
+
   /** Returns what happens to dead letters. The default is {@link DeadLetterPolicy#KEEP}. */
   public @Nullable DeadLetterPolicy deadLetters() {
     return message.hasDeadLetters() ? DeadLetterPolicy.of(message.getDeadLetters()) : null;
@@ -161,6 +177,16 @@ public final class QueueSettings {
   /** Returns a copy with the given {@link #singleActiveConsumer}. */
   public QueueSettings withSingleActiveConsumer(boolean value) {
     return new QueueSettings(message.toBuilder().setSingleActiveConsumer(value).build());
+  }
+
+  /** Returns a copy with the given {@link #keepAtDeliveryLimit}. */
+  public QueueSettings withKeepAtDeliveryLimit(boolean value) {
+    return new QueueSettings(message.toBuilder().setKeepAtDeliveryLimit(value).build());
+  }
+
+  /** Returns a copy with the given {@link #keepUnroutable}. */
+  public QueueSettings withKeepUnroutable(boolean value) {
+    return new QueueSettings(message.toBuilder().setKeepUnroutable(value).build());
   }
 
   /** Returns a copy with the given {@link #deadLetters}. */

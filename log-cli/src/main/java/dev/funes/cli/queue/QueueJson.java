@@ -49,6 +49,9 @@ final class QueueJson {
     json.writeStringField("deadLetters", QueueSettingOptions.describe(policy));
     json.writeStringField("deadLetterRoutingKey", policy.routingKey());
     json.writeObjectField("discardExpired", settings.discardExpired());
+    json.writeBooleanField(
+        "keepAtDeliveryLimit", Objects.equals(settings.keepAtDeliveryLimit(), true));
+    json.writeBooleanField("keepUnroutable", Objects.equals(settings.keepUnroutable(), true));
     json.writeObjectField("lengthBytesMax", settings.lengthBytesMax());
     json.writeStringField(
         "overflow",

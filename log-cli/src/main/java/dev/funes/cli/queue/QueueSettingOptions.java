@@ -104,6 +104,20 @@ final class QueueSettingOptions {
   private @Nullable Boolean discardExpired;
 
   @Option(
+      names = "--keep-at-delivery-limit",
+      negatable = true,
+      description =
+          "With '--dead-letters discard', still keep the records that reach --max-deliveries.")
+  private @Nullable Boolean keepAtDeliveryLimit;
+
+  @Option(
+      names = "--keep-unroutable",
+      negatable = true,
+      description =
+          "Keep each dead letter, without a time limit, until its target has passed it to a queue.")
+  private @Nullable Boolean keepUnroutable;
+
+  @Option(
       names = "--single-active-consumer",
       negatable = true,
       description = "Deliver only to the consumer that subscribed first, until it leaves.")
@@ -161,6 +175,12 @@ final class QueueSettingOptions {
     }
     if (discardExpired != null) {
       settings = settings.withDiscardExpired(discardExpired);
+    }
+    if (keepAtDeliveryLimit != null) {
+      settings = settings.withKeepAtDeliveryLimit(keepAtDeliveryLimit);
+    }
+    if (keepUnroutable != null) {
+      settings = settings.withKeepUnroutable(keepUnroutable);
     }
     return singleActive == null ? settings : settings.withSingleActiveConsumer(singleActive);
   }
@@ -277,6 +297,12 @@ final class QueueSettingOptions {
     }
     if (Objects.equals(settings.fairPriorities(), true)) {
       words.add("fair-priorities");
+    }
+    if (Objects.equals(settings.keepAtDeliveryLimit(), true)) {
+      words.add("keep-at-delivery-limit");
+    }
+    if (Objects.equals(settings.keepUnroutable(), true)) {
+      words.add("keep-unroutable");
     }
     if (Objects.equals(settings.orderedByKey(), true)) {
       words.add("ordered-by-key");

@@ -36,7 +36,9 @@ record QueueBody(
     @Nullable String filter,
     @Nullable String deadLetters,
     @Nullable JsonNode deadLetterRoutingKey,
-    @Nullable Boolean discardExpired) {
+    @Nullable Boolean discardExpired,
+    @Nullable Boolean keepAtDeliveryLimit,
+    @Nullable Boolean keepUnroutable) {
   CreateQueueRequest create() {
     return CreateQueueRequest.newBuilder()
         .setName(InputChecks.required("name", name))
@@ -116,6 +118,12 @@ record QueueBody(
     }
     if (fairPriorities != null) {
       settings.setFairPriorities(fairPriorities);
+    }
+    if (keepAtDeliveryLimit != null) {
+      settings.setKeepAtDeliveryLimit(keepAtDeliveryLimit);
+    }
+    if (keepUnroutable != null) {
+      settings.setKeepUnroutable(keepUnroutable);
     }
     if (singleActiveConsumer != null) {
       settings.setSingleActiveConsumer(singleActiveConsumer);

@@ -61,6 +61,8 @@ final class QueueResponses {
       String deadLetters,
       @Nullable String deadLetterRoutingKey,
       boolean discardExpired,
+      boolean keepAtDeliveryLimit,
+      boolean keepUnroutable,
       Map<String, String> attributes,
       @Nullable String vhost,
       @Nullable String amqpName) {
@@ -91,6 +93,8 @@ final class QueueResponses {
           DeadLetterSyntax.format(policy),
           ApiValues.when(policy.hasRoutingKey(), policy.getRoutingKey()),
           policy.getDiscardExpired(),
+          settings.getKeepAtDeliveryLimit(),
+          settings.getKeepUnroutable(),
           new TreeMap<>(queue.getAttributesMap()),
           ApiValues.when(isDeclared, host),
           ApiValues.when(isDeclared, declared));

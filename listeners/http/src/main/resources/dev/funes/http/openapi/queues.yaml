@@ -125,7 +125,7 @@ components:
   schemas:
     QueueDefinition:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, attributes, vhost, amqpName]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: "Never reused."}
@@ -147,6 +147,8 @@ components:
         deadLetters: {type: string, description: "keep (the default), discard, queue:NAME or exchange:NAME."}
         deadLetterRoutingKey: {type: [string, "null"], description: "With exchange:NAME, replaces the record's routing key. A change that names an exchange keeps the key if this field is absent, and removes it if the field is null."}
         discardExpired: {type: boolean, description: "Expired records are dropped instead of becoming dead letters."}
+        keepAtDeliveryLimit: {type: boolean, description: "A queue that discards its dead letters still keeps the records that reach deliveriesMax."}
+        keepUnroutable: {type: boolean, description: "A dead letter stays, without a time limit, until its target has passed it to a queue."}
         attributes: {type: object, additionalProperties: {type: string}, description: "What the protocol that declared the queue knows about it."}
         vhost: {type: [string, "null"], description: "The virtual host, if an AMQP client declared the queue."}
         amqpName: {type: [string, "null"], description: "The name under which an AMQP client declared the queue."}
@@ -173,6 +175,8 @@ components:
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
+        keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
+        keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
     QueueChange:
       type: object
       properties:
@@ -188,6 +192,8 @@ components:
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
+        keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
+        keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
     QueueList:
       type: object
       required: [total, queues]
@@ -196,7 +202,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -218,6 +224,8 @@ components:
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
+        keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
+        keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
         attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
@@ -262,7 +270,7 @@ components:
         presentHeaders: {$ref: "#/components/schemas/Binding/properties/presentHeaders"}
     Queue:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -284,6 +292,8 @@ components:
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
+        keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
+        keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
         attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}

@@ -115,6 +115,8 @@ function settings(page, queue) {
           visible(queue.deadLetters + (routingKey === null ? "" : `, with the routing key ${routingKey}`)),
         ],
         ["Discard expired", queue.discardExpired ? "yes" : "no"],
+        ["Keep at delivery limit", queue.keepAtDeliveryLimit ? "yes" : "no"],
+        ["Keep unroutable", queue.keepUnroutable ? "yes" : "no"],
         ["Order", queue.orderedByKey ? "by key" : "none"],
         ["Active consumers", queue.singleActiveConsumer ? "one" : "all"],
         ["Filter", queue.filter ? html`<code>${visible(queue.filter)}</code>` : "none"],
