@@ -20,6 +20,7 @@ import dev.funes.client.ClientConfig;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +73,41 @@ class AmqpFailoverTest {
     consumer.basicAck(0, true);
     consumer.close();
     assertThat(producer.basicGet(queue, true)).isNull();
+  }
+
+  @Test
+  void aDeadLetterWaitsForItsBindingAcrossALeaderChange() throws Exception {
+    String exchange = Amqp.name();
+    String queue =
+        queue(
+            channel(1),
+            Map.of(
+                "x-queue-type",
+                "quorum",
+                "x-dead-letter-exchange",
+                exchange,
+                "x-dead-letter-strategy",
+                "at-least-once",
+                "x-message-ttl",
+                0));
+    int leader = leaderOf(queue);
+    Channel survivor = channel(leader % 3 + 1);
+    Amqp.send(survivor, queue, "waits");
+    survivor.exchangeDeclare(exchange, "fanout");
+    cluster.stop(leader);
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build())) {
+      eventually()
+          .ignoreExceptions()
+          .until(
+              () ->
+                  admin.diagnostics().explainQueue(queue).findings().stream()
+                      .anyMatch(each -> (each.text() + each.advice()).contains("no queue")));
+    }
+
+    String dead = queue(survivor);
+    survivor.queueBind(dead, exchange, "");
+
+    assertThat(text(get(survivor, dead).getBody())).isEqualTo("waits");
   }
 
   private static int leaderOf(String queue) {

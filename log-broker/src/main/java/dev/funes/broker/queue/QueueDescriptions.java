@@ -8,6 +8,7 @@ import dev.funes.broker.QueueBacklog;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
 import dev.funes.concurrent.Futures;
+import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse.Parts;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -15,6 +16,7 @@ import dev.funes.proto.v1.QueueConsumerState;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
 import dev.funes.proto.v1.QueueParts;
+import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.QueueSummary;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,15 +85,21 @@ final class QueueDescriptions {
             .setBacklogOnly(true);
     return leaders
         .describe(request.build())
-        .thenApply(response -> backlog(response.getQueues(0), partition));
+        .thenApply(
+            response -> backlog(layout.queue().getSettings(), response.getQueues(0), partition));
   }
 
-  private static QueueBacklog backlog(Parts report, int partition) {
+  private static QueueBacklog backlog(QueueSettings settings, Parts report, int partition) {
     for (QueuePartition each : report.getPartitionsList()) {
       if (each.getPartition() == partition) {
         QueueFigures figures = each.getFigures();
+        DeadLetterPolicy.Action action = settings.getDeadLetters().getAction();
+        boolean forwards =
+            action == DeadLetterPolicy.Action.TO_EXCHANGE
+                || action == DeadLetterPolicy.Action.TO_QUEUE;
+        long waiting = forwards && settings.getKeepUnroutable() ? figures.getDead() : 0;
         return new QueueBacklog(
-            figures.getReady() + figures.getBehindTransaction(),
+            figures.getReady() + figures.getBehindTransaction() + waiting,
             figures.getReadyBytes(),
             report.getChanging());
       }

@@ -2,6 +2,7 @@ package dev.funes.gateway.forward;
 
 import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.stream.Collectors.toSet;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.gateway.DeclaredQueue;
@@ -19,9 +20,12 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +60,9 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
 
   /** The offsets that the target has rejected recently. */
   private final Set<Long> kept = new HashSet<>();
+
+  /** By offset, the full queues that lack a dead letter which the other queues have got. */
+  private final NavigableMap<Long, Set<String>> owed = new TreeMap<>();
 
   /** Replaces {@link #kept} when that is full: the offsets below it wait for the next retry. */
   private long keptBelow;
@@ -132,10 +139,22 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
             .setFrom(from)
             .setRecordsMax(PAGE_RECORDS_MAX);
     var page = await(node.broker().queues().deadLetters(node.own(), request.build()));
-    List<DeadLetter> letters =
+    List<DeadLetter> listed =
         page.getDeadLettersList().stream()
             .filter(letter -> letter.getPosition().getPartition() == partition)
-            .filter(letter -> !kept.contains(letter.getPosition().getOffset()))
+            .toList();
+    long end =
+        page.hasNext() && page.getNext().getPartition() == partition
+            ? page.getNext().getOffset()
+            : Long.MAX_VALUE;
+    owed.subMap(from.getOffset(), end)
+        .keySet()
+        .retainAll(listed.stream().map(DeadLetterForwarder::offset).collect(toSet()));
+    // Further dead letters wait once the memory for those that are partly forwarded is used up.
+    List<DeadLetter> letters =
+        listed.stream()
+            .filter(letter -> !kept.contains(offset(letter)))
+            .filter(letter -> owed.size() < KEPT_MAX || owed.containsKey(offset(letter)))
             .toList();
     if (!letters.isEmpty()) {
       // With an old catalog, a message could miss a queue that was bound before it died.
@@ -157,7 +176,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
             .map(
                 letter ->
                     letter.hasRecord()
-                        ? targets.forward(source, letter, awaitsBinding)
+                        ? targets.forward(source, letter, awaitsBinding, owedQueues(source, letter))
                         : completedFuture(DeadLetterResult.LOST))
             .toList();
     Map<DiscardReason, List<QueuePosition>> done = new EnumMap<>(DiscardReason.class);
@@ -167,6 +186,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
       try {
         DeadLetterResult result = await(results.get(i));
         meters.count(result);
+        owed.remove(position.getOffset());
         done.computeIfAbsent(discardReason(result), _ -> new ArrayList<>()).add(position);
       } catch (GatewayException e) {
         if (e.kind() == GatewayException.Kind.FULL) {
@@ -182,6 +202,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
         }
       }
     }
+    owed.values().removeIf(Set::isEmpty);
     var _ = node.dispatcher().drops().flush();
     for (var each : done.entrySet()) {
       if (!node.broker().queueLookup().isDeleted(queueId)) {
@@ -197,6 +218,16 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     if (failure != null) {
       throw failure;
     }
+  }
+
+  private @Nullable Set<String> owedQueues(DeclaredQueue source, DeadLetter letter) {
+    return source.queue().getSettings().getKeepUnroutable()
+        ? owed.computeIfAbsent(offset(letter), _ -> ConcurrentHashMap.newKeySet())
+        : null;
+  }
+
+  private static long offset(DeadLetter letter) {
+    return letter.getPosition().getOffset();
   }
 
   private static DiscardReason discardReason(DeadLetterResult result) {

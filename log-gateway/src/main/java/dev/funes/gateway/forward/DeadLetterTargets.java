@@ -12,18 +12,21 @@ import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
 import dev.funes.gateway.publish.OverflowTarget;
+import dev.funes.gateway.pubsub.SubscriberSearch;
 import dev.funes.gateway.route.RouteTargets;
+import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.record.LogRecord;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -34,9 +37,11 @@ import org.jspecify.annotations.Nullable;
 /** Publishes dead letters to the queue or exchange that their queue names. Thread-safe. */
 final class DeadLetterTargets implements OverflowTarget {
   private final ForwardContext node;
+  private final SubscriberSearch subscribers;
 
   DeadLetterTargets(ForwardContext node) {
     this.node = node;
+    this.subscribers = new SubscriberSearch(node.broker());
   }
 
   static boolean isNamedBy(DeclaredQueue source) {
@@ -73,9 +78,11 @@ final class DeadLetterTargets implements OverflowTarget {
    * Publishes a dead letter that has its record. Calls keep their order.
    *
    * @param awaitsBinding true to fail with INVALID rather than drop one that no queue would get
+   * @param owed null unless the queue keeps unroutable dead letters. If it has queues, only they
+   *     get a copy. The call replaces them with those that are full, and then fails with FULL
    */
   CompletableFuture<DeadLetterResult> forward(
-      DeclaredQueue source, DeadLetter letter, boolean awaitsBinding) {
+      DeclaredQueue source, DeadLetter letter, boolean awaitsBinding, @Nullable Set<String> owed) {
     return Futures.call(
         () -> {
           Author author = source.queue().getDeadLetterAuthor();
@@ -84,13 +91,18 @@ final class DeadLetterTargets implements OverflowTarget {
           DeadLetterPolicy policy = policy(source);
           ClientName name = source.deadLetterExchange(node.routes().catalog()).orElse(null);
           if (name != null) {
-            return publish(
-                author, name, dead.to(name.name(), policy), dead.cycles(), awaitsBinding);
+            Message message = dead.to(name.name(), policy);
+            return owed == null
+                ? publish(author, name, message, dead.cycles(), awaitsBinding)
+                : publishAtLeastOnce(author, name, message, dead.cycles(), owed);
           }
           Queue target = node.broker().queueLookup().byName(policy.getTarget());
           if (target == null) {
             throw new GatewayException(
                 GatewayException.Kind.NOT_FOUND, missing(policy.getTarget()));
+          }
+          if (owed != null && returnsTo(dead.cycles(), target.getName())) {
+            throw loop();
           }
           return append(
               author,
@@ -119,7 +131,7 @@ final class DeadLetterTargets implements OverflowTarget {
             problem ->
                 problem.isPresent()
                     ? completedFuture(false)
-                    : forward(source, letter, false)
+                    : forward(source, letter, false, null)
                         .thenApply(result -> result == DeadLetterResult.FORWARDED))
         .exceptionally(
             failure -> {
@@ -146,34 +158,108 @@ final class DeadLetterTargets implements OverflowTarget {
       Message message,
       Set<String> cycles,
       boolean awaitsBinding) {
-    Set<String> skipped = new HashSet<>();
-    Predicate<String> skip = queue -> returnsTo(cycles, queue) && skipped.add(queue);
     RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
-    if (awaitsBinding && reachesNobody(exchange, targets)) {
+    if (awaitsBinding && reachesNoQueue(exchange, targets) && !reachesSessions(targets)) {
       throw new GatewayException(
           GatewayException.Kind.INVALID, "no binding of the new exchange matches them yet");
     }
-    targets.queues().keySet().removeIf(skip);
-    targets.notified().removeIf(each -> skip.test(each.queue()));
-    return node.dispatcher()
-        .forwardDeadLetter(exchange.virtualHost(), message, targets)
-        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)))
+    boolean loops = removeQueues(targets, queue -> returnsTo(cycles, queue));
+    return dispatch(author, exchange, message, targets)
         .thenApply(
             routed ->
                 routed
                     ? DeadLetterResult.FORWARDED
-                    : skipped.isEmpty() ? DeadLetterResult.UNROUTABLE : DeadLetterResult.CYCLE);
+                    : loops ? DeadLetterResult.CYCLE : DeadLetterResult.UNROUTABLE);
   }
 
-  private boolean reachesNobody(ClientName exchange, RouteTargets targets) {
+  private CompletableFuture<DeadLetterResult> publishAtLeastOnce(
+      Author author, ClientName exchange, Message message, Set<String> cycles, Set<String> owed) {
+    RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
+    boolean loops = removeQueues(targets, queue -> returnsTo(cycles, queue));
+    if (!owed.isEmpty()) {
+      var _ = removeQueues(targets, queue -> !owed.contains(queue));
+      if (targets.queues().isEmpty() && targets.notified().isEmpty()) {
+        return completedFuture(DeadLetterResult.FORWARDED); // They were deleted or unbound.
+      }
+      targets.transientQueues().clear();
+      targets.urlTopics().clear();
+    } else if (reachesNoQueue(exchange, targets)) {
+      return hasSubscriber(exchange, message, targets)
+          .thenCompose(
+              subscribed -> {
+                if (!subscribed) {
+                  throw loops
+                      ? loop()
+                      : new GatewayException(
+                          GatewayException.Kind.INVALID, "the exchange routes them to no queue");
+                }
+                return dispatch(author, exchange, message, targets)
+                    .thenApply(_ -> DeadLetterResult.FORWARDED);
+              });
+    }
+    return dispatch(author, exchange, message, targets)
+        .thenApply(
+            _ -> {
+              owed.clear();
+              targets.refusals().stream()
+                  .filter(this::mayAcceptLater)
+                  .forEach(each -> owed.add(each.queue()));
+              if (!owed.isEmpty()) {
+                throw new GatewayException(
+                    GatewayException.Kind.FULL, "a queue of the exchange is full");
+              }
+              return DeadLetterResult.FORWARDED;
+            });
+  }
+
+  private CompletableFuture<Boolean> dispatch(
+      Author author, ClientName exchange, Message message, RouteTargets targets) {
+    return node.dispatcher()
+        .forwardDeadLetter(exchange.virtualHost(), message, targets)
+        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)));
+  }
+
+  /** False for a full queue that passes what it rejects to its own target. */
+  private boolean mayAcceptLater(RouteTargets.Refusal refusal) {
+    Queue queue = node.broker().queueLookup().byName(refusal.queue());
+    return refusal.reason() == RoutingDropReason.QUEUE_FULL
+        && queue != null
+        && queue.getSettings().getOverflow() == OverflowPolicy.OVERFLOW_POLICY_REJECT;
+  }
+
+  private CompletableFuture<Boolean> hasSubscriber(
+      ClientName exchange, Message message, RouteTargets targets) {
+    var topic =
+        node.broker()
+            .view()
+            .topic(ResourceNames.exchangeTopic(exchange.virtualHost(), TopicSession.EXCHANGE));
+    return topic == null || !reachesSessions(targets)
+        ? completedFuture(false)
+        : subscribers.isSubscribed(topic, message.routingKey());
+  }
+
+  /** Returns true if it has removed any. */
+  private static boolean removeQueues(RouteTargets targets, Predicate<String> test) {
+    boolean bound = targets.queues().keySet().removeIf(test);
+    return targets.notified().removeIf(each -> test.test(each.queue())) || bound;
+  }
+
+  private static boolean reachesSessions(RouteTargets targets) {
+    return targets.hasReaders() || targets.sessionTopic() != null;
+  }
+
+  private static GatewayException loop() {
+    return new GatewayException(
+        GatewayException.Kind.INVALID, "they would return to a queue that has dead-lettered them");
+  }
+
+  private boolean reachesNoQueue(ClientName exchange, RouteTargets targets) {
     var topic =
         node.broker()
             .view()
             .topic(ResourceNames.exchangeTopic(exchange.virtualHost(), exchange.name()));
     return targets.isEmpty()
         && targets.refusals().isEmpty()
-        && !targets.hasReaders()
-        && targets.sessionTopic() == null
         && (topic == null
             || node.broker().queueLookup().ofTopic(topic.topicId()).stream()
                 .allMatch(Queue::getInternal));

@@ -74,6 +74,9 @@ final class DeadRows {
 
   /** Deletes the dead letters that have been kept long enough, and returns their number. */
   long expire(QueueStep step) {
+    if (step.rules().settings().getKeepUnroutable() && step.rules().hasDeadLetterTarget()) {
+      return 0;
+    }
     long before = count();
     long nowMillis = step.nowMillis();
     if (sweepOffset == NO_SWEEP && count() > 0 && nowMillis >= nextSweepMillis()) {
