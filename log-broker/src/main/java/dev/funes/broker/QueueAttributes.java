@@ -19,7 +19,14 @@ public final class QueueAttributes {
   /** An ordered queue whose name ends with this is a FIFO queue in SQS. */
   public static final String FIFO_SUFFIX = ".fifo";
 
+  /** Changes with each purge of a FIFO queue. It is part of the stored deduplication ids. */
+  public static final String LAST_PURGE = "sqs.LastPurge";
+
   private QueueAttributes() {}
+
+  public static boolean isFifo(Queue queue) {
+    return queue.getSettings().getOrderedByKey() && queue.getName().endsWith(FIFO_SUFFIX);
+  }
 
   public static boolean isDeclared(Queue queue) {
     return queue.containsAttributes(DECLARED_NAME);

@@ -300,7 +300,15 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<PurgeQueueResponse> purge(
       RequestContext context, PurgeQueueRequest request) {
     return layout(request.getQueue(), 0, IntStream.empty())
-        .thenCompose(layout -> node.changes.purge(layout, request));
+        .thenCompose(
+            layout ->
+                node.changes
+                    .purge(layout, request)
+                    .thenCompose(
+                        purged ->
+                            node.definitions
+                                .resetDeduplication(layout.queue())
+                                .thenApply(_ -> purged)));
   }
 
   @Override

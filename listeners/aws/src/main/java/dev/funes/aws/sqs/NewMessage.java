@@ -11,6 +11,7 @@ import dev.funes.aws.message.AwsHeaders;
 import dev.funes.aws.message.FifoIds;
 import dev.funes.aws.message.MessageAttribute;
 import dev.funes.aws.message.MessageAttributes;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.PublishResult;
 import dev.funes.record.Header;
@@ -102,7 +103,7 @@ final class NewMessage {
               MessageHeaders.DEDUP_ID,
               "sqs "
                   + queue.id()
-                  + queue.stored(SqsQueue.PURGE).orElse("")
+                  + queue.definition().getAttributesOrDefault(QueueAttributes.LAST_PURGE, "")
                   + " "
                   + scope
                   + " "

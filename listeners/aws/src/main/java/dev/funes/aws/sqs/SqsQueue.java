@@ -19,9 +19,6 @@ record SqsQueue(Queue definition) {
   static final String STORED_PREFIX = "sqs.";
   static final String MODIFIED = "LastModifiedTimestamp";
 
-  /** Changes with each purge of a FIFO queue. It is part of the stored deduplication ids. */
-  static final String PURGE = "LastPurge";
-
   /** The ARN in the RedrivePolicy as it was given, with its region and account. */
   static final String TARGET_ARN = "DeadLetterTargetArn";
 
@@ -67,7 +64,7 @@ record SqsQueue(Queue definition) {
   }
 
   boolean isFifo() {
-    return definition.getSettings().getOrderedByKey() && resource().endsWith(FIFO_SUFFIX);
+    return QueueAttributes.isFifo(definition);
   }
 
   int visibilitySeconds() {

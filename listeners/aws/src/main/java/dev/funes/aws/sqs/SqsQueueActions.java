@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -245,18 +244,6 @@ final class SqsQueueActions {
                             .setQueue(queue.resource())
                             .setIncludeLeased(true)
                             .build())
-                    .thenCompose(_ -> forgetDeduplicationIds(call, queue)));
-  }
-
-  private static CompletableFuture<ActionResult> forgetDeduplicationIds(
-      AwsCall call, SqsQueue queue) {
-    String mark = "/" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
-    return queue.isFifo()
-        ? alter(
-            call,
-            queue,
-            AlterQueueRequest.newBuilder()
-                .putAttributes(SqsQueue.STORED_PREFIX + SqsQueue.PURGE, mark))
-        : completedFuture(ActionResult.none());
+                    .thenApply(_ -> ActionResult.none()));
   }
 }

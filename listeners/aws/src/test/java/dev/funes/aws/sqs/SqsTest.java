@@ -102,6 +102,18 @@ class SqsTest {
   }
 
   @Test
+  void aChangeOfTheDelayAppliesOnlyToLaterMessages() {
+    String url = sqs.queue();
+    sqs.send(url, "first", "second");
+    sqs.set(url, "DelaySeconds", "600");
+    sqs.send(url, "delayed");
+    sqs.set(url, "DelaySeconds", "0");
+    sqs.send(url, "last");
+
+    assertThat(bodies(sqs.poll(url, 10))).containsExactly("first", "second", "last");
+  }
+
+  @Test
   void aMessageOverridesTheDelayOfItsQueueAndPurgeRemovesEverything() {
     String url = sqs.queue("DelaySeconds", "900");
     sqs.send(url, "later");

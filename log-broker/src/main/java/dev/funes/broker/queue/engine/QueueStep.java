@@ -51,6 +51,8 @@ final class QueueStep {
   private long wakeMillis = NO_WAKE;
   private boolean unfinished;
   private boolean waitingConsumer;
+  private boolean startingConsumer;
+  private long creditSinceMillis = RecordRules.NEVER;
   private boolean progressWriteRequired;
 
   QueueStep(Inputs inputs, RecordRules rules, RowDraft rows, List<QueueCall<?>> responding) {
@@ -83,6 +85,21 @@ final class QueueStep {
 
   void setWaitingConsumer(boolean waiting) {
     waitingConsumer = waiting;
+  }
+
+  /** Since when a consumer has had unused credit without interruption; NEVER if none has any. */
+  long creditSinceMillis() {
+    return creditSinceMillis;
+  }
+
+  /** True if a consumer has subscribed, and is about to ask for records. */
+  boolean hasStartingConsumer() {
+    return startingConsumer;
+  }
+
+  void setCredit(long sinceMillis, boolean starting) {
+    creditSinceMillis = sinceMillis;
+    startingConsumer = starting;
   }
 
   void beginPhase() {

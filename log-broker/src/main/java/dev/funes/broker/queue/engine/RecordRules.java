@@ -3,6 +3,8 @@ package dev.funes.broker.queue.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.InternalNames;
+import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.QueueDelays;
 import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
@@ -22,7 +24,7 @@ final class RecordRules {
   static final long DELAY_MILLIS_MAX = QueueTimeLimits.DELAY_MILLIS_MAX;
   static final long NEVER = Long.MAX_VALUE;
 
-  /** How long a record with a time to live of 0 may take to reach a waiting consumer. */
+  /** How long a record with a shorter time to live may take to reach a waiting consumer. */
   static final long IMMEDIATE_MILLIS = 10_000;
 
   /** With fair priorities, the higher ones form the upper of two levels. */
@@ -57,6 +59,11 @@ final class RecordRules {
   /** True if the queue routes the records of an exchange. Its filter skips those already routed. */
   boolean isRouter() {
     return isRouter;
+  }
+
+  /** True if the queue has the rules of RabbitMQ's quorum queues for requeues and consumers. */
+  boolean isQuorum() {
+    return queue.containsAttributes(QueueAttributes.QUORUM);
   }
 
   boolean hasFilter() {
@@ -121,8 +128,11 @@ final class RecordRules {
 
   boolean keepsDeadLetters(DeadLetterReason reason) {
     DeadLetterPolicy policy = settings.getDeadLetters();
-    return policy.getAction() != DeadLetterPolicy.Action.DISCARD
-        && !(policy.getDiscardExpired() && reason == DeadLetterReason.DEAD_LETTER_REASON_EXPIRED);
+    if (policy.getAction() == DeadLetterPolicy.Action.DISCARD) {
+      return settings.getKeepAtDeliveryLimit()
+          && reason == DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT;
+    }
+    return !(policy.getDiscardExpired() && reason == DeadLetterReason.DEAD_LETTER_REASON_EXPIRED);
   }
 
   boolean hasDeadLetterTarget() {
@@ -136,15 +146,18 @@ final class RecordRules {
     if (isRouter) {
       return RecordExpiry.NEVER;
     }
-    boolean immediate = number(record, MessageHeaders.EXPIRATION, NEVER) == 0;
-    long expires =
-        plus(number(record, MessageHeaders.EXPIRES_AT, NEVER), immediate ? IMMEDIATE_MILLIS : 0);
+    long own = number(record, MessageHeaders.EXPIRATION, NEVER);
+    long expiresAt = number(record, MessageHeaders.EXPIRES_AT, NEVER);
+    long awaited = plus(expiresAt, own < 0 ? 0 : Math.max(0, IMMEDIATE_MILLIS - own));
+    long expires = own == 0 ? awaited : expiresAt;
     long ttl = settings.getTtlMillis();
     if (ttl >= 0 && record.timestampMillis() >= 0) {
       long from = Math.max(record.timestampMillis(), deliverAtMillis(record));
       expires = Math.min(expires, plus(from, ttl == 0 ? IMMEDIATE_MILLIS : ttl));
+      awaited = Math.min(awaited, plus(from, Math.max(ttl, IMMEDIATE_MILLIS)));
     }
-    return new RecordExpiry(expires, immediate || ttl == 0);
+    // A record that waits for its key does not wait for a commit.
+    return new RecordExpiry(expires, key(record) == 0 ? awaited : expires, own == 0 || ttl == 0);
   }
 
   /** Returns 0 for a record without a delay. A router delays only scheduled records. */
@@ -152,8 +165,8 @@ final class RecordRules {
     if (isRouter && !MessageHeaders.isScheduled(record.headers())) {
       return 0;
     }
-    long delay = settings.getDelayMillis();
     long stamped = record.timestampMillis();
+    long delay = QueueDelays.at(queue, stamped);
     boolean applies = delay > 0 && stamped >= 0 && stamped <= NEVER - delay;
     return number(record, MessageHeaders.DELIVER_AT, applies ? stamped + delay : 0);
   }
