@@ -5,6 +5,8 @@ public enum Disposition {
   ACK,
   /** The queue delivers the message again. */
   REQUEUE,
+  /** Like REQUEUE, for a client that is leaving, so the message keeps its place in any queue. */
+  ABANDON,
   /** The message becomes a dead letter. */
   REJECT,
   /** The message was not sent to the client, so this delivery does not count. */

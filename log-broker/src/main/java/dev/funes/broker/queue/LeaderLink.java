@@ -142,6 +142,7 @@ final class LeaderLink {
         .setKind(kind)
         .setSubscribed(holder.isSubscribed())
         .setSubscribedMillis(holder.openedMillis())
+        .setPriority(holder.open().getPriority())
         .setExclusive(
             holder.isSubscribed()
                 && holder.open().getExclusive()

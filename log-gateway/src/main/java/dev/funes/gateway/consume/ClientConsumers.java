@@ -81,6 +81,7 @@ public final class ClientConsumers {
         switch (disposition) {
           case ACK -> Settlement.Action.ACK;
           case REQUEUE -> Settlement.Action.NACK;
+          case ABANDON -> Settlement.Action.EXPIRE;
           case REJECT -> Settlement.Action.REJECT;
           case RETURN -> Settlement.Action.RETURN;
         };

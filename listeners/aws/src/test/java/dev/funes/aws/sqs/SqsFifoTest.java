@@ -5,6 +5,7 @@ import static dev.funes.aws.sqs.Sqs.error;
 import static dev.funes.aws.sqs.Sqs.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
@@ -140,6 +141,31 @@ class SqsFifoTest {
     sqs.sendInGroups(url, "a1", "a1", "a2");
 
     assertThat(Sqs.bodies(sqs.receive(url, 2))).containsExactly("a1", "a2");
+  }
+
+  @Test
+  void aPurgeThroughAnotherInterfaceForgetsThemToo() {
+    String url = sqs.queue("FifoQueue", "true");
+    sqs.sendInGroups(url, "a1");
+    try (Admin admin =
+        Admin.open(ClientConfig.builder().servers(node.cluster().addresses()).build())) {
+      admin.queues().purge(url.substring(url.lastIndexOf('/') + 1));
+    }
+
+    sqs.sendInGroups(url, "a1", "a2");
+
+    assertThat(Sqs.bodies(sqs.poll(url, 10))).containsExactly("a1", "a2");
+  }
+
+  @Test
+  void aFailingGroupDoesNotStarveAnother() {
+    String url = sqs.queue("FifoQueue", "true");
+    sqs.sendInGroups(url, "a1", "a2", "b1");
+
+    sqs.hide(url, sqs.poll(url, 1).getFirst(), 0);
+
+    assertThat(bodies(sqs.poll(url, 1))).containsExactly("b1");
+    assertThat(bodies(sqs.poll(url, 1))).containsExactly("a1");
   }
 
   @Test

@@ -7,6 +7,8 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ final class LeaseHolders {
   }
 
   private final RowDraft rows;
+  private final Supplier<Stream<String>> leasing;
   private final Map<String, Holder> holders = new TreeMap<>();
   private final NavigableSet<SubscribedHolder> subscribers =
       new TreeSet<>(SubscribedHolder.PRECEDENCE);
@@ -36,7 +39,12 @@ final class LeaseHolders {
   /** No holder times out earlier. */
   private long timeoutMillis = Long.MAX_VALUE;
 
-  LeaseHolders(RowDraft rows, long nowMillis, long elapsedMillis) {
+  /**
+   * @param leasing gives the holders that have leases
+   */
+  LeaseHolders(
+      RowDraft rows, Supplier<Stream<String>> leasing, long nowMillis, long elapsedMillis) {
+    this.leasing = leasing;
     this.rows = rows;
     this.usedMillis = nowMillis;
     byte[] row = rows.get(RowKeys.soleConsumer());
@@ -65,6 +73,11 @@ final class LeaseHolders {
   boolean isCurrent(String name, long epoch) {
     Holder holder = holders.get(name);
     return holder == null || epoch > holder.epoch || (epoch == holder.epoch && !holder.left);
+  }
+
+  boolean isSubscribed(String name) {
+    Holder holder = holders.get(name);
+    return holder != null && holder.subscriber != null;
   }
 
   boolean contains(String name) {
@@ -101,7 +114,12 @@ final class LeaseHolders {
     }
     long sinceMillis = before == null ? renewal.getSubscribedMillis() : before.sinceMillis();
     subscribe(
-        holder, new SubscribedHolder(renewal.getHolder(), sinceMillis, renewal.getExclusive()));
+        holder,
+        new SubscribedHolder(
+            renewal.getHolder(),
+            sinceMillis,
+            renewal.getExclusive(),
+            step.rules().isQuorum() ? renewal.getPriority() : 0));
     return true;
   }
 
@@ -117,10 +135,16 @@ final class LeaseHolders {
     return true;
   }
 
-  /** True unless another holder is the exclusive or single active consumer. */
+  /**
+   * True unless another holder is the exclusive or single active consumer. One that has taken over
+   * by its priority waits until the previous one has settled its records.
+   */
   boolean mayLease(RecordRules rules, String name) {
     SubscribedHolder sole = sole(rules);
-    return sole == null || sole.holder().equals(name);
+    return sole == null
+        || (sole.holder().equals(name)
+            && !(rules.isQuorum()
+                && leasing.get().anyMatch(other -> !other.equals(name) && isSubscribed(other))));
   }
 
   /**
@@ -153,10 +177,10 @@ final class LeaseHolders {
     SubscribedHolder sole = sole(step.rules());
     if (sole == null && stored != null) {
       rows.delete(RowKeys.soleConsumer());
-    } else if (sole != null && !sole.equals(stored)) {
+    } else if (sole != null && !sole.stored().equals(stored)) {
       rows.put(RowKeys.soleConsumer(), RowValues.of(sole));
     }
-    stored = sole;
+    stored = sole == null ? null : sole.stored();
   }
 
   private @Nullable SubscribedHolder sole(RecordRules rules) {

@@ -92,6 +92,12 @@ final class LeaseWaiters {
     return spare.total(step) + outrankedCredit;
   }
 
+  /** True if a consumer would take another record. Call it after {@link #serve}. */
+  boolean hasCredit(QueueStep step) {
+    return spareCredit(step) > 0
+        || calls.stream().anyMatch(call -> call.credit() > 0 && mayLease(step, call));
+  }
+
   /** Leases records, and responds to the calls that got some or have waited long enough. */
   void serve(QueueStep step) {
     demand = TailDemand.NONE;

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the next record of one priority level: the first eligible one of the window, or else one
- * that is due, or else the first unread one. On the way it removes records that are lost or
- * expired. A queue without priorities has only level 0. Not thread-safe.
+ * that is due, or else the first unread one. One that was requeued at the back follows those before
+ * its place. On the way it removes records that are lost or expired. A queue without priorities has
+ * only level 0. Not thread-safe.
  */
 final class LevelCursor {
   /** The offset that is returned if the level has no such record. */
@@ -42,7 +43,7 @@ final class LevelCursor {
     var _ = unread.search(step);
   }
 
-  /** Returns the offset of the record that can be leased. */
+  /** Returns the {@linkplain UnsettledRange#place place} of the record that can be leased. */
   long leasable(QueueStep step) {
     UnsettledRange range = inWindow(step);
     // Without a budget, the window may have an eligible record that was not checked.
@@ -53,13 +54,13 @@ final class LevelCursor {
         && state.window().capacity(step) > 0) {
       range = unread.head();
     }
-    return range == null ? NONE : range.from();
+    return range == null ? NONE : range.place();
   }
 
-  /** True if the first record has been delivered before. */
+  /** True if the first record has been delivered before, and returned to the front. */
   boolean isRequeued() {
     UnsettledRange range = state.window().firstEligible(level);
-    return range != null && range.deliveries() > 0;
+    return range != null && range.deliveries() > 0 && !range.isBehind();
   }
 
   /**
@@ -91,7 +92,7 @@ final class LevelCursor {
       return 0;
     }
     range = range == null ? unread.head() : range;
-    return range == null ? NONE : range.from();
+    return range == null ? NONE : range.place();
   }
 
   /** Removes and returns the record that {@link #oldest} found. */
@@ -120,6 +121,7 @@ final class LevelCursor {
     while (true) {
       state.blocked().unblock(window);
       admitDue(step);
+      admitFromBack(step);
       UnsettledRange range = window.firstEligible(level);
       if (range == null) {
         return null;
@@ -143,12 +145,35 @@ final class LevelCursor {
         return range;
       }
       if (!checkedExpiry.hasPassed(step, range.deliveries())) {
-        step.wakeAt(checkedExpiry.millis());
+        step.wakeAt(checkedExpiry.deadlineMillis(step, range.deliveries()));
         return range;
       }
       state.deadLetter(
           step, window.extractFirst(range, 1), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
     }
+  }
+
+  /** Advances the first range at the back if no record that can be leased is before its place. */
+  private void admitFromBack(QueueStep step) {
+    UnsettledWindow window = state.window();
+    UnsettledRange back = window.firstBehind(level);
+    if (back == null) {
+      return;
+    }
+    UnsettledRange front = window.firstEligible(level);
+    if (front != null ? front.from() >= back.place() : !hasRecordBefore(step, back.place())) {
+      window.advance(back);
+    }
+  }
+
+  /** Also true if the budget ends before that is known. */
+  private boolean hasRecordBefore(QueueStep step, long offset) {
+    boolean found = unread.position(step) < offset && unread.searchPastBlocked(step);
+    if (state.window().capacity(step) == 0) {
+      return false;
+    }
+    return state.waiting().hasDue(level)
+        || (unread.position(step) < offset && (found || !step.hasBudget()));
   }
 
   /**

@@ -301,7 +301,7 @@ final class QueuePartitionState {
       } else if (range.holder().equals(SettleCall.TRANSFER_HOLDER)) {
         window.add(ended.returned());
       } else {
-        retry(step, ended.expired(), 0);
+        retry(step, RequeueOrder.expired(step, this, ended), 0);
       }
     }
     waiting.advance(step);

@@ -22,6 +22,7 @@ final class QueueStateMachine {
 
   private final RowDraft rows;
   private final LeaseHolders holders;
+  private final CreditHistory credits = new CreditHistory();
   private final LeaseWaiters waiters = new LeaseWaiters(this);
   private final NavigableMap<Integer, QueuePartitionState> partitions = new TreeMap<>();
 
@@ -38,7 +39,14 @@ final class QueueStateMachine {
       Queue queue, ValueDecoder decoder, StoredRows stored, long nowMillis, long elapsedMillis) {
     this.rules = new RecordRules(queue, decoder);
     this.rows = new RowDraft(stored);
-    this.holders = new LeaseHolders(rows, nowMillis, elapsedMillis);
+    this.holders =
+        new LeaseHolders(
+            rows,
+            () ->
+                partitions.values().stream()
+                    .flatMap(state -> state.window().leasedByHolder().keySet().stream()),
+            nowMillis,
+            elapsedMillis);
   }
 
   RecordRules rules() {
@@ -47,6 +55,10 @@ final class QueueStateMachine {
 
   LeaseHolders holders() {
     return holders;
+  }
+
+  CreditHistory credits() {
+    return credits;
   }
 
   LeaseWaiters waiters() {
@@ -127,6 +139,7 @@ final class QueueStateMachine {
     List<QueuePartitionState> inTurn = inTurn();
     long credit = waiters.prune(step);
     step.setWaitingConsumer(credit > 0);
+    credits.update(step, holders, credit > 0);
     for (QueuePartitionState state : inTurn) {
       if (!state.rewind().isClearing()) {
         state.advanceTime(step);
@@ -135,7 +148,9 @@ final class QueueStateMachine {
     }
 
     step.beginPhase();
+    waiters.calls().forEach(call -> credits.called(call.holder()));
     waiters.serve(step);
+    credits.update(step, holders, waiters.hasCredit(step));
     if (!responding.isEmpty() || credit > 0) {
       long spare = waiters.spareCredit(step);
       step.setWaitingConsumer(spare > 0 || (credit > 0 && step.isUnfinished()));

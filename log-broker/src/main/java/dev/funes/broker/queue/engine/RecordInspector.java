@@ -49,7 +49,7 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
     if (range != null) {
       return range.state() == UnsettledRange.State.LEASED
           ? leased(range)
-          : queued(record, range, range.millis());
+          : queued(record, range, range.isBehind() ? 0 : range.millis());
     }
     if (partition.waiting().contains(offset)) {
       WaitingRow row = partition.waiting().scan(offset, offset + 1, 1).getFirst();

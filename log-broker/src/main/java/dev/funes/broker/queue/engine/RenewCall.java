@@ -23,7 +23,7 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
   boolean run(QueueStateMachine machine, QueueStep step) {
     while (releasing != null || results.size() < renewals.size()) {
       if (releasing == null) {
-        results.add(renew(machine.holders(), step, renewals.get(results.size())));
+        results.add(renew(machine, step, renewals.get(results.size())));
       } else if (release(machine, step, releasing)) {
         releasing = null;
       } else {
@@ -41,7 +41,8 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
   }
 
   private RenewHoldersResponse.Result renew(
-      LeaseHolders holders, QueueStep step, HolderRenewal renewal) {
+      QueueStateMachine machine, QueueStep step, HolderRenewal renewal) {
+    LeaseHolders holders = machine.holders();
     if (renewal.getKind() == HolderRenewal.Kind.LEAVE) {
       if (!holders.leave(step, renewal)) {
         return RenewHoldersResponse.Result.FENCED;
@@ -57,6 +58,11 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
         && holders.attach(step, renewal)
         && !renewal.getKeepsLeases()) {
       releasing = renewal;
+    }
+    if (renewal.getKind() == HolderRenewal.Kind.ATTACH
+        && renewal.getSubscribed()
+        && !holders.isSubscribed(renewal.getHolder())) {
+      machine.credits().subscribed(step, renewal.getHolder());
     }
     return holders.keep(step, renewal)
         ? RenewHoldersResponse.Result.RENEWED

@@ -82,7 +82,8 @@ final class SettleCall extends QueueCall<SettleResponse> {
       QueueStep step, QueuePartitionState state, UnsettledRange range, Settlement settlement) {
     switch (settlement.getAction()) {
       case ACK -> state.countAcked(range.size());
-      case NACK -> state.retry(step, range.released(), settlement.getMillis());
+      case NACK ->
+          state.retry(step, RequeueOrder.nacked(step, state, range), settlement.getMillis());
       case REJECT ->
           state.deadLetter(
               step, range, DeadLetterReason.DEAD_LETTER_REASON_REJECTED, settlement.getReason());
@@ -92,7 +93,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
               .add(
                   range.extended(
                       step.nowMillis() + step.rules().leaseMillis(settlement.getMillis())));
-      case EXPIRE -> state.retry(step, range.expired(), 0);
+      case EXPIRE -> state.retry(step, RequeueOrder.expired(step, state, range), 0);
       case RETURN -> state.window().add(range.returned());
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> state.window().add(range);
     }

@@ -52,11 +52,24 @@ final class UnreadCursor {
     for (Checked first = check(step); first != null; first = check(step)) {
       boolean blocked = state.window().keys().contains(first.range().key());
       if (!blocked || !passBlocked(step, first.range().key())) {
-        step.wakeAt(first.expiry().millis());
+        step.wakeAt(first.expiry().deadlineMillis(step, 0));
         return !blocked;
       }
     }
     return false;
+  }
+
+  /**
+   * Like {@link #search}, on behalf of a consumer that would otherwise get a failed record again.
+   */
+  boolean searchPastBlocked(QueueStep step) {
+    boolean before = demand;
+    demand = true;
+    try {
+      return search(step);
+    } finally {
+      demand = before;
+    }
   }
 
   /** Moves the next record into the window. Returns its size, or -1 if that is not possible. */
@@ -179,7 +192,7 @@ final class UnreadCursor {
     return true;
   }
 
-  private long position(QueueStep step) {
+  long position(QueueStep step) {
     return step.rules().hasPriorities() ? state.priorities().spans().first(level) : state.next();
   }
 

@@ -5,7 +5,7 @@ package dev.funes.broker.queue.engine;
  *
  * @param to the offset after the last record
  * @param deliveries how often the records have been leased
- * @param millis when the lease or the delay ends
+ * @param millis when the lease or the delay ends. For a ready range, see {@link #behind}
  * @param leaseId 0 without a lease. A range keeps the id when its lease expires, so that a late
  *     settlement counts
  * @param holder empty if only the deadline ends the lease
@@ -80,6 +80,27 @@ record UnsettledRange(
   UnsettledRange returned() {
     return new UnsettledRange(
         from, to, State.READY, deliveries - 1, 0, 0, "", key, redriven, traits);
+  }
+
+  /**
+   * Returns this ready range at the back of the queue. The offset is stored in {@link #millis},
+   * which is 0 at the front.
+   *
+   * @param offset the records before it go first
+   * @param id a lease id, which orders the ranges with the same offset
+   */
+  UnsettledRange behind(long offset, long id) {
+    return new UnsettledRange(
+        from, to, state, deliveries, offset, id, holder, key, redriven, traits);
+  }
+
+  boolean isBehind() {
+    return state == State.READY && millis > 0;
+  }
+
+  /** The offset at which the range stands in the order of the queue. */
+  long place() {
+    return isBehind() ? millis : from;
   }
 
   UnsettledRange delayed(long dueMillis) {

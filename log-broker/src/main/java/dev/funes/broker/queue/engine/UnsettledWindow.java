@@ -32,6 +32,11 @@ final class UnsettledWindow {
   private static final Comparator<UnsettledRange> BY_TIME =
       Comparator.comparingLong(UnsettledRange::millis).thenComparingLong(UnsettledRange::to);
 
+  private static final Comparator<UnsettledRange> BY_PLACE =
+      Comparator.comparingLong(UnsettledRange::place)
+          .thenComparingLong(UnsettledRange::leaseId)
+          .thenComparingLong(UnsettledRange::to);
+
   private final RowDraft rows;
   private final int partition;
   private final LongConsumer onKeyRemoved;
@@ -42,6 +47,9 @@ final class UnsettledWindow {
   /** The ready ranges that no other record of their key blocks, by priority level and end. */
   private final NavigableMap<Integer, NavigableMap<Long, UnsettledRange>> eligible =
       new TreeMap<>();
+
+  /** The ranges that would be eligible if they did not wait at the back, by priority level. */
+  private final NavigableMap<Integer, NavigableSet<UnsettledRange>> behind = new TreeMap<>();
 
   /** The leased and delayed ranges. */
   private final NavigableSet<UnsettledRange> timed = new TreeSet<>(BY_TIME);
@@ -122,10 +130,22 @@ final class UnsettledWindow {
     return ofLevel == null ? null : ofLevel.firstEntry().getValue();
   }
 
-  /** Returns the next lower priority level with an eligible range, or else 0. */
+  @Nullable UnsettledRange firstBehind(int level) {
+    NavigableSet<UnsettledRange> ofLevel = behind.get(level);
+    return ofLevel == null ? null : ofLevel.first();
+  }
+
+  /** Makes a range from the back eligible, until it or its key changes. No row records that. */
+  void advance(UnsettledRange range) {
+    updateEligible(range, -1);
+    eligible.computeIfAbsent(range.traits().level(), _ -> new TreeMap<>()).put(range.to(), range);
+  }
+
+  /** Returns the next lower priority level with an eligible range or one at the back, or else 0. */
   int levelBelow(int level) {
-    Integer lower = eligible.lowerKey(level);
-    return lower == null ? 0 : lower;
+    Integer front = eligible.lowerKey(level);
+    Integer back = behind.lowerKey(level);
+    return Math.max(front == null ? 0 : front, back == null ? 0 : back);
   }
 
   /** The leased or delayed range whose time ends first. */
@@ -227,13 +247,25 @@ final class UnsettledWindow {
   }
 
   private void updateEligible(@Nullable UnsettledRange range, int sign) {
-    if (range != null) {
-      int level = range.traits().level();
-      Map<Long, UnsettledRange> ofLevel = eligible.computeIfAbsent(level, _ -> new TreeMap<>());
-      update(ofLevel, range, sign);
-      if (ofLevel.isEmpty()) {
-        eligible.remove(level);
+    if (range == null) {
+      return;
+    }
+    int level = range.traits().level();
+    if (range.isBehind()) {
+      NavigableSet<UnsettledRange> back =
+          behind.computeIfAbsent(level, _ -> new TreeSet<>(BY_PLACE));
+      boolean isAtBack = sign > 0 ? back.add(range) : back.remove(range);
+      if (back.isEmpty()) {
+        behind.remove(level);
       }
+      if (isAtBack) {
+        return;
+      }
+    }
+    Map<Long, UnsettledRange> ofLevel = eligible.computeIfAbsent(level, _ -> new TreeMap<>());
+    update(ofLevel, range, sign);
+    if (ofLevel.isEmpty()) {
+      eligible.remove(level);
     }
   }
 

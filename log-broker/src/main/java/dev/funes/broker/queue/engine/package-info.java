@@ -16,12 +16,12 @@
  *       BacklogCall}, {@code DescribeCall}, {@code PartitionReadCall}, {@code PeekCall}, {@code
  *       InspectCall}, {@code DeadLettersCall}.
  *   <li><b>Consumers:</b> {@code LeaseHolders}, {@code SubscribedHolder}, {@code LeaseWaiters},
- *       {@code LeaseGrant}, {@code SpareCredit}.
+ *       {@code LeaseGrant}, {@code SpareCredit}, {@code CreditHistory}.
  *   <li><b>A partition's state:</b> {@code QueuePartitionState}, {@code QueueProgress}, {@code
  *       UnsettledWindow}, {@code UnsettledRange}, {@code PurgedTail}, {@code QueuePartitionRewind}.
  *   <li><b>Choosing the next record:</b> {@code LeaseCursor}, {@code LevelCursor}, {@code
- *       UnreadCursor}, {@code KeyOrder}, {@code KeyBatches}, {@code PriorityScan}, {@code
- *       PriorityBacklog}, {@code LevelSpans}.
+ *       UnreadCursor}, {@code KeyOrder}, {@code KeyBatches}, {@code RequeueOrder}, {@code
+ *       PriorityScan}, {@code PriorityBacklog}, {@code LevelSpans}.
  *   <li><b>Rules and limits:</b> {@code RecordRules}, {@code RecordTraits}, {@code RecordExpiry},
  *       {@code QueueFilterCheck}, {@code BacklogCounter}, {@code UnreadDelays}, {@code DropReason}.
  *   <li><b>Reading the log:</b> {@code QueuePartitionLog}, {@code ReplicaLog}, {@code ChunkCache},

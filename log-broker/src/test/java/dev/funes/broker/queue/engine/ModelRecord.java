@@ -19,6 +19,9 @@ final class ModelRecord {
   long notBeforeMillis;
   long expiresMillis = Long.MAX_VALUE;
 
+  /** Replaces {@link #expiresMillis} for a first delivery, which a consumer may have waited for. */
+  long awaitedMillis = Long.MAX_VALUE;
+
   /** The latest delivery, its holder, and until when no other may follow. */
   Delivery delivery;
 

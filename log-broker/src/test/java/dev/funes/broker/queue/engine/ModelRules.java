@@ -17,7 +17,7 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
     if (!model.maybeRedriven) {
       assertThat(test.now)
           .isGreaterThanOrEqualTo(model.notBeforeMillis)
-          .isLessThan(model.expiresMillis);
+          .isLessThan(delivery.getDeliveryCount() == 1 ? model.awaitedMillis : model.expiresMillis);
     }
     if (model.delivery != null) {
       assertThat(delivery.getReceipt().getLeaseId())

@@ -2,6 +2,8 @@ package dev.funes.broker.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.QueueAttributes;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.QueueSettings;
@@ -84,6 +86,11 @@ final class QueueStateMachineModelTest {
                     .setTtlMillis(chance(4) ? 4_000 * random.nextInt(3) : -1)
                     .setLengthMax(chance(4) ? 10 : -1)
                     .setFilter(chance(15) ? "key != 'k0'" : ""));
+    test.featureLevel = chance(4) ? test.featureLevel : FeatureLevel.SUPPORTED;
+    if (kind >= 2 && chance(2)) {
+      test.queue = test.queue.toBuilder().putAttributes(QueueAttributes.QUORUM, "true").build();
+      test.reload();
+    }
     batches = kind == 0;
     rules = new ModelRules(test, records, batches);
     AtomicLong nanos = new AtomicLong();
@@ -216,6 +223,10 @@ final class QueueStateMachineModelTest {
     model.notBeforeMillis = deliverAt;
     model.expiresMillis =
         ttl < 0 ? expiresAt : Math.min(expiresAt, Math.max(test.now, deliverAt) + ttl);
+    model.awaitedMillis =
+        ttl < 0 || (settings.getOrderedByKey() && key != null)
+            ? model.expiresMillis
+            : Math.min(expiresAt, Math.max(test.now, deliverAt) + RecordRules.IMMEDIATE_MILLIS);
     records.add(model);
     byPosition.put(position(partition, model.offset()), model);
   }
