@@ -60,6 +60,8 @@ public interface Broker {
 
   ExchangeApi exchanges();
 
+  PolicyApi policies();
+
   SessionApi sessions();
 
   SchemaApi schemas();

@@ -34,6 +34,9 @@ public interface QueueLookup {
   /** A read-only, live view of all queues by name, including internal ones. */
   NavigableMap<String, Queue> all();
 
+  /** The policies, which are already applied to the queues that the other methods return. */
+  Policies policies();
+
   /** True if a queue sends its dead letters to a queue of this name, which need not exist. */
   default boolean isDeadLetterTarget(String queue) {
     return all().values().stream()

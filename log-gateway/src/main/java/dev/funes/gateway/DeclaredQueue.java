@@ -1,11 +1,13 @@
 package dev.funes.gateway;
 
+import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.broker.exchange.DeadLetterNames.ClientName;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
@@ -16,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
@@ -28,7 +29,7 @@ import java.util.regex.Pattern;
  */
 public record DeclaredQueue(Queue queue, String virtualHost, String name, boolean isNative) {
   /** The lease of a queue that is declared without one, and the default consumer timeout. */
-  public static final long LEASE_MILLIS = TimeUnit.MINUTES.toMillis(30);
+  public static final long LEASE_MILLIS = QueueTimeLimits.DECLARED_LEASE_MILLIS;
 
   private static final String PREFIX = "gateway.";
   private static final String VIRTUAL_HOST = QueueAttributes.VIRTUAL_HOST;
@@ -161,7 +162,11 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
     if (isNative) {
       return Math.max(lease, defaultMillis);
     }
-    return lease != LEASE_MILLIS || declared(Setting.LEASE).isPresent() ? lease : defaultMillis;
+    boolean isSet =
+        lease != LEASE_MILLIS
+            || declared(Setting.LEASE).isPresent()
+            || Policies.value(queue.getPolicies(), "consumer-timeout").isPresent();
+    return isSet ? lease : defaultMillis;
   }
 
   public boolean isAutoDelete() {
@@ -170,6 +175,10 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
 
   /** The time without use after which the queue is deleted. */
   public OptionalLong expiresMillis() {
+    OptionalLong ofPolicy = Policies.expiresMillis(queue);
+    if (ofPolicy.isPresent()) {
+      return ofPolicy;
+    }
     return declared(Setting.EXPIRES).filter(text -> text.matches("[0-9]{1,18}")).stream()
         .mapToLong(Long::parseLong)
         .findFirst();
@@ -197,7 +206,8 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
       return Optional.empty();
     }
     String target = policy.getTarget();
-    return declared(Setting.DEAD_LETTER_EXCHANGE)
+    return Policies.value(queue.getPolicies(), "dead-letter-exchange")
+        .or(() -> declared(Setting.DEAD_LETTER_EXCHANGE))
         .filter(exchange -> DeadLetterNames.exchangeTarget(virtualHost, exchange).equals(target))
         .map(exchange -> new ClientName(virtualHost, exchange))
         .or(() -> Optional.of(DeadLetterNames.exchange(target, virtualHost, catalog)));

@@ -18,6 +18,8 @@ public enum CatalogKind {
   MIRROR(12),
   /** The progress of a mirror. */
   MIRROR_REPORT(13),
+  /** A policy or an operator policy. */
+  POLICY(15),
   /** The origin of a former mirror. It does not count as a use of its topic. */
   PROMOTION(14),
   /** The settings of a virtual host. */

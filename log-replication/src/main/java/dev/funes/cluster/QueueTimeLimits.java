@@ -7,6 +7,14 @@ public final class QueueTimeLimits {
   public static final long DELAY_MILLIS_MAX = Duration.ofDays(365).toMillis();
   public static final long LEASE_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
+  public static final long LEASE_MILLIS_MIN = 100;
+
+  /** The lease of a queue that a messaging client declares without a consumer timeout. */
+  public static final long DECLARED_LEASE_MILLIS = 30 * 60 * 1_000;
+
+  /** 100 years, so that adding it to a timestamp cannot overflow. */
+  public static final long TTL_MILLIS_MAX = 36_500L * 24 * 60 * 60 * 1_000;
+
   private QueueTimeLimits() {}
 
   /** An older leader would shorten a longer delay. */

@@ -15,6 +15,7 @@ import dev.funes.broker.MetricsApi;
 import dev.funes.broker.MirrorApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
+import dev.funes.broker.PolicyApi;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SecurityApi;
@@ -72,6 +73,10 @@ public final class AccessControl {
 
   public MirrorApi protect(MirrorApi mirrors) {
     return enabled ? new AuthorizedMirrors(mirrors, guard) : mirrors;
+  }
+
+  public PolicyApi protect(PolicyApi policies) {
+    return enabled ? new AuthorizedPolicies(policies, guard) : policies;
   }
 
   public TopicApi protect(TopicApi topics) {

@@ -1,10 +1,12 @@
 package dev.funes.broker.dependants;
 
+import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.dependants.Reference.Relation;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.policy.PolicySet;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +46,29 @@ public final class ReferenceGraph {
 
   private final Set<CatalogKey> removed = new HashSet<>();
 
+  private final Policies policies;
+
+  public ReferenceGraph() {
+    this(PolicySet.EMPTY);
+  }
+
+  /** The policies are applied to what is put in the graph. */
+  private ReferenceGraph(Policies policies) {
+    this.policies = policies;
+  }
+
   public static ReferenceGraph of(Catalog catalog, QueueLookup queues) {
-    ReferenceGraph graph = new ReferenceGraph();
-    queues.all().values().stream().filter(queue -> !queue.getInternal()).forEach(graph::put);
+    return of(catalog, queues, queues.policies());
+  }
+
+  /** Returns the graph as it would be under other policies. */
+  public static ReferenceGraph of(Catalog catalog, QueueLookup queues, Policies policies) {
+    ReferenceGraph graph = new ReferenceGraph(policies);
+    Predicate<Queue> mayDiffer = policies.changesSince(queues.policies());
+    queues.all().values().stream()
+        .filter(queue -> !queue.getInternal())
+        .map(queue -> mayDiffer.test(queue) ? policies.applyTo(queue) : queue)
+        .forEach(graph::add);
     catalog
         .scan(CatalogKind.EXCHANGE, "")
         .forEach(each -> graph.put(ExchangeEntries.exchange(each)));
@@ -56,11 +79,15 @@ public final class ReferenceGraph {
   }
 
   public void put(Queue queue) {
+    add(policies.applyTo(queue));
+  }
+
+  private void add(Queue queue) {
     queues.put(CatalogKind.QUEUE.key(queue.getName()), queue);
   }
 
   public void put(Exchange exchange) {
-    exchanges.put(ExchangeEntries.key(exchange), exchange);
+    exchanges.put(ExchangeEntries.key(exchange), policies.applyTo(exchange));
   }
 
   public void put(CatalogKey key, StoredBinding binding) {

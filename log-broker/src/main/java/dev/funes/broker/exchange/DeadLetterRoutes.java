@@ -1,5 +1,6 @@
 package dev.funes.broker.exchange;
 
+import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.Catalog;
@@ -37,7 +38,7 @@ public final class DeadLetterRoutes {
    * Returns an exchange's topic, and those of all exchanges that it can lead to, which need not
    * exist.
    */
-  public static Set<String> exchangesFrom(Catalog catalog, String firstTopic) {
+  public static Set<String> exchangesFrom(Catalog catalog, Policies policies, String firstTopic) {
     Set<String> visited = new LinkedHashSet<>();
     Deque<String> pending = new ArrayDeque<>(List.of(firstTopic));
     while (!pending.isEmpty()) {
@@ -45,7 +46,7 @@ public final class DeadLetterRoutes {
       CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
       if (visited.add(topic) && entry != null) {
         pending.addAll(bound(catalog, topic, Binding.DestinationType.EXCHANGE));
-        Exchange exchange = ExchangeEntries.exchange(entry);
+        Exchange exchange = policies.applyTo(ExchangeEntries.exchange(entry));
         if (exchange.hasAlternateExchange()) {
           pending.add(
               ResourceNames.exchangeTopic(
@@ -76,7 +77,7 @@ public final class DeadLetterRoutes {
 
   private boolean isRoutedFrom(String exchangeTopic) {
     return exchangeTopic.equals(target.getTopic())
-        || exchangesFrom(catalog, exchangeTopic).stream()
+        || exchangesFrom(catalog, queues.policies(), exchangeTopic).stream()
             .flatMap(topic -> bound(catalog, topic, Binding.DestinationType.QUEUE).stream())
             .anyMatch(this::reaches);
   }

@@ -9,6 +9,7 @@ import dev.funes.broker.ExchangeApi;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueLookup;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
@@ -37,14 +38,17 @@ public final class ExchangeOperations implements ExchangeApi {
   private static final int SHOWN_LENGTH_MAX = 255;
 
   private final CatalogApi catalog;
+  private final QueueLookup lookup;
   private final Authorizer authorizer;
 
   private final QueueApi queues;
 
   /** The queues must check no permissions, because no rule applies to the internal ones. */
-  public ExchangeOperations(CatalogApi catalog, Authorizer authorizer, QueueApi queues) {
+  public ExchangeOperations(
+      CatalogApi catalog, QueueLookup lookup, Authorizer authorizer, QueueApi queues) {
     this.queues = queues;
     this.catalog = catalog;
+    this.lookup = lookup;
     this.authorizer = authorizer;
   }
 
@@ -155,20 +159,27 @@ public final class ExchangeOperations implements ExchangeApi {
   private ExchangeSummary summary(
       RequestContext context, CatalogEntry entry, List<Binding> bindings) {
     return ExchangeSummary.newBuilder()
-        .setExchange(shown(authorizer, context, entry))
+        .setExchange(
+            shown(authorizer, context, lookup.policies().applyTo(ExchangeEntries.exchange(entry))))
         .setBindingCount(bindings.size())
         .build();
   }
 
   /** Reduces an exchange to the fields that a principal may see. */
   public static Exchange shown(Authorizer authorizer, RequestContext context, CatalogEntry entry) {
-    Exchange.Builder exchange =
-        ExchangeEntries.exchange(entry).toBuilder().clearAttributes().clearAlternateAuthor();
+    return shown(authorizer, context, ExchangeEntries.exchange(entry));
+  }
+
+  private static Exchange shown(Authorizer authorizer, RequestContext context, Exchange complete) {
+    Exchange.Builder exchange = complete.toBuilder().clearAttributes().clearAlternateAuthor();
     if (exchange.hasAlternateExchange()) {
       String topic =
           ResourceNames.exchangeTopic(exchange.getVirtualHost(), exchange.getAlternateExchange());
       if (!authorizer.allows(context, Operation.DESCRIBE, Resource.topic(topic))) {
         exchange.clearAlternateExchange();
+        if (exchange.hasPolicies()) {
+          exchange.getPoliciesBuilder().clearDefinition().clearSettings();
+        }
       }
     }
     return exchange.build();

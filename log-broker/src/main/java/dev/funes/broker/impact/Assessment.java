@@ -28,13 +28,15 @@ final class Assessment {
     this.call = call;
     this.changes = changes;
     this.forecasts = forecasts;
-    this.graph = ReferenceGraph.of(changes.before, call.sources.queueLookup());
+    this.graph =
+        ReferenceGraph.of(changes.before, call.sources.queueLookup(), changes.policies.after());
     this.report = new ImpactReport(new VisibleNames(call.sources.authorizer(), call.caller, graph));
   }
 
   AssessChangesResponse run(@Nullable Predicate<Queue> mayDropDeadLetters) {
     addReferences();
     addRejection();
+    changes.policies.noteTransientQueues(changes.before, report);
     changes.deletedGroups.values().forEach(this::addGroup);
     try {
       new QueueLosses(

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.InternalNames;
+import dev.funes.broker.Policies;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.catalog.QueueRules;
@@ -67,6 +68,8 @@ final class ChangeSet {
   /** The other queues and exchanges that go, each with the topic that takes it along. */
   final Map<CatalogKey, String> deletedWithTopic = new TreeMap<>();
 
+  final PolicyChanges policies;
+
   private final ImpactCall call;
   private final ImpactSources sources;
   private final Set<Topic> ownerless = new HashSet<>();
@@ -78,7 +81,9 @@ final class ChangeSet {
     this.view = sources.routing().replica().view();
     this.before = sources.catalog().current();
     this.after = before;
+    this.policies = new PolicyChanges(sources.queueLookup());
     changes.forEach(this::add);
+    policies.applyTo(alteredQueues);
     cascade();
   }
 
@@ -119,6 +124,10 @@ final class ChangeSet {
       case DELETE_QUEUE -> delete(CatalogKind.QUEUE.key(queue(change.getDeleteQueue()).getName()));
       case DELETE_EXCHANGE -> delete(exchange(change.getDeleteExchange()));
       case DELETE_GROUP -> deletedGroups.computeIfAbsent(change.getDeleteGroup(), this::group);
+      case CHANGE_POLICIES -> {
+        require(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+        policies.add(change.getChangePolicies());
+      }
       case CHANGE_NOT_SET ->
           throw new BrokerException(
               BrokerErrors.invalid(
@@ -137,7 +146,9 @@ final class ChangeSet {
   }
 
   private void alter(AlterQueueRequest request) {
-    Queue queue = alteredQueues.getOrDefault(request.getName(), queue(request.getName()));
+    Queue queue =
+        Policies.removeFrom(
+            alteredQueues.getOrDefault(request.getName(), queue(request.getName())));
     QueueSettings settings = QueueRules.override(queue.getSettings(), request.getSettings());
     QueueRules.requireSameOrder(queue.getSettings(), settings);
     alteredQueues.put(queue.getName(), queue.toBuilder().setSettings(settings).build());

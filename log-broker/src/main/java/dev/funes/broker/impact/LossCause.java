@@ -16,7 +16,8 @@ enum LossCause {
   TTL("would expire and be discarded"),
   LENGTH_LIMIT("would exceed the length limit and be discarded"),
   UNROUTABLE("would be dropped unless a binding of the dead-letter exchange matches"),
-  FILTER("would be skipped by the new filter");
+  FILTER("would be skipped by the new filter"),
+  UNUSED_QUEUE("would be deleted with it, unless a client uses it before it expires");
 
   private final String phrase;
 

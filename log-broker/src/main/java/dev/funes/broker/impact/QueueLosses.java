@@ -1,5 +1,6 @@
 package dev.funes.broker.impact;
 
+import dev.funes.broker.Policies;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -49,6 +50,9 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
           state, LossCause.PURGE, waiting(figures) + (withLeased ? figures.getLeased() : 0), false);
     } else {
       addAltered(state, queue.getSettings(), settingsAfter(queue));
+      if (expiresSooner(queue) && state.getSummary().getConsumerCount() == 0) {
+        lose(state, LossCause.UNUSED_QUEUE, held(figures), true);
+      }
     }
   }
 
@@ -127,10 +131,17 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
   private boolean isRestricted(Queue queue) {
     QueueSettings before = queue.getSettings();
     QueueSettings after = settingsAfter(queue);
-    return hasNewFilter(before, after)
+    return expiresSooner(queue)
+        || hasNewFilter(before, after)
         || hasNewRoute(before, after)
         || dropsMore(before, after)
         || OptionalLimits.isLower(after.getTtlMillis(), before.getTtlMillis());
+  }
+
+  private boolean expiresSooner(Queue queue) {
+    Queue after = changes.alteredQueues.getOrDefault(queue.getName(), queue);
+    return OptionalLimits.isLower(
+        Policies.expiresMillis(after).orElse(-1), Policies.expiresMillis(queue).orElse(-1));
   }
 
   private QueueSettings settingsAfter(Queue queue) {

@@ -8,6 +8,7 @@ import dev.funes.broker.LogApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.PolicyApi;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
@@ -34,6 +35,7 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.policy.PolicyOperations;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.queue.engine.QueueEngine;
@@ -93,6 +95,7 @@ public final class BrokerParts {
   final RowOperations rows;
   final HolderRecalls holders;
   final QueueDefinitions queueDefinitions;
+  final PolicyApi policies;
   final QueueEngine queueEngine;
   final NodeQueues queues;
   final GroupApi groups;
@@ -162,6 +165,10 @@ public final class BrokerParts {
     this.rows = new RowOperations(routing, peers, threads.fetches());
     this.holders = new HolderRecalls(replica.self(), peers);
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);
+    this.policies =
+        access.protect(
+            new PolicyOperations(
+                catalog, queueDefinitions.lookup(), access.authorizer(), registry));
     this.queueEngine =
         new QueueEngine(
             routing,

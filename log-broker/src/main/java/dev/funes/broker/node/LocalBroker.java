@@ -29,6 +29,7 @@ import dev.funes.broker.MirrorApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.OffsetApi;
+import dev.funes.broker.PolicyApi;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
@@ -215,7 +216,12 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public ExchangeApi exchanges() {
     return new ExchangeOperations(
-        catalog(), authorizer(), parts.queues.operations(QueueAccess.NONE));
+        catalog(), queueLookup(), authorizer(), parts.queues.operations(QueueAccess.NONE));
+  }
+
+  @Override
+  public PolicyApi policies() {
+    return parts.policies;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.funes.broker.trace;
 
+import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.DeadLetterRoutes;
 import dev.funes.broker.exchange.ExchangeEntries;
@@ -98,7 +99,8 @@ final class Destinations {
   }
 
   private void addExchanges(String host, String firstTopic) {
-    for (String topic : DeadLetterRoutes.exchangesFrom(catalog, firstTopic)) {
+    Policies policies = call.sources().queueLookup().policies();
+    for (String topic : DeadLetterRoutes.exchangesFrom(catalog, policies, firstTopic)) {
       CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
       if (topic.equals(ResourceNames.exchangeTopic(host, ""))) {
         addQueue(ResourceNames.queue(host, routingKey));

@@ -4,9 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.Policies;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.host.HostIntent;
 import dev.funes.broker.host.VirtualHosts;
+import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
@@ -188,14 +190,14 @@ public final class ClientQueues {
           Kind.ACCESS_DENIED, caller.queue(spec.name()) + " has the reserved prefix 'amq.'");
     }
     QueueStatus empty = new QueueStatus(spec.name(), 0, 0);
-    if (spec.exclusive() && spec.arguments().isEmpty()) {
+    CreateQueueRequest request =
+        request(
+            caller.virtualHost(), spec, exclusive.owner(), caller.broker().view().featureLevel());
+    if (spec.exclusive() && spec.arguments().isEmpty() && !needsStorage(request)) {
       return exclusive
           .createTransientQueue(spec)
           .thenCompose(created -> created ? completedFuture(empty) : definitions.conflict());
     }
-    CreateQueueRequest request =
-        request(
-            caller.virtualHost(), spec, exclusive.owner(), caller.broker().view().featureLevel());
     if (spec.exclusive()) {
       exclusive.addStored(request.getName());
     }
@@ -212,6 +214,18 @@ public final class ClientQueues {
                 BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
                     ? definitions.conflict()
                     : failedFuture(failure));
+  }
+
+  /** True if a policy gives the queue settings, which a transient queue cannot have. */
+  private boolean needsStorage(CreateQueueRequest request) {
+    Queue queue =
+        Queue.newBuilder()
+            .setName(request.getName())
+            .setSettings(QueueRules.DEFAULTS.toBuilder().mergeFrom(request.getSettings()))
+            .putAllAttributes(request.getAttributesMap())
+            .build();
+    return Policies.changesHandling(
+        caller.broker().queueLookup().policies().applyTo(queue).getPolicies());
   }
 
   /** The broker rejects the other arguments that need a higher feature level. */

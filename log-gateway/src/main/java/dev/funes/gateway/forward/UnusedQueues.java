@@ -3,6 +3,7 @@ package dev.funes.gateway.forward;
 import static dev.funes.gateway.forward.BlockingCalls.await;
 
 import com.google.protobuf.ByteString;
+import dev.funes.broker.Policies;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.concurrent.Futures;
@@ -14,6 +15,8 @@ import dev.funes.proto.v1.QueueSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +45,12 @@ final class UnusedQueues {
   /** The time of the next check, by queue id. */
   private final Map<Long, Long> dueNanos = new ConcurrentHashMap<>();
 
+  /** An expiry that a policy has set, and when this node first saw it. */
+  private record PolicyExpiry(long millis, long sinceNanos) {}
+
+  /** By queue id. As in RabbitMQ, the time without use starts again when a policy changes it. */
+  private final Map<Long, PolicyExpiry> policyExpiries = new ConcurrentHashMap<>();
+
   /**
    * @param graceMillis how long the consumers of an auto-delete queue have to reconnect
    */
@@ -56,12 +65,13 @@ final class UnusedQueues {
   }
 
   void sweep(List<DeclaredQueue> queues) throws InterruptedException {
-    dueNanos
-        .keySet()
-        .retainAll(
-            queues.stream().map(each -> each.queue().getQueueId()).collect(Collectors.toSet()));
+    Set<Long> ids =
+        queues.stream().map(each -> each.queue().getQueueId()).collect(Collectors.toSet());
+    dueNanos.keySet().retainAll(ids);
+    policyExpiries.keySet().retainAll(ids);
     List<CompletableFuture<Void>> checks = new ArrayList<>();
     for (DeclaredQueue queue : queues) {
+      observePolicy(queue.queue());
       Long due = dueNanos.get(queue.queue().getQueueId());
       if (canGoUnused(queue) && (due == null || System.nanoTime() - due >= 0)) {
         checks.add(Futures.ended(check(queue.queue()))); // The next sweep repeats a failed check.
@@ -72,6 +82,31 @@ final class UnusedQueues {
       }
     }
     await(Futures.all(checks));
+  }
+
+  private void observePolicy(Queue queue) {
+    long id = queue.getQueueId();
+    OptionalLong millis = Policies.expiresMillis(queue);
+    PolicyExpiry known = policyExpiries.get(id);
+    if (millis.isEmpty()) {
+      policyExpiries.remove(id);
+    } else if (known == null || known.millis != millis.getAsLong()) {
+      policyExpiries.put(id, new PolicyExpiry(millis.getAsLong(), System.nanoTime()));
+      dueNanos.remove(id);
+    }
+  }
+
+  /** Returns the part of a queue's time without use that counts towards its expiry. */
+  private long countedMillis(Queue queue, long unusedMillis) {
+    OptionalLong millis = Policies.expiresMillis(queue);
+    PolicyExpiry known = policyExpiries.get(queue.getQueueId());
+    if (millis.isEmpty()) {
+      return unusedMillis;
+    }
+    return known == null || known.millis != millis.getAsLong()
+        ? 0
+        : Math.min(
+            unusedMillis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - known.sinceNanos));
   }
 
   private CompletableFuture<Void> check(Queue queue) {
@@ -89,7 +124,8 @@ final class UnusedQueues {
     DeclaredQueue declared = DeclaredQueue.of(queue);
     boolean isConsumed = summary.getConsumerCount() > 0;
     long unusedMillis = isConsumed ? 0 : summary.getUnusedMillis();
-    long leftMillis = declared.expiresMillis().orElse(Long.MAX_VALUE) - unusedMillis;
+    long leftMillis =
+        declared.expiresMillis().orElse(Long.MAX_VALUE) - countedMillis(queue, unusedMillis);
     if (!isConsumed && leftMillis <= 0) {
       return delete(queue, SweepReason.EXPIRED);
     }

@@ -1,6 +1,7 @@
 package dev.funes.server.definitions;
 
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.dependants.TopicSuitability;
 import dev.funes.broker.exchange.ResourceNames;
@@ -46,6 +47,7 @@ final class QueueSection extends Section<QueueDefinition> {
                     && isDefinable(queue)
                     && cluster.allows(Operation.DESCRIBE, Resource.group(queue.getName()))
                     && cluster.allows(Operation.DESCRIBE, Resource.topic(queue.getTopic())))
+        .map(Policies::removeFrom)
         .flatMap(this::existing);
   }
 

@@ -77,7 +77,7 @@ abstract class Section<T> {
     return List.of();
   }
 
-  final String key() {
+  String key() {
     return kind + "s";
   }
 

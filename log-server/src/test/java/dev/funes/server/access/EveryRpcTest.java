@@ -144,6 +144,12 @@ final class EveryRpcTest {
               rpc("Receive", QUEUE, READ_GROUP),
               rpc("Settle", QUEUE, READ_GROUP),
               rpc("PeekQueue", QUEUE, READ_GROUP),
+              rpc("ListPolicies", "", "DESCRIBE_CONFIGS cluster *"),
+              rpc(
+                  "ChangePolicies",
+                  "set {name: 'p' pattern: '^$' definition {key: 'alternate-exchange' value: '$topic'}}",
+                  "ALTER_CONFIGS cluster *",
+                  "WRITE topic exchange.$topic"),
               rpc("AssessChanges", "changes {delete_topic: '$topic'}", "DESCRIBE topic $topic"),
               rpc("TraceMessages", "topic: '$topic' key: 'k'", READ_TOPIC),
               rpc("ListDeadLetters", QUEUE, READ_GROUP),

@@ -23,10 +23,8 @@ final class QueueJson {
         RabbitJson.definition(queue)
             .put("type", RabbitJson.type(queue))
             .put("exclusive", queue.owner().isPresent())
-            .put("state", summary.getIncomplete() ? "down" : "running")
-            .putNull("policy")
-            .putNull("operator_policy");
-    json.putObject("effective_policy_definition");
+            .put("state", summary.getIncomplete() ? "down" : "running");
+    PolicyResource.putApplied(json, queue.queue().getPolicies());
     int deliveries = queue.queue().getSettings().getDeliveriesMax();
     if (deliveries < 0) {
       json.put("delivery_limit", "unlimited");

@@ -5,7 +5,10 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.Listener;
+import dev.funes.broker.Policies;
 import dev.funes.broker.QueueLookup;
+import dev.funes.broker.policy.PolicySet;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
@@ -21,12 +24,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decodes the queues of the catalog once, when they change. */
+/** Decodes the queues of the catalog and applies the policies to them, when either changes. */
 final class QueueCache implements QueueLookup {
   private static final Logger LOG = LoggerFactory.getLogger(QueueCache.class);
 
@@ -35,6 +39,8 @@ final class QueueCache implements QueueLookup {
   private final Map<String, Queue> byName = new ConcurrentHashMap<>();
   private final Map<Long, Queue> byId = new ConcurrentHashMap<>();
   private final List<Listener> listeners = new ArrayList<>(); // Guarded by this.
+
+  private volatile Policies policies = PolicySet.EMPTY;
 
   private QueueCache(CatalogApi catalog) {
     this.catalog = catalog;
@@ -78,10 +84,25 @@ final class QueueCache implements QueueLookup {
   }
 
   private synchronized void update(CatalogUpdate update) {
+    Policies earlier = policies;
+    policies = earlier.with(update);
     for (CatalogKey key : update.keys()) {
       if (key.kind() == CatalogKind.QUEUE) {
         CatalogEntry entry = update.after().get(key);
-        update(key.name(), entry == null ? null : decode(entry));
+        update(key.name(), entry == null ? null : policies.applyTo(decode(entry)));
+      }
+    }
+    if (!policies.equals(earlier)) {
+      reapply(policies.changesSince(earlier), update.after());
+    }
+  }
+
+  private void reapply(Predicate<Queue> mayDiffer, Catalog current) {
+    for (Queue queue : sorted.values()) {
+      CatalogEntry entry = mayDiffer.test(queue) ? current.get(queue.getQueueId()) : null;
+      Queue after = entry == null ? queue : policies.applyTo(decode(entry));
+      if (!after.equals(queue)) {
+        update(queue.getName(), after);
       }
     }
   }
@@ -117,6 +138,11 @@ final class QueueCache implements QueueLookup {
   public synchronized void addListener(Listener listener) {
     sorted.values().forEach(queue -> listener.changed(null, queue));
     listeners.add(listener);
+  }
+
+  @Override
+  public Policies policies() {
+    return policies;
   }
 
   @Override

@@ -23,14 +23,13 @@ import java.util.stream.Stream;
 
 /** The defaults and limits of a queue's definition. Checks throw {@link BrokerException}. */
 public final class QueueRules {
-  public static final long LEASE_MILLIS_MIN = 100;
+  public static final long LEASE_MILLIS_MIN = QueueTimeLimits.LEASE_MILLIS_MIN;
   public static final long LEASE_MILLIS_MAX = QueueTimeLimits.LEASE_MILLIS_MAX;
 
   /** The value of a limit that is turned off. */
   public static final int NO_LIMIT = -1;
 
-  /** 100 years, so that adding it to a timestamp cannot overflow. */
-  static final long TTL_MILLIS_MAX = 36_500L * 24 * 60 * 60 * 1_000;
+  static final long TTL_MILLIS_MAX = QueueTimeLimits.TTL_MILLIS_MAX;
 
   public static final long DELAY_MILLIS_MAX = QueueTimeLimits.DELAY_MILLIS_MAX;
 

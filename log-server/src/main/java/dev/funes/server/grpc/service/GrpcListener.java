@@ -114,6 +114,7 @@ public final class GrpcListener implements Listener {
             new QueueService(context, unary),
             new QueuePeerService(broker.queuePeers(), unary),
             new ExchangeService(context, unary),
+            new PolicyService(broker.policies(), unary),
             new DefinitionsService(context, unary),
             new SessionService(broker.sessions(), unary),
             new SchemaService(broker.schemas(), unary),

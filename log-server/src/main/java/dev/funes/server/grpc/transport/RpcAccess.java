@@ -18,6 +18,7 @@ import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.MirrorServiceGrpc;
 import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
+import dev.funes.proto.v1.PolicyServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
@@ -187,6 +188,7 @@ public enum RpcAccess {
                   "DeleteBinding"),
               CLIENTS.to(
                   DefinitionsServiceGrpc.SERVICE_NAME, "ExportDefinitions", "ApplyDefinitions"),
+              CLIENTS.to(PolicyServiceGrpc.SERVICE_NAME, "ListPolicies", "ChangePolicies"),
               CLIENTS.to(SessionServiceGrpc.SERVICE_NAME, "ListSessions", "DeleteSession"),
               CLIENTS.to(ActivityServiceGrpc.SERVICE_NAME, "GetActivity", "GetActivityHistory"),
               CLIENTS.to(DiagnosticsServiceGrpc.SERVICE_NAME, "Explain", "CheckNodes"),

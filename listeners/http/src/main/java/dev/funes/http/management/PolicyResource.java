@@ -1,0 +1,179 @@
+package dev.funes.http.management;
+
+import static dev.funes.http.management.ManagementRoutes.object;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.policy.PolicyRules;
+import dev.funes.broker.policy.RabbitPolicies;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.JsonFields;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.AppliedPolicies;
+import dev.funes.proto.v1.ChangePoliciesRequest;
+import dev.funes.proto.v1.ChangePoliciesResponse;
+import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Policy;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists, sets and deletes policies and operator policies, and converts them to and from JSON. */
+final class PolicyResource {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private PolicyResource() {}
+
+  static void addTo(ManagementRoutes routes) {
+    addTo(routes, "policies", false);
+    addTo(routes, "operator-policies", true);
+  }
+
+  /** Adds the fields that RabbitMQ has for the policies of a queue. */
+  static void putApplied(ObjectNode queue, AppliedPolicies policies) {
+    String policy = policies.getPolicy();
+    String operatorPolicy = policies.getOperatorPolicy();
+    queue
+        .put("policy", policy.isEmpty() ? null : policy)
+        .put("operator_policy", operatorPolicy.isEmpty() ? null : operatorPolicy)
+        .set(
+            "effective_policy_definition",
+            JSON.valueToTree(RabbitPolicies.definition(policies.getDefinitionMap())));
+  }
+
+  /** Returns an exchange with the name of its policy, if it has one. */
+  static ObjectNode exchange(ManagementCall call, Exchange exchange) {
+    String policy =
+        call.node().broker().queueLookup().policies().applyTo(exchange).getPolicies().getPolicy();
+    ObjectNode json = ExchangeResource.json(exchange);
+    return policy.isEmpty() ? json : json.put("policy", policy);
+  }
+
+  /** The policies of one kind in the call's virtual hosts; none without the permission. */
+  static Stream<ObjectNode> list(ManagementCall call, boolean isOperator) {
+    return visible(call, isOperator).map(PolicyResource::json);
+  }
+
+  /** The operator policies, in the form that they have in definitions. */
+  static Stream<ObjectNode> parameters(ManagementCall call) {
+    return visible(call, true)
+        .map(
+            policy ->
+                named(policy)
+                    .put("component", RabbitPolicies.OPERATOR_COMPONENT)
+                    .set("value", JSON.valueToTree(RabbitPolicies.fields(policy))));
+  }
+
+  /** True for an entry of the parameters in definitions that is an operator policy. */
+  static boolean isOperatorPolicy(JsonFields parameter) {
+    return parameter.text("component", "").equals(RabbitPolicies.OPERATOR_COMPONENT);
+  }
+
+  /** Reads the policies and operator policies of a definitions file. */
+  static ChangePoliciesRequest read(ManagementCall call, JsonFields file) {
+    var change = ChangePoliciesRequest.newBuilder();
+    file.children("policies").forEach(entry -> change.addSet(read(call, entry, entry, false)));
+    file.children("parameters").stream()
+        .filter(PolicyResource::isOperatorPolicy)
+        .forEach(entry -> change.addSet(read(call, entry, entry.child("value"), true)));
+    return change.build();
+  }
+
+  /** Fails as {@link #change} would, but changes nothing. */
+  static void check(ManagementCall call, ChangePoliciesRequest change) {
+    WebRequest request = call.request();
+    request.call(() -> call.node().broker().policies().check(request.context(), change));
+  }
+
+  static ChangePoliciesResponse change(ManagementCall call, ChangePoliciesRequest change) {
+    WebRequest request = call.request();
+    return request.call(() -> call.node().broker().policies().change(request.context(), change));
+  }
+
+  private static void addTo(ManagementRoutes routes, String root, boolean isOperator) {
+    String path = root + "/{vhost}/{policy}";
+    routes.listByHost(root, call -> list(call, isOperator).toList());
+    routes.item(path, call -> json(existing(call, isOperator)));
+    routes.add("PUT", path, call -> set(call, isOperator));
+    routes.add("DELETE", path, call -> delete(call, isOperator));
+  }
+
+  private static WebResponse set(ManagementCall call, boolean isOperator) {
+    JsonFields body = call.body();
+    if (body.isEmpty(RabbitPolicies.DEFINITION)) {
+      throw body.invalid(RabbitPolicies.DEFINITION, "must have at least one key");
+    }
+    Policy policy =
+        RabbitPolicies.read(call.host(), call.request().path("policy"), isOperator, body.values());
+    var request = ChangePoliciesRequest.newBuilder().addSet(policy).build();
+    return ManagementRoutes.declared(change(call, request).getCreated() > 0);
+  }
+
+  private static WebResponse delete(ManagementCall call, boolean isOperator) {
+    var request = ChangePoliciesRequest.newBuilder().addDelete(inPath(call, isOperator)).build();
+    if (change(call, request).getDeleted() == 0) {
+      throw ManagementErrors.notFound();
+    }
+    return WebResponse.noContent();
+  }
+
+  private static Policy existing(ManagementCall call, boolean isOperator) {
+    Policy wanted = inPath(call, isOperator);
+    return all(call).stream()
+        .filter(each -> PolicyRules.key(each).equals(PolicyRules.key(wanted)))
+        .findAny()
+        .orElseThrow(ManagementErrors::notFound);
+  }
+
+  private static Policy inPath(ManagementCall call, boolean isOperator) {
+    return Policy.newBuilder()
+        .setVirtualHost(call.host())
+        .setName(call.request().path("policy"))
+        .setOperator(isOperator)
+        .build();
+  }
+
+  private static Stream<Policy> visible(ManagementCall call, boolean isOperator) {
+    Broker broker = call.node().broker();
+    WebRequest request = call.request();
+    request.call(() -> broker.authorizer().ready(request.context()));
+    return broker
+            .authorizer()
+            .allows(request.context(), Operation.DESCRIBE_CONFIGS, Resource.CLUSTER)
+        ? all(call).stream()
+            .filter(each -> each.getOperator() == isOperator)
+            .filter(each -> !call.hasHost() || each.getVirtualHost().equals(call.host()))
+        : Stream.empty();
+  }
+
+  private static List<Policy> all(ManagementCall call) {
+    WebRequest request = call.request();
+    return request
+        .call(() -> call.node().broker().policies().list(request.context()))
+        .getPoliciesList();
+  }
+
+  private static Policy read(
+      ManagementCall call, JsonFields entry, JsonFields fields, boolean isOperator) {
+    String name = entry.text("name");
+    String host = call.hasHost() ? call.host() : entry.text("vhost");
+    try {
+      return RabbitPolicies.read(host, name, isOperator, fields.values());
+    } catch (BrokerException e) {
+      throw new GatewayException(
+          GatewayException.Kind.INVALID, entry.path() + ": " + e.error().message());
+    }
+  }
+
+  private static ObjectNode json(Policy policy) {
+    return named(policy).setAll(JSON.<ObjectNode>valueToTree(RabbitPolicies.fields(policy)));
+  }
+
+  private static ObjectNode named(Policy policy) {
+    return object().put("vhost", policy.getVirtualHost()).put("name", policy.getName());
+  }
+}

@@ -1,0 +1,129 @@
+package dev.funes.broker.policy;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.CatalogApi;
+import dev.funes.broker.ErrorCode;
+import dev.funes.broker.PolicyApi;
+import dev.funes.broker.QueueLookup;
+import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.ChangePoliciesRequest;
+import dev.funes.proto.v1.ChangePoliciesResponse;
+import dev.funes.proto.v1.ListPoliciesResponse;
+import dev.funes.proto.v1.Policy;
+import dev.funes.proto.v1.Queue;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.CompletableFuture;
+
+/** Implements {@link PolicyApi} on the catalog. It does no authorization. Thread-safe. */
+public final class PolicyOperations implements PolicyApi {
+  private record Prepared(CatalogChange change, ChangePoliciesResponse response) {}
+
+  private final CatalogApi catalog;
+  private final Authorizer authorizer;
+
+  public PolicyOperations(
+      CatalogApi catalog, QueueLookup queues, Authorizer authorizer, MeterRegistry registry) {
+    this.catalog = catalog;
+    this.authorizer = authorizer;
+    Gauge.builder("policies", () -> queues.policies().all().size())
+        .description("Policies and operator policies in the cluster")
+        .register(registry);
+    Gauge.builder(
+            "policy.queues",
+            () -> queues.all().values().stream().filter(Queue::hasPolicies).count())
+        .description("Queues in the cluster to which a policy or an operator policy applies")
+        .register(registry);
+  }
+
+  @Override
+  public CompletableFuture<ListPoliciesResponse> list(RequestContext context) {
+    return catalog
+        .sync()
+        .thenApply(
+            current -> {
+              var response = ListPoliciesResponse.newBuilder();
+              for (CatalogEntry entry : current.scan(CatalogKind.POLICY, "")) {
+                response.addPolicies(PolicySet.decode(entry).toBuilder().clearAuthor());
+              }
+              return response.build();
+            });
+  }
+
+  @Override
+  public CompletableFuture<Void> check(RequestContext context, ChangePoliciesRequest request) {
+    return prepare(context, request).thenApply(_ -> null);
+  }
+
+  @Override
+  public CompletableFuture<ChangePoliciesResponse> change(
+      RequestContext context, ChangePoliciesRequest request) {
+    return prepare(context, request)
+        .thenCompose(
+            prepared ->
+                prepared.change.steps().isEmpty()
+                    ? completedFuture(prepared.response)
+                    : catalog.change(prepared.change).thenApply(_ -> prepared.response));
+  }
+
+  private CompletableFuture<Prepared> prepare(
+      RequestContext context, ChangePoliciesRequest request) {
+    ChangePoliciesRequest checked = PolicyRules.checked(request);
+    CompletableFuture<Void> supported =
+        checked.getSetCount() == 0
+            ? completedFuture(null)
+            : catalog.requireFeatureLevel(FeatureLevel.POLICIES, "a policy");
+    return supported
+        .thenCompose(_ -> catalog.sync())
+        .thenApply(current -> compare(checked, authorizer.author(context), current));
+  }
+
+  /** The last writer wins, as in RabbitMQ, so the steps expect no versions and cannot conflict. */
+  private static Prepared compare(ChangePoliciesRequest request, Author author, Catalog current) {
+    CatalogChange change = CatalogChange.NONE;
+    var response = ChangePoliciesResponse.newBuilder();
+    for (Policy policy : request.getDeleteList()) {
+      CatalogKey key = PolicyRules.key(policy);
+      if (current.get(key) != null) {
+        change = change.delete(key, CatalogChange.ANY);
+        response.setDeleted(response.getDeleted() + 1);
+      }
+    }
+    for (Policy given : request.getSetList()) {
+      boolean hasAuthor = PolicyRules.forwards(given) && !author.getPrincipal().isEmpty();
+      Policy policy = hasAuthor ? given.toBuilder().setAuthor(author).build() : given;
+      CatalogKey key = PolicyRules.key(policy);
+      CatalogEntry entry = current.get(key);
+      if (entry == null) {
+        response.setCreated(response.getCreated() + 1);
+      } else if (PolicySet.decode(entry).equals(policy)) {
+        continue;
+      } else {
+        response.setReplaced(response.getReplaced() + 1);
+      }
+      change = change.put(key, CatalogChange.ANY, policy.toByteArray());
+    }
+    int added = response.getCreated() - response.getDeleted();
+    int max = PolicyRules.POLICIES_MAX;
+    if (added > 0 && current.scan(CatalogKind.POLICY, "").size() + added > max) {
+      throw new BrokerException(
+          BrokerErrors.overLimit(
+              ErrorCode.LIMIT_EXCEEDED,
+              "set",
+              "the cluster would have more than " + max + " policies",
+              max));
+    }
+    return new Prepared(change, response.build());
+  }
+}

@@ -1,0 +1,168 @@
+package dev.funes.broker.policy;
+
+import dev.funes.broker.exchange.DeadLetterNames;
+import dev.funes.cluster.QueueTimeLimits;
+import dev.funes.proto.v1.AppliedPolicies;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.OverflowPolicy;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/**
+ * Combines the own settings of a queue with its policies, by RabbitMQ's precedence for each key.
+ * Used once.
+ */
+final class QueuePrecedence {
+  private final PolicyQueue queue;
+  private final PolicyMatch match;
+  private final QueueSettings own;
+  private final Queue.Builder result;
+  private final QueueSettings.Builder settings;
+  private final AppliedPolicies.Builder applied;
+
+  QueuePrecedence(PolicyQueue queue, PolicyMatch match) {
+    this.queue = queue;
+    this.match = match;
+    this.own = queue.queue().getSettings();
+    this.result = queue.queue().toBuilder();
+    this.settings = own.toBuilder();
+    this.applied = match.applied();
+  }
+
+  /** The keys are in alphabetical order. */
+  Queue apply() {
+    limit(
+        PolicyKey.CONSUMER_TIMEOUT,
+        queue.consumerTimeoutMillis(),
+        millis ->
+            settings.setLeaseMillis(
+                Math.clamp(
+                    millis, QueueTimeLimits.LEASE_MILLIS_MIN, QueueTimeLimits.LEASE_MILLIS_MAX)));
+    deadLetterExchange();
+    deadLetterRoutingKey();
+    deadLetterStrategy();
+    limit(
+        PolicyKey.DELIVERY_LIMIT,
+        queue.deliveryLimit(),
+        limit ->
+            settings.setDeliveriesMax(
+                limit < 0
+                    ? PolicyQueue.NO_LIMIT
+                    : (int) Math.min(limit, Integer.MAX_VALUE - 1) + 1));
+    // The gateway deletes unused queues, and reads this one from the applied settings.
+    limit(PolicyKey.EXPIRES, queue.expiresMillis(), _ -> {});
+    limit(PolicyKey.MAX_LENGTH, own.getLengthMax(), settings::setLengthMax);
+    limit(PolicyKey.MAX_LENGTH_BYTES, own.getLengthBytesMax(), settings::setLengthBytesMax);
+    limit(PolicyKey.MESSAGE_TTL, own.getTtlMillis(), settings::setTtlMillis);
+    overflow();
+    return result.setSettings(settings).setOwnSettings(own).setPolicies(applied).build();
+  }
+
+  /** The lower limit applies. The own one is negative if the queue has none. */
+  private void limit(PolicyKey key, long ownLimit, LongConsumer setter) {
+    String value = match.value(key);
+    if (value == null) {
+      return;
+    }
+    if (PolicyMatch.isAtMost(Long.parseLong(value), ownLimit)) {
+      setter.accept(Long.parseLong(value));
+      applied.addSettings(match.setting(key, value));
+    } else {
+      applied.addSettings(PolicyMatch.ownSetting(key, Long.toString(ownLimit)));
+    }
+  }
+
+  private void deadLetterExchange() {
+    PolicyKey key = PolicyKey.DEAD_LETTER_EXCHANGE;
+    String exchange = match.value(key);
+    if (exchange == null) {
+      return;
+    }
+    if (hasTarget(own.getDeadLetters())) {
+      String target = own.getDeadLetters().getTarget();
+      applied.addSettings(
+          PolicyMatch.ownSetting(key, DeadLetterNames.derived(target, queue.virtualHost()).name()));
+      return;
+    }
+    settings
+        .getDeadLettersBuilder()
+        .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
+        .setTarget(DeadLetterNames.exchangeTarget(queue.virtualHost(), exchange));
+    forwardAsPolicyAuthor(key, exchange);
+  }
+
+  private void deadLetterRoutingKey() {
+    PolicyKey key = PolicyKey.DEAD_LETTER_ROUTING_KEY;
+    String routingKey = match.value(key);
+    DeadLetterPolicy.Builder route = settings.getDeadLettersBuilder();
+    if (routingKey == null || route.getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
+      return;
+    }
+    if (route.hasRoutingKey()) {
+      applied.addSettings(PolicyMatch.ownSetting(key, route.getRoutingKey()));
+    } else {
+      route.setRoutingKey(routingKey);
+      forwardAsPolicyAuthor(key, routingKey);
+    }
+  }
+
+  private void deadLetterStrategy() {
+    PolicyKey key = PolicyKey.DEAD_LETTER_STRATEGY;
+    String strategy = match.value(key);
+    if (strategy == null) {
+      return;
+    }
+    if (own.getKeepUnroutable() || queue.argument(key).isPresent()) {
+      applied.addSettings(
+          PolicyMatch.ownSetting(key, key.choices().get(own.getKeepUnroutable() ? 1 : 0)));
+    } else {
+      settings.setKeepUnroutable(key.choices().indexOf(strategy) == 1);
+      applied.addSettings(match.setting(key, strategy));
+    }
+  }
+
+  /** A routing key selects the receiving queues too, so it must not borrow another's authority. */
+  private void forwardAsPolicyAuthor(PolicyKey key, String value) {
+    if (match.policy().hasAuthor()) {
+      result.setDeadLetterAuthor(match.policy().getAuthor());
+    } else if (key == PolicyKey.DEAD_LETTER_EXCHANGE) {
+      result.clearDeadLetterAuthor();
+    }
+    applied.addSettings(match.setting(key, value));
+  }
+
+  /** The argument takes precedence in a classic queue, and the policy in a quorum queue. */
+  private void overflow() {
+    PolicyKey key = PolicyKey.OVERFLOW;
+    List<String> names = key.choices();
+    String value = match.value(key);
+    Optional<String> argument = queue.overflow();
+    boolean isQuorum = queue.target() == PolicyTarget.QUORUM_QUEUE;
+    boolean isOwn = value == null || (argument.isPresent() && !isQuorum);
+    Optional<String> chosen = isOwn ? argument : Optional.ofNullable(value);
+    if (chosen.isEmpty()) {
+      return;
+    }
+    OverflowPolicy overflow = OverflowPolicy.forNumber(names.indexOf(chosen.get()));
+    if (overflow == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER) {
+      if (isQuorum && own.getOverflow() != overflow) { // RabbitMQ's quorum queues lack it.
+        overflow = OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD;
+      } else if (settings.getDeadLetters().getAction() == DeadLetterPolicy.Action.KEEP) {
+        overflow = OverflowPolicy.OVERFLOW_POLICY_REJECT; // A queue cannot keep what it rejects.
+      }
+    }
+    settings.setOverflow(overflow);
+    if (value != null) {
+      String name = names.get(overflow.getNumber());
+      applied.addSettings(isOwn ? PolicyMatch.ownSetting(key, name) : match.setting(key, name));
+    }
+  }
+
+  private static boolean hasTarget(DeadLetterPolicy policy) {
+    return policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
+        || policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE;
+  }
+}
