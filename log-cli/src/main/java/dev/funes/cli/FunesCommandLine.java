@@ -30,6 +30,7 @@ import dev.funes.cli.perf.PerfCommand;
 import dev.funes.cli.produce.ProduceCommand;
 import dev.funes.cli.profile.ProfileCommand;
 import dev.funes.cli.queue.ExchangeCommand;
+import dev.funes.cli.queue.PolicyCommand;
 import dev.funes.cli.queue.QueueCommand;
 import dev.funes.cli.queue.SessionCommand;
 import dev.funes.cli.queue.TraceCommand;
@@ -151,6 +152,7 @@ public final class FunesCommandLine {
     commands.put("offsets", () -> OffsetsCommand.create(streams));
     commands.put("queue", () -> QueueCommand.create(streams));
     commands.put("exchange", ExchangeCommand::new);
+    commands.put("policy", PolicyCommand::new);
     commands.put("session", SessionCommand::new);
     commands.put("connection", ConnectionCommand::new);
     commands.put("schema", SchemaCommand::new);

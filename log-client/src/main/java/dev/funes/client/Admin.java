@@ -33,6 +33,7 @@ public final class Admin implements AutoCloseable {
   private final TransactionAdmin transactions;
   private final QueueAdmin queues;
   private final ExchangeAdmin exchanges;
+  private final PolicyAdmin policies;
   private final DefinitionsAdmin definitions;
   private final SessionAdmin sessions;
   private final ConnectionAdmin clientConnections;
@@ -59,6 +60,7 @@ public final class Admin implements AutoCloseable {
     this.transactions = new TransactionAdmin(calls);
     this.queues = new QueueAdmin(calls);
     this.exchanges = new ExchangeAdmin(calls);
+    this.policies = new PolicyAdmin(calls);
     this.definitions = new DefinitionsAdmin(calls);
     this.sessions = new SessionAdmin(calls);
     this.clientConnections = new ConnectionAdmin(calls);
@@ -728,6 +730,11 @@ public final class Admin implements AutoCloseable {
   /** Manages exchanges and bindings. */
   public ExchangeAdmin exchanges() {
     return exchanges;
+  }
+
+  /** Manages the policies of queues and exchanges. */
+  public PolicyAdmin policies() {
+    return policies;
   }
 
   /** Lists and deletes the sessions of MQTT clients. */

@@ -62,6 +62,11 @@ public final class ExchangeInfo {
         : null;
   }
 
+  /** Returns the policies that apply, and the settings that come from them. */
+  public AppliedPolicies policies() {
+    return new AppliedPolicies(message.getExchange().getPolicies());
+  }
+
   /** Returns the number of bindings. */
   public int bindingCount() {
     return message.getBindingCount();

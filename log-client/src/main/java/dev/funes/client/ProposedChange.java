@@ -6,6 +6,7 @@ import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeleteExchangeRequest;
 import dev.funes.proto.v1.PurgeQueueRequest;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /** A change for {@link Admin#assess}. Creating or assessing one changes nothing. Immutable. */
@@ -83,6 +84,19 @@ public final class ProposedChange {
         AssessedChange.newBuilder()
             .setDeleteExchange(
                 DeleteExchangeRequest.newBuilder().setVirtualHost(virtualHost).setName(name)));
+  }
+
+  /** See {@link PolicyAdmin#set}. */
+  public static ProposedChange setPolicy(Policy policy) {
+    return new ProposedChange(
+        AssessedChange.newBuilder().setChangePolicies(PolicyAdmin.setting(List.of(policy))));
+  }
+
+  /** See {@link PolicyAdmin#delete}. */
+  public static ProposedChange deletePolicy(String virtualHost, String name, boolean operator) {
+    return new ProposedChange(
+        AssessedChange.newBuilder()
+            .setChangePolicies(PolicyAdmin.deletion(virtualHost, name, operator)));
   }
 
   /** See {@link Admin#deleteGroup}. */

@@ -37,7 +37,12 @@ public final class QueueInfo {
     return message.getOwnsTopic();
   }
 
-  /** Returns the settings, none of which is null. */
+  /** Returns the policies that apply, and the settings that come from them. */
+  public AppliedPolicies policies() {
+    return new AppliedPolicies(message.getPolicies());
+  }
+
+  /** Returns the settings that are in effect, none of which is null. */
   public QueueSettings settings() {
     return new QueueSettings(message.getSettings())
         .withDiscardExpired(message.getSettings().getDeadLetters().getDiscardExpired());

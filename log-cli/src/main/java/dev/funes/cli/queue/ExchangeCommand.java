@@ -41,6 +41,7 @@ public final class ExchangeCommand extends CommandGroup {
     json.writeBooleanField("internal", exchange.internal());
     json.writeStringField("alternateExchange", exchange.alternateExchange());
     json.writeNumberField("bindingCount", exchange.bindingCount());
+    PolicyOutput.write(exchange.policies(), json);
   }
 
   static void print(List<ExchangeInfo> exchanges, PrintWriter out) {

@@ -115,6 +115,7 @@ final class ExchangeDescribeCommand implements Callable<Integer> {
 
   private static void print(ExchangeDescription exchange, PrintWriter out) {
     ExchangeCommand.print(List.of(exchange.info()), out);
+    PolicyOutput.print(exchange.info().policies(), "exchange", out);
     printCounts(exchange, out);
     if (exchange.bindings().isEmpty()) {
       return;

@@ -86,6 +86,7 @@ final class QueueTables {
               + SizeFormat.count(total.behindTransaction())
               + " in or behind an open transaction");
     }
+    PolicyOutput.print(info.policies(), "queue", out);
     out.println();
     printPartitions(queue.partitions(), out);
     if (!queue.consumers().isEmpty()) {
