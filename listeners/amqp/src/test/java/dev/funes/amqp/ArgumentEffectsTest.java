@@ -76,9 +76,13 @@ class ArgumentEffectsTest {
   }
 
   @Test
-  void withoutALimitANackRequeuesAtTheBack() throws Exception {
+  void withoutALimitANackRequeuesAtTheBackAndAClosedChannelAtTheFront() throws Exception {
     String queue = queue(channel, quorum(Map.of("x-delivery-limit", -1)));
     send(channel, queue, "bad", "good");
+    try (Channel closed = broker.channel()) {
+      assertThat(text(get(closed, queue).getBody())).isEqualTo("bad");
+    }
+    eventually().until(() -> ready(channel, queue) == 2);
 
     assertThat(requeueBadUntilGood(queue)).containsExactly("bad", "good");
   }
@@ -135,6 +139,20 @@ class ArgumentEffectsTest {
 
     assertThat(high.bodies(1)).containsExactly("second");
     assertThat(low.deliveries).isEmpty();
+  }
+
+  @Test
+  void aClassicQueueServesAGetBesideItsSingleActiveConsumer() throws Exception {
+    String queue = queue(channel, Map.of("x-single-active-consumer", true));
+    Channel busy = broker.channel();
+    busy.basicQos(1);
+    Inbox active = new Inbox(busy, queue, false);
+    Inbox standby = new Inbox(broker.channel(), queue, false);
+    send(channel, queue, "held", "left");
+    assertThat(active.bodies(1)).containsExactly("held");
+
+    assertThat(text(get(channel, queue).getBody())).isEqualTo("left");
+    assertThat(standby.deliveries).isEmpty();
   }
 
   @Test

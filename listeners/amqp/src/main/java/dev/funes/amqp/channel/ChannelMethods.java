@@ -135,7 +135,7 @@ final class ChannelMethods {
                   if (transaction != null) {
                     discard(transaction);
                   }
-                  settle(unacked.removeAll(), Disposition.REQUEUE);
+                  settle(unacked.removeAll(), Disposition.ABANDON);
                   return settlements.idle();
                 },
                 session.loop())
@@ -183,7 +183,7 @@ final class ChannelMethods {
   }
 
   private void settle(List<UnackedDeliveries.Entry> entries, Disposition disposition) {
-    if (disposition == Disposition.REQUEUE) {
+    if (disposition == Disposition.REQUEUE || disposition == Disposition.ABANDON) {
       var _ = settleFirst(entries, disposition);
       return;
     }

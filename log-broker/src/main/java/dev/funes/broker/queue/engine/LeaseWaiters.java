@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsResponse;
 import java.util.ArrayList;
@@ -246,7 +247,17 @@ final class LeaseWaiters {
   }
 
   private boolean mayLease(QueueStep step, LeaseCall call) {
-    return !isAbandoned(call) && machine.holders().mayLease(step.rules(), call.holder());
+    return !isAbandoned(call)
+        && (machine.holders().mayLease(step.rules(), call.holder())
+            || isClassicGet(step.rules(), call));
+  }
+
+  /** RabbitMQ's classic queues serve basic.get beside an exclusive or single active consumer. */
+  private static boolean isClassicGet(RecordRules rules, LeaseCall call) {
+    return !call.holder().isEmpty()
+        && !call.isSubscription()
+        && QueueAttributes.isDeclared(rules.queue())
+        && !rules.isQuorum();
   }
 
   /** True if the call's holder has timed out. */
