@@ -38,10 +38,12 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetterTargets implements OverflowTarget {
   private final ForwardContext node;
   private final SubscriberSearch subscribers;
+  private final DeadLetterCopies copies;
 
   DeadLetterTargets(ForwardContext node) {
     this.node = node;
     this.subscribers = new SubscriberSearch(node.broker());
+    this.copies = new DeadLetterCopies(node.dispatcher());
   }
 
   static boolean isNamedBy(DeclaredQueue source) {
@@ -159,7 +161,7 @@ final class DeadLetterTargets implements OverflowTarget {
       Set<String> cycles,
       boolean awaitsBinding) {
     RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
-    if (awaitsBinding && reachesNoQueue(exchange, targets) && !reachesSessions(targets)) {
+    if (awaitsBinding && reachesNoQueue(exchange, targets) && !targets.reachesSessions()) {
       throw new GatewayException(
           GatewayException.Kind.INVALID, "no binding of the new exchange matches them yet");
     }
@@ -183,6 +185,8 @@ final class DeadLetterTargets implements OverflowTarget {
       }
       targets.transientQueues().clear();
       targets.urlTopics().clear();
+      targets.delayingTopics().clear();
+      targets.leaveOutSessions();
     } else if (reachesNoQueue(exchange, targets)) {
       return hasSubscriber(exchange, message, targets)
           .thenCompose(
@@ -214,8 +218,7 @@ final class DeadLetterTargets implements OverflowTarget {
 
   private CompletableFuture<Boolean> dispatch(
       Author author, ClientName exchange, Message message, RouteTargets targets) {
-    return node.dispatcher()
-        .forwardDeadLetter(exchange.virtualHost(), message, targets)
+    return Futures.call(() -> copies.write(exchange.virtualHost(), message, targets))
         .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)));
   }
 
@@ -233,7 +236,7 @@ final class DeadLetterTargets implements OverflowTarget {
         node.broker()
             .view()
             .topic(ResourceNames.exchangeTopic(exchange.virtualHost(), TopicSession.EXCHANGE));
-    return topic == null || !reachesSessions(targets)
+    return topic == null || !targets.reachesSessions()
         ? completedFuture(false)
         : subscribers.isSubscribed(topic, message.routingKey());
   }
@@ -242,10 +245,6 @@ final class DeadLetterTargets implements OverflowTarget {
   private static boolean removeQueues(RouteTargets targets, Predicate<String> test) {
     boolean bound = targets.queues().keySet().removeIf(test);
     return targets.notified().removeIf(each -> test.test(each.queue())) || bound;
-  }
-
-  private static boolean reachesSessions(RouteTargets targets) {
-    return targets.hasReaders() || targets.sessionTopic() != null;
   }
 
   private static GatewayException loop() {

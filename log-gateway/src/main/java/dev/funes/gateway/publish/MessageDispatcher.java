@@ -259,6 +259,7 @@ public final class MessageDispatcher implements AutoCloseable {
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
     if (kept != null
+        && !targets.omitsExchangeCopy()
         && !targets.delayingTopics().contains(kept.name())
         && exchangeCopies.needsCopy(kept, record, targets)) {
       copies.addForExchange(

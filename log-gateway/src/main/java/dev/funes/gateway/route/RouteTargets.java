@@ -40,6 +40,7 @@ public final class RouteTargets {
   private boolean reachesUrl;
   private boolean isOrdered;
   private boolean hasReaders;
+  private boolean omitsExchangeCopy;
   private boolean ignoresLengthLimits;
   private @Nullable String sessionTopic;
   private final String router;
@@ -140,6 +141,26 @@ public final class RouteTargets {
   /** The topic that sessions read, if the message has reached its exchange through another one. */
   public @Nullable String sessionTopic() {
     return sessionTopic;
+  }
+
+  /** True if the message gets to the topic that sessions read. */
+  public boolean reachesSessions() {
+    return (hasReaders && !omitsExchangeCopy) || sessionTopic != null;
+  }
+
+  /** Keeps the message from the sessions, which have it already. */
+  public void leaveOutSessions() {
+    omitsExchangeCopy |= hasReaders;
+    sessionTopic = null;
+  }
+
+  /** Keeps the message out of the topic of the exchange that it is published to. */
+  public void omitExchangeCopy() {
+    omitsExchangeCopy = true;
+  }
+
+  public boolean omitsExchangeCopy() {
+    return omitsExchangeCopy;
   }
 
   public void setSessionTopic(String topic) {
