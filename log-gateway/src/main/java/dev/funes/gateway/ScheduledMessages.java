@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScheduledMessages {
   /** The deduplication id has done its work at the topic, which may also get the due copy. */
   private static final Set<String> ENDING =
-      Set.of(MessageHeaders.SCHEDULED, MessageHeaders.DELIVER_AT, MessageHeaders.DEDUP_ID);
+      Set.of(MessageHeaders.SCHEDULED, MessageHeaders.DEDUP_ID);
 
   private ScheduledMessages() {}
 
@@ -47,15 +47,24 @@ public final class ScheduledMessages {
    * Returns a due message, with the exchange that it was published to. Its time to live starts now.
    */
   public static Message release(Message scheduled, long now) {
-    byte[] exchange = MessageHeaders.value(scheduled.headers(), MessageHeaders.SCHEDULED);
-    List<Header> headers =
-        scheduled.headers().stream().filter(header -> !ENDING.contains(header.name())).toList();
-    Message due = with(scheduled, exchange == null ? "" : new String(exchange, UTF_8), headers);
+    Message read = unscheduled(scheduled);
+    List<Header> headers = new ArrayList<>(read.headers());
+    headers.removeIf(header -> header.name().equals(MessageHeaders.DELIVER_AT));
+    Message due = with(read, read.exchange(), headers);
     try {
       return MessageTimes.start(due, false, now);
     } catch (GatewayException invalidExpiration) {
       return due; // Any producer can write the header.
     }
+  }
+
+  /** Returns a scheduled message as it was published, so that it can be scheduled again. */
+  public static Message unscheduled(Message scheduled) {
+    byte[] exchange = MessageHeaders.value(scheduled.headers(), MessageHeaders.SCHEDULED);
+    return with(
+        scheduled,
+        exchange == null ? "" : new String(exchange, UTF_8),
+        scheduled.headers().stream().filter(header -> !ENDING.contains(header.name())).toList());
   }
 
   /** Makes a positive {@code x-delay} negative, so that no exchange delays the message again. */

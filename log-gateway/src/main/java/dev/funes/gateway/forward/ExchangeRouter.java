@@ -194,7 +194,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
 
   private Routed routed(Message message) {
     if (MessageHeaders.isScheduled(message.headers())) {
-      return released(ScheduledMessages.release(message, clock.millis()));
+      return released(message, clock.millis());
     }
     if (exchange.getInternal()) { // Only other exchanges may publish to it.
       return new Routed(message, new RouteTargets(queue));
@@ -209,8 +209,12 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     return new Routed(StoredMessages.withoutDeferral(message), targets);
   }
 
-  /** An exchange that is not delayed holds a message only for its topic subscribers. */
-  private Routed released(Message due) {
+  /**
+   * An exchange that is not delayed holds a message only for its topic subscribers. Its queue
+   * delivers one with a long delay early, so that it moves to the end of the topic.
+   */
+  private Routed released(Message scheduled, long now) {
+    Message due = ScheduledMessages.release(scheduled, now);
     if (exchange.getDelayed()) {
       Message message = ScheduledMessages.withSpentDelay(due);
       return new Routed(message, node.dispatcher().routeDue(exchange, message));
@@ -219,7 +223,8 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     if (ResourceNames.isSubscribed(exchange.getTopic())) {
       targets.setSessionTopic(exchange.getTopic());
     }
-    return new Routed(due, targets);
+    boolean isEarly = MessageTimes.deliverAtMillis(scheduled.headers()) > now;
+    return new Routed(isEarly ? ScheduledMessages.unscheduled(scheduled) : due, targets);
   }
 
   private CompletableFuture<Settlement.Builder> publish(

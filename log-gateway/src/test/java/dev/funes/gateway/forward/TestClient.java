@@ -35,6 +35,7 @@ import dev.funes.record.Header;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -181,6 +182,24 @@ final class TestClient {
         new DefinitionRemover(broker, context, routes, definitions),
         new TransientQueues(broker, context, nodeId, node.clock()),
         _ -> true);
+  }
+
+  /** Returns a second dispatcher on the node, whose clock is behind. */
+  MessageDispatcher dispatcherOfThePast(Duration ago) {
+    ForwardContext parts = parts();
+    parts.routes().sync().join();
+    var past =
+        new ListenerContext(
+            broker,
+            node.executor(),
+            node.timer(),
+            InstantSource.offset(node.clock(), ago.negated()),
+            node.components());
+    RequestContext own =
+        RequestContext.ofClient(
+            new Principal("node", Principal.Kind.NODE, Principal.NEVER, 0),
+            broker.connect("test", ""));
+    return new MessageDispatcher(past, _ -> own, parts.routes(), parts.definitions());
   }
 
   /** Returns a sweeper that waits for neither nodes nor consumers to return. */

@@ -2,12 +2,14 @@ package dev.funes.gateway.forward;
 
 import static dev.funes.gateway.TopicSession.EXCHANGE;
 import static dev.funes.gateway.forward.ForwardingTest.deadLetters;
+import static dev.funes.gateway.forward.TestClient.await;
 import static dev.funes.gateway.forward.TestClient.header;
 import static dev.funes.gateway.forward.TestClient.text;
 import static dev.funes.record.MessageHeaders.DELIVER_AT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.OffsetQuery;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
@@ -18,7 +20,12 @@ import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.RoutingKeys;
 import dev.funes.gateway.SessionSpec;
+import dev.funes.gateway.publish.MessageDispatcher;
+import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.session.TestSession;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.OverflowPolicy;
+import dev.funes.proto.v1.QueueSettings;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import dev.funes.security.Principal;
@@ -121,6 +128,53 @@ class TopicSubscribersTest {
     Message got = client.consume(key).next();
     assertThat(List.of(text(got), got.exchange())).containsExactly("soon", key);
     assertThat(client.figures(key).getDelayed()).isZero();
+    await(
+        () ->
+            assertThat(client.broker.metrics().scrape(client.context).join())
+                .asString(UTF_8)
+                .contains("funes_exchange_scheduled_records{topic=\"exchange." + key + "\"} 1"));
+  }
+
+  @Test
+  void aLongDelayDoesNotHoldTheRetentionOfAllTopics() {
+    TestSession session = subscriber();
+    long before = endOffset();
+
+    scheduleHoursAgo("later", System.currentTimeMillis() + HOUR);
+    await(() -> assertThat(endOffset() - before).as("the record and its moved copy").isEqualTo(2));
+
+    long due = System.currentTimeMillis() + 1_000;
+    scheduleHoursAgo("soon", due);
+    assertThat(session.until("soon")).containsExactly("soon");
+    assertThat(System.currentTimeMillis()).isGreaterThanOrEqualTo(due);
+  }
+
+  @Test
+  void aDeadLetterArrivesOnceWhileItWaitsForAFullQueue() throws Exception {
+    String full = key + "-full";
+    client.queue(full, QueueArguments.NONE);
+    var limit =
+        QueueSettings.newBuilder()
+            .setLengthMax(1)
+            .setOverflow(OverflowPolicy.OVERFLOW_POLICY_REJECT);
+    var alter = AlterQueueRequest.newBuilder().setName(full).setSettings(limit).build();
+    client.broker.queues().alter(client.context, alter).join();
+    client.bind(EXCHANGE, full, key);
+    client.publish("", full, "filler");
+    client.queue(key, deadLetters(OptionalLong.of(0), EXCHANGE, null));
+    TestSession session = subscriber();
+
+    client.publish("", key, "first");
+    session.until("first");
+    client.publish("", key, "second");
+    session.until("second");
+    assertThat(client.figures(key).getDead()).isEqualTo(2);
+
+    var worker = client.consume(full);
+    assertThat(List.of(text(worker.next()), text(worker.next()), text(worker.next())))
+        .containsExactlyInAnyOrder("filler", "first", "second");
+    client.publish(EXCHANGE, key, "end");
+    assertThat(session.until("end")).containsExactly("first", "second", "end");
   }
 
   @Test
@@ -171,6 +225,21 @@ class TopicSubscribersTest {
     assertThat(roomy.until("end")).containsExactly("first", "second", "end");
     assertThat(full.acknowledging().until("end")).containsExactly("first", "end");
     assertThat(session(20, Duration.ofHours(1)).until("end")).containsExactly("end");
+  }
+
+  private void scheduleHoursAgo(String value, long dueMillis) {
+    Header due = header(DELIVER_AT, "" + dueMillis);
+    try (MessageDispatcher past = client.dispatcherOfThePast(Duration.ofHours(7))) {
+      RouteTargets targets = new RouteTargets("");
+      targets.setSessionTopic("exchange.amq.topic");
+      past.forwardRecord(new Message(EXCHANGE, key, null, bytes(value), List.of(due)), targets)
+          .join();
+    }
+  }
+
+  private long endOffset() {
+    var query = List.of(OffsetQuery.latest("exchange.amq.topic", 0));
+    return client.broker.log().listOffsets(client.context, query).join().getFirst().offset();
   }
 
   private TestSession subscriber() {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueDelays;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.filter.Filter;
 import dev.funes.filter.ValueDecoder;
@@ -17,6 +18,7 @@ import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a queue's settings to records. Not thread-safe. */
@@ -26,6 +28,12 @@ final class RecordRules {
 
   /** How long a record with a shorter time to live may take to reach a waiting consumer. */
   static final long IMMEDIATE_MILLIS = 10_000;
+
+  /**
+   * After this time, the router appends a record that is not due to the topic of all subscribers
+   * again, because retention stops at it.
+   */
+  private static final long SUBSCRIBED_HOLD_MILLIS_MAX = TimeUnit.HOURS.toMillis(6);
 
   /** With fair priorities, the higher ones form the upper of two levels. */
   private static final int NORMAL_PRIORITY_MAX = 4;
@@ -162,13 +170,20 @@ final class RecordRules {
 
   /** Returns 0 for a record without a delay. A router delays only scheduled records. */
   long deliverAtMillis(LogRecord record) {
-    if (isRouter && !MessageHeaders.isScheduled(record.headers())) {
-      return 0;
+    if (isRouter) {
+      return MessageHeaders.isScheduled(record.headers()) ? scheduledMillis(record) : 0;
     }
     long stamped = record.timestampMillis();
     long delay = QueueDelays.at(queue, stamped);
     boolean applies = delay > 0 && stamped >= 0 && stamped <= NEVER - delay;
     return number(record, MessageHeaders.DELIVER_AT, applies ? stamped + delay : 0);
+  }
+
+  private long scheduledMillis(LogRecord record) {
+    long due = number(record, MessageHeaders.DELIVER_AT, 0);
+    return ResourceNames.isSubscribed(queue.getTopic())
+        ? Math.min(due, plus(record.timestampMillis(), SUBSCRIBED_HOLD_MILLIS_MAX))
+        : due;
   }
 
   private static long plus(long timeMillis, long millis) {
