@@ -150,13 +150,18 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
 
   private boolean mayBeUnroutable(DescribeQueueResponse state) {
     Queue queue = state.getSummary().getQueue();
-    return mayDropDeadLetters.test(changes.alteredQueues.getOrDefault(queue.getName(), queue));
+    return !settingsAfter(queue).getKeepUnroutable()
+        && mayDropDeadLetters.test(changes.alteredQueues.getOrDefault(queue.getName(), queue));
   }
 
-  /** The dead letters that a queue has kept are forwarded to its new target at once. */
+  /**
+   * The dead letters that a queue has kept are forwarded at once to a new target, or under a new
+   * rule.
+   */
   private static boolean hasNewRoute(QueueSettings before, QueueSettings after) {
     return after.getDeadLetters().getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
-        && !after.getDeadLetters().equals(before.getDeadLetters());
+        && (!after.getDeadLetters().equals(before.getDeadLetters())
+            || (before.getKeepUnroutable() && !after.getKeepUnroutable()));
   }
 
   private static boolean hasNewFilter(QueueSettings before, QueueSettings after) {
