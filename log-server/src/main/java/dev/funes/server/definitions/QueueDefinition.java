@@ -99,7 +99,17 @@ record QueueDefinition(
 
   /** Other arguments are not compared: they have no effect, or one on a setting that can change. */
   private Fields amqp(ClusterAccess cluster) {
-    Map<String, Object> compared = cluster.rules().comparedArguments(queue);
+    // An entry of RabbitMQ's file pairs its own declaration with the existing queue.
+    CreateQueueRequest request = cluster.rules().queue(host(), declaration);
+    Map<String, Object> compared =
+        cluster
+            .rules()
+            .comparedArguments(
+                Queue.newBuilder()
+                    .setName(request.getName())
+                    .setSettings(request.getSettings())
+                    .putAllAttributes(request.getAttributesMap())
+                    .build());
     Fields arguments = new Fields();
     ((Map<?, ?>) declaration.getOrDefault("arguments", Map.of()))
         .forEach(

@@ -2,6 +2,7 @@ package dev.funes.http.management;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -212,6 +213,12 @@ class ManagementApiTest {
     try (Admin client = TestHttp.admin(CLUSTER)) {
       byte[] file = client.definitions().export().yaml().getBytes(UTF_8);
       assertThat(client.definitions().plan("f", file, false).changes()).isEmpty();
+      byte[] changed =
+          "{'rabbit_version':'4.2.5','queues':[{'vhost':'t','name':'q','durable':true,'arguments':{'x-queue-type':'quorum','x-dead-letter-exchange':'other'}}]}"
+              .replace('\'', '"')
+              .getBytes(UTF_8);
+      assertThatThrownBy(() -> client.definitions().plan("f", changed, false))
+          .hasMessageContaining("x-dead-letter-exchange cannot change");
       expect(admin, deletions);
       client.definitions().apply(client.definitions().plan("f", file, false));
       check.run();
