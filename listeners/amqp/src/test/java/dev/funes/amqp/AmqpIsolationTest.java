@@ -123,6 +123,33 @@ class AmqpIsolationTest {
   }
 
   @Test
+  void theChannelsOfAConnectionMaySendLargeMessagesAtOnce() throws Exception {
+    Channel channel = BROKER.channel();
+    String queue = Amqp.queue(channel);
+    RawClient client = connect();
+    byte[] body = body(9 * MIB);
+    int channels = 16;
+    for (int i = 2; i <= channels; i++) {
+      client.openChannel(i);
+    }
+    for (int i = 1; i <= channels; i++) {
+      client.startPublish(i, queue, new ContentHeader(body.length, Map.of()));
+    }
+    for (int at = 0, step = 1; at < body.length; at += step, step = 1 + at % 60_000) {
+      byte[] part = Arrays.copyOfRange(body, at, Math.min(at + step, body.length));
+      for (int i = 1; i <= channels; i++) {
+        client.send(AmqpFrame.BODY, i, part);
+      }
+    }
+
+    for (int i = 0; i < channels; i++) {
+      assertThat(Arrays.equals(Amqp.get(channel, queue).getBody(), body)).isTrue();
+    }
+    client.openChannel(channels + 1);
+    channel.queueDelete(queue);
+  }
+
+  @Test
   void aLargeTransactionIsCommittedInOrder() throws Exception {
     Channel channel = BROKER.channel();
     String queue = Amqp.queue(channel);

@@ -7,16 +7,13 @@ import static dev.funes.amqp.Amqp.send;
 import static dev.funes.amqp.TestBroker.onlyFunes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.Channel;
 import dev.funes.amqp.wire.AmqpFrame;
 import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.WireWriter;
-import java.io.EOFException;
 import java.io.IOException;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -143,17 +140,11 @@ class FramesTest {
       for (int channel = 2; channel <= 200; channel++) {
         client.openChannel(channel);
       }
-      assertThatThrownBy(
-              () -> {
-                for (int channel = 1; channel <= 200; channel++) {
-                  client.startPublish(channel, "q", new ContentHeader(1_000_000, Map.of()));
-                  for (int part = 0; part < 15; part++) {
-                    client.send(AmqpFrame.BODY, channel, new byte[65_000]);
-                  }
-                }
-                var _ = client.read();
-              })
-          .isInstanceOfAny(SocketException.class, EOFException.class);
+      for (int channel = 1; channel <= 200; channel++) {
+        client.startPublish(channel, "q", new ContentHeader(6_000_000, Map.of()));
+        client.send(AmqpFrame.BODY, channel, new byte[65_000]);
+      }
+      assertThat(client.closeReason()).contains("530", "send at once", "1073741824");
     }
     assertThat(ready(bystander, queue(bystander))).isZero();
   }

@@ -53,9 +53,13 @@ public final class SpoolAccount implements AutoCloseable {
       }
     }
 
-    /** Like {@link #read}, for the whole array. */
-    public byte[] readAll() {
-      return read(0, entry.length).array();
+    /** Reads the whole array, and releases it. */
+    public byte[] take() {
+      try {
+        return read(0, entry.length).array();
+      } finally {
+        close();
+      }
     }
 
     @Override

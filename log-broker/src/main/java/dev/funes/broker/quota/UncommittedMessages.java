@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of an open transaction of a messaging protocol, in order. All but the last few wait
@@ -21,7 +22,7 @@ public final class UncommittedMessages {
   static final int OVERHEAD_BYTES = 256;
 
   /** Small messages are packed into arrays of about this size. */
-  private static final int PACK_BYTES = 32 << 10;
+  private static final int PACK_BYTES = SpooledBody.PACK_BYTES;
 
   private static final int SEPARATE_BODY = -1;
   private static final byte[] EMPTY = new byte[0];
@@ -36,11 +37,11 @@ public final class UncommittedMessages {
 
   private final SpoolAccount account;
   private final Queue<SpoolAccount.Bytes> packs = new ArrayDeque<>(1);
-  private final Queue<SpoolAccount.Bytes> bodies = new ArrayDeque<>(1);
+  private final Queue<SpooledBody> bodies = new ArrayDeque<>(1);
   private ByteBuffer writing = ByteBuffer.wrap(EMPTY);
   private ByteBuffer reading = ByteBuffer.wrap(EMPTY);
   private long countedBytes;
-  private Runnable cancelLoad = () -> {};
+  private @Nullable SpooledBody lastTaken;
 
   public UncommittedMessages(SpoolAccount account) {
     this.account = account;
@@ -66,7 +67,9 @@ public final class UncommittedMessages {
     writing.putInt(head.length).put(head);
     writing.putInt(isSeparate ? SEPARATE_BODY : body.length).put(inline);
     if (isSeparate) {
-      bodies.add(account.hold(body));
+      SpooledBody spooled = new SpooledBody(account);
+      spooled.add(body);
+      bodies.add(spooled);
     }
     if (writing.position() >= PACK_BYTES) {
       packs.add(account.hold(takeWritten()));
@@ -85,17 +88,16 @@ public final class UncommittedMessages {
    */
   public CompletableFuture<Loaded> take() {
     if (!reading.hasRemaining()) {
-      reading = ByteBuffer.wrap(packs.isEmpty() ? takeWritten() : readOnce(packs.remove()));
+      reading = ByteBuffer.wrap(packs.isEmpty() ? takeWritten() : packs.remove().take());
     }
     byte[] head = next(reading.getInt());
     int length = reading.getInt();
     if (length != SEPARATE_BODY) {
       return completedFuture(new Loaded(head, next(length), () -> {}));
     }
-    SpoolAccount.Bytes body = bodies.remove();
-    return body.length() < LargeRequests.BYTES_MIN
-        ? completedFuture(new Loaded(head, readOnce(body), () -> {}))
-        : load(head, body);
+    SpooledBody body = bodies.remove();
+    lastTaken = body;
+    return body.load().thenApply(bytes -> new Loaded(head, bytes, body::close));
   }
 
   /** What is not in the spool. */
@@ -105,53 +107,18 @@ public final class UncommittedMessages {
 
   /** Ends the transaction. Messages that were taken count against the limit until then. */
   public void clear() {
-    cancelLoad.run();
-    cancelLoad = () -> {};
+    if (lastTaken != null) {
+      lastTaken.close();
+      lastTaken = null;
+    }
     packs.forEach(SpoolAccount.Bytes::close);
     packs.clear();
-    bodies.forEach(SpoolAccount.Bytes::close);
+    bodies.forEach(SpooledBody::close);
     bodies.clear();
     writing = ByteBuffer.wrap(EMPTY);
     reading = ByteBuffer.wrap(EMPTY);
     account.countUncommitted(-countedBytes);
     countedBytes = 0;
-  }
-
-  private CompletableFuture<Loaded> load(byte[] head, SpoolAccount.Bytes body) {
-    CompletableFuture<Void> turn = new CompletableFuture<>();
-    LargeRequests.Reservation memory =
-        account
-            .spool()
-            .loads
-            .reserve(
-                body.length(),
-                new LargeRequests.Reader() {
-                  @Override
-                  public void granted() {
-                    turn.complete(null);
-                  }
-
-                  @Override
-                  public void overdue() {} // No client takes part in the read.
-                });
-    cancelLoad =
-        () -> {
-          turn.cancel(false);
-          memory.close();
-          body.close();
-        };
-    return turn.thenApplyAsync(
-        _ -> {
-          memory.received();
-          return new Loaded(head, readOnce(body), memory::close);
-        },
-        Thread::startVirtualThread);
-  }
-
-  private static byte[] readOnce(SpoolAccount.Bytes bytes) {
-    try (bytes) {
-      return bytes.readAll();
-    }
   }
 
   private byte[] next(int length) {

@@ -64,7 +64,7 @@ class SpoolTest {
       if (held.size() > 50) {
         int index = random.nextInt(held.size());
         try (SpoolAccount.Bytes taken = held.remove(index)) {
-          assertThat(Arrays.equals(taken.readAll(), expected.remove(index))).isTrue();
+          assertThat(Arrays.equals(taken.take(), expected.remove(index))).isTrue();
         }
       }
     }
@@ -86,7 +86,7 @@ class SpoolTest {
     other.close();
 
     assertThat(second.read(10, 20)).isEqualTo(ByteBuffer.wrap(body, 10, 20));
-    assertThatThrownBy(first::readAll).isInstanceOf(UncheckedIOException.class);
+    assertThatThrownBy(first::take).isInstanceOf(UncheckedIOException.class);
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.broker.quota.SpooledBody;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -57,7 +58,7 @@ final class AmqpChannel {
       ending = true;
     } else if (command != null && command.method() != AmqpMethod.CHANNEL_CLOSE_OK) {
       backlog.add(command);
-      owner.countBacklog(command.heapBytes());
+      owner.countBacklog(command, 1);
     }
     run();
   }
@@ -65,6 +66,14 @@ final class AmqpChannel {
   /** See {@link CommandAssembler#incomingBodyBytes}. */
   long incomingBodyBytes() {
     return ending ? 0 : assembler.incomingBodyBytes();
+  }
+
+  boolean isSpooling() {
+    return assembler.isSpooling();
+  }
+
+  void spoolBody() {
+    assembler.spool(session.output().spool());
   }
 
   /** Completes when the channel has run the commands that it has, and holds no message. */
@@ -78,7 +87,8 @@ final class AmqpChannel {
   void abort() {
     ending = true;
     methods.abort();
-    backlog.forEach(command -> owner.countBacklog(-command.heapBytes()));
+    backlog.forEach(command -> owner.countBacklog(command, -1));
+    backlog.forEach(AmqpChannel::releaseBody);
     backlog.clear();
     if (current != null && current.method() == AmqpMethod.BASIC_PUBLISH) {
       endCurrent(); // It may be waiting for a quota, and now takes no further step.
@@ -101,7 +111,7 @@ final class AmqpChannel {
   private void run() {
     while (current == null && !backlog.isEmpty() && session.output().acceptsResponses()) {
       AmqpCommand command = backlog.remove();
-      owner.countBacklog(-command.heapBytes());
+      owner.countBacklog(command, -1);
       start(command);
     }
     if (ending && current == null && backlog.isEmpty() && !releasing) {
@@ -115,15 +125,40 @@ final class AmqpChannel {
   private void start(AmqpCommand command) {
     CompletableFuture<Void> result;
     try {
-      result = methods.execute(command);
+      result =
+          command.spooled() == null
+              ? methods.execute(command)
+              : publishSpooled(command, command.spooled());
     } catch (RuntimeException e) {
       result = CompletableFuture.failedFuture(e);
     }
     if (result.state() != Future.State.SUCCESS) {
       current = command;
-      owner.countBacklog(command.heapBytes());
+      owner.countBacklog(command, 1);
       ticksWaited = 0;
       var _ = result.whenCompleteAsync((_, failure) -> completed(command, failure), session.loop());
+    }
+  }
+
+  /** Reads the body back when the gateway has capacity, and keeps its memory until it is stored. */
+  private CompletableFuture<Void> publishSpooled(AmqpCommand command, SpooledBody body) {
+    return session
+        .gateway()
+        .capacity()
+        .thenComposeAsync(_ -> body.load(), session.loop())
+        .thenComposeAsync(
+            bytes ->
+                command.equals(current)
+                    ? methods.execute(command.withBody(bytes))
+                    : AmqpSession.DONE,
+            session.loop())
+        .thenComposeAsync(_ -> methods.published(), session.loop())
+        .whenComplete((_, _) -> body.close());
+  }
+
+  private static void releaseBody(AmqpCommand command) {
+    if (command.spooled() != null) {
+      command.spooled().close();
     }
   }
 
@@ -137,7 +172,7 @@ final class AmqpChannel {
 
   private void endCurrent() {
     if (current != null) {
-      owner.countBacklog(-current.heapBytes());
+      owner.countBacklog(current, -1);
       current = null;
     }
   }

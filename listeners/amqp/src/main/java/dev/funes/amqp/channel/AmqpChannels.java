@@ -20,6 +20,8 @@ public final class AmqpChannels {
 
   private static final int CHANNEL_HEAP_BYTES = 1_024;
 
+  private static final long INCOMPLETE_BYTES_MAX = 1 << 30;
+
   private final AmqpSession session;
   private final LargeInput large;
   private final int channelMax;
@@ -28,6 +30,7 @@ public final class AmqpChannels {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private boolean closing;
   private long backlogBytes;
+  private long spooledBacklogBytes;
   private long heldBytes;
   private boolean blocked;
   private @Nullable AmqpChannel receivesLarge;
@@ -73,20 +76,38 @@ public final class AmqpChannels {
 
   /**
    * Channels may interleave their frames. Only one has a reservation, because waiting for a second
-   * would keep the first body from arriving.
+   * would keep the first body from arriving. The other bodies go to the spool.
    */
   private void trackLargeBody(AmqpChannel channel) {
     if (receivesLarge != null && receivesLarge.incomingBodyBytes() == 0) {
       receivesLarge = null;
       large.received();
-    } else if (receivesLarge == null && large.needsReservation(channel.incomingBodyBytes())) {
+    }
+    if (channel.equals(receivesLarge)
+        || channel.isSpooling()
+        || !large.needsReservation(channel.incomingBodyBytes())) {
+      return;
+    }
+    if (receivesLarge == null) {
       receivesLarge = channel;
       large.announce(channel.incomingBodyBytes());
+    } else {
+      checkIncompleteBytes();
+      channel.spoolBody();
+    }
+  }
+
+  private void checkIncompleteBytes() {
+    if (open.values().stream().mapToLong(AmqpChannel::incomingBodyBytes).sum()
+        > INCOMPLETE_BYTES_MAX) {
+      throw ReplyCode.NOT_ALLOWED.error(
+          "the messages that the channels of a connection send at once must have at most %d bytes"
+              .formatted(INCOMPLETE_BYTES_MAX));
     }
   }
 
   public boolean acceptsFrames() {
-    return backlogBytes < session.output().readAheadBytes();
+    return backlogBytes + spooledBacklogBytes < session.output().readAheadBytes();
   }
 
   public boolean hasPartialMessage() {
@@ -167,8 +188,10 @@ public final class AmqpChannels {
     failConnection.accept(error, method);
   }
 
-  void countBacklog(long bytes) {
-    backlogBytes += bytes;
+  /** Counts a command that waits or runs, or with the sign -1, one that has ended. */
+  void countBacklog(AmqpCommand command, int sign) {
+    backlogBytes += (long) sign * command.heapBytes();
+    spooledBacklogBytes += command.spooled() == null ? 0 : (long) sign * command.spooled().length();
   }
 
   void countHeld(long bytes) {

@@ -143,6 +143,11 @@ final class ChannelMethods {
     return CompletableFuture.allOf(cancelled, publishes.idle());
   }
 
+  /** Completes when no publish is in flight. Never fails. */
+  CompletableFuture<Void> published() {
+    return publishes.idle();
+  }
+
   ChannelConsumers consumers() {
     return consumers;
   }

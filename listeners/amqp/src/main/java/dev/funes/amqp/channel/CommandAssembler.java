@@ -5,6 +5,8 @@ import dev.funes.amqp.wire.AmqpMethod;
 import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
+import dev.funes.broker.quota.SpoolAccount;
+import dev.funes.broker.quota.SpooledBody;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +22,7 @@ final class CommandAssembler {
   private @Nullable WireReader publish;
   private @Nullable ContentHeader header;
   private byte[] body = EMPTY;
+  private @Nullable SpooledBody spooled;
   private long missingBytes;
   private int frameBytes;
 
@@ -61,11 +64,26 @@ final class CommandAssembler {
     return header == null ? 0 : header.bodyBytes();
   }
 
+  boolean isSpooling() {
+    return spooled != null;
+  }
+
+  /** Collects the body that is incomplete in the spool from now on. */
+  void spool(SpoolAccount account) {
+    spooled = new SpooledBody(account);
+    spooled.add(Arrays.copyOf(body, (int) (incomingBodyBytes() - missingBytes)));
+    body = EMPTY;
+  }
+
   int heapBytes() {
-    return frameBytes + body.length;
+    return frameBytes + body.length + (spooled == null ? 0 : spooled.heapBytes());
   }
 
   void clear() {
+    if (spooled != null) {
+      spooled.close();
+      spooled = null;
+    }
     publish = null;
     header = null;
     body = EMPTY;
@@ -81,7 +99,9 @@ final class CommandAssembler {
       return null;
     }
     int end = (int) (header.bodyBytes() - missingBytes);
-    if (end == part.length) {
+    if (spooled != null) {
+      spooled.add(part);
+    } else if (end == part.length) {
       body = part;
     } else {
       if (end > body.length) {
@@ -98,7 +118,9 @@ final class CommandAssembler {
             AmqpMethod.BASIC_PUBLISH,
             Objects.requireNonNull(publish),
             new AmqpCommand.Content(Objects.requireNonNull(header), body),
-            heapBytes() + OVERHEAD_BYTES);
+            heapBytes() + OVERHEAD_BYTES,
+            spooled);
+    spooled = null;
     clear();
     return command;
   }

@@ -144,7 +144,7 @@ final class MqttOutbox {
     while (!waiting.isEmpty() && link.output().isOpen() && fits(waiting.element().delivery)) {
       Waiting next = waiting.remove();
       Delivery delivery =
-          next.payload == null ? next.delivery : withPayload(next.delivery, next.payload.readAll());
+          next.payload == null ? next.delivery : withPayload(next.delivery, next.payload.take());
       release(next);
       if (!link.output().publish(delivery.publication, delivery.packetId, delivery.duplicate)) {
         link.meters().count(MqttMeters.Event.DROPPED);
