@@ -255,7 +255,9 @@ public final class MessageDispatcher implements AutoCloseable {
     String sessionTopic = targets.sessionTopic();
     Topic ofSessions = sessionTopic == null ? null : node.broker().view().topic(sessionTopic);
     if (ofSessions != null && !targets.urlTopics().contains(sessionTopic)) {
-      copies.addForSessions(forSessions(ofSessions, record, bytes));
+      // The topic has stored the id already if the router has read the record from it.
+      PublishRecord copy = targets.hasReaders() ? record.withDeduplicationId(null) : record;
+      copies.addForSessions(forSessions(ofSessions, copy, bytes));
     }
     Topic kept = exchangeTopic == null ? null : node.broker().view().topic(exchangeTopic);
     if (kept != null
