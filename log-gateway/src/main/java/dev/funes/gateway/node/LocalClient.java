@@ -33,7 +33,7 @@ import dev.funes.gateway.declare.ClientQueues;
 import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.gateway.publish.ClientPublisher;
-import dev.funes.gateway.pubsub.SubscriberSearch;
+import dev.funes.gateway.route.SubscriberSearch;
 import dev.funes.gateway.session.ClientSessions;
 import java.util.HashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.funes.gateway.pubsub;
+package dev.funes.gateway.route;
 
 import dev.funes.broker.Broker;
 import dev.funes.cluster.NodeId;
