@@ -22,6 +22,12 @@ public final class QueueAttributes {
   /** Changes with each purge of a FIFO queue. It is part of the stored deduplication ids. */
   public static final String LAST_PURGE = "sqs.LastPurge";
 
+  /** The attribute with the declared arguments as a JSON object, from feature level 11 on. */
+  public static final String ARGUMENTS = "gateway.arguments";
+
+  /** For such a quorum queue without a delivery limit. RabbitMQ's default is 20 redeliveries. */
+  public static final int QUORUM_DELIVERIES_MAX = 21;
+
   private QueueAttributes() {}
 
   public static boolean isFifo(Queue queue) {

@@ -34,7 +34,7 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   private static final String PREFIX = "gateway.";
   private static final String VIRTUAL_HOST = QueueAttributes.VIRTUAL_HOST;
   private static final String NAME = QueueAttributes.DECLARED_NAME;
-  private static final String ARGUMENTS = PREFIX + "arguments";
+  private static final String ARGUMENTS = QueueAttributes.ARGUMENTS;
   private static final String OWNER = PREFIX + "owner";
   private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
 

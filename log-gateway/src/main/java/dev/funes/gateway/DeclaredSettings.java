@@ -1,5 +1,6 @@
 package dev.funes.gateway;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.FeatureLevel;
@@ -8,8 +9,6 @@ import dev.funes.proto.v1.QueueSettings;
 
 /** Maps the arguments of a queue to its settings. The mapping is a pure function. */
 public final class DeclaredSettings {
-  /** RabbitMQ's default for quorum queues is 20 redeliveries. */
-  private static final int QUORUM_DELIVERIES_MAX = 21;
 
   private DeclaredSettings() {}
 
@@ -28,7 +27,7 @@ public final class DeclaredSettings {
             .deliveriesMax()
             .orElse(
                 isQuorum && !arguments.disablesDeliveryLimit()
-                    ? QUORUM_DELIVERIES_MAX
+                    ? QueueAttributes.QUORUM_DELIVERIES_MAX
                     : QueueRules.NO_LIMIT);
     QueueSettings.Builder settings =
         QueueSettings.newBuilder()

@@ -3,6 +3,7 @@ package dev.funes.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.Policies;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.proto.v1.ExchangeType;
 import java.util.EnumMap;
@@ -118,7 +119,7 @@ public final class RabbitJson {
             .orElse(null);
     if (arguments == null) {
       arguments = comparedArguments(queue);
-      long timeout = queue.consumerTimeoutMillis(-1);
+      long timeout = DeclaredQueue.of(Policies.removeFrom(queue.queue())).consumerTimeoutMillis(-1);
       if (!queue.isNative() && queue.storedArguments().isEmpty() && timeout >= 0) {
         arguments.put(DeclarationArguments.CONSUMER_TIMEOUT, timeout);
       }

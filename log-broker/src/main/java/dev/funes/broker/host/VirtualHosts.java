@@ -56,6 +56,10 @@ public final class VirtualHosts {
   public static Set<String> names(ClusterView view, Catalog catalog) {
     Set<String> names = new TreeSet<>(Set.of(ResourceNames.DEFAULT_VIRTUAL_HOST));
     catalog.scan(CatalogKind.VIRTUAL_HOST, "").forEach(entry -> names.add(entry.name()));
+    // The key of a policy starts with its virtual host, on a line of its own.
+    catalog
+        .scan(CatalogKind.POLICY, "")
+        .forEach(entry -> names.add(entry.name().substring(0, entry.name().indexOf('\n'))));
     for (User user : view.security().users().values()) {
       user.account().permissions().keySet().forEach(key -> names.add(key.virtualHost()));
     }

@@ -19,9 +19,6 @@ import java.util.Optional;
 record PolicyQueue(Queue queue, String virtualHost, String name) {
   static final int NO_LIMIT = -1;
 
-  /** RabbitMQ's default for quorum queues is 20 redeliveries. */
-  private static final int QUORUM_DELIVERIES_MAX = 21;
-
   /** Of the attributes in which the gateway keeps a declaration. */
   private static final String DECLARED_PREFIX = "gateway.";
 
@@ -57,7 +54,7 @@ record PolicyQueue(Queue queue, String virtualHost, String name) {
     int deliveries = settings().getDeliveriesMax();
     boolean isDefault =
         queue.containsAttributes(QueueAttributes.QUORUM)
-            && deliveries == QUORUM_DELIVERIES_MAX
+            && deliveries == QueueAttributes.QUORUM_DELIVERIES_MAX
             && !isDeclared("deliveries-max");
     return isDefault || deliveries < 0 ? NO_LIMIT : deliveries - 1;
   }
@@ -78,7 +75,7 @@ record PolicyQueue(Queue queue, String virtualHost, String name) {
 
   /** Returns the declared argument for a key that has a choice of values. */
   Optional<String> argument(PolicyKey key) {
-    String arguments = queue.getAttributesOrDefault(DECLARED_PREFIX + "arguments", "");
+    String arguments = queue.getAttributesOrDefault(QueueAttributes.ARGUMENTS, "");
     try (JsonParser parser = JSON.createParser(arguments)) {
       boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
       while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {

@@ -129,7 +129,9 @@ final class StoredQueue implements QueueHandle {
   /** Asking for records is a use, even without leasing any. It requires READ. */
   @Override
   public CompletableFuture<Void> renew() {
-    if (declared.expiresMillis().isEmpty()
+    Queue current = caller.broker().queueLookup().byId(id()); // A policy may have changed.
+    if (current == null
+        || DeclaredQueue.of(current).expiresMillis().isEmpty()
         || !caller.allows(Operation.READ, Resource.group(resource))) {
       return completedFuture(null);
     }

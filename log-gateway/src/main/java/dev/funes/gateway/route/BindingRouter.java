@@ -103,8 +103,11 @@ public final class BindingRouter {
       for (StoredBinding binding : bindings) {
         followed |= follow(binding, keys, targets, topics);
       }
-      if (!followed && !notified && source.exchange().hasAlternateExchange()) {
-        followAlternate(source.exchange(), matched, targets, topics);
+      if (!followed && !notified) {
+        Exchange withPolicy = authors.broker().queueLookup().policies().applyTo(source.exchange());
+        if (withPolicy.hasAlternateExchange()) {
+          followAlternate(withPolicy, matched, targets, topics);
+        }
       }
     }
     targets.removeRedundantRefusals();

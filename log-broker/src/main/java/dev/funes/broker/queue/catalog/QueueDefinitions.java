@@ -253,7 +253,7 @@ public final class QueueDefinitions {
                     BrokerErrors.unknownOutcome(
                         "queue " + queue.getName() + " was created, but this node cannot find it"));
               }
-              return Optional.of(QueueCache.decode(entry));
+              return Optional.of(cache.policies().applyTo(QueueCache.decode(entry)));
             })
         .exceptionallyCompose(
             failure ->
@@ -282,7 +282,7 @@ public final class QueueDefinitions {
                   ? altered
                   : QueueDelays.withEarlier(before, altered, clock.millis());
           if (after.equals(before)) {
-            return completedFuture(Optional.of(before));
+            return completedFuture(Optional.of(cache.policies().applyTo(before)));
           }
           CatalogChange change =
               request.getSettings().hasDeadLetters()
@@ -293,7 +293,7 @@ public final class QueueDefinitions {
               .thenApply(
                   result ->
                       result instanceof CatalogResult.Changed
-                          ? Optional.of(after)
+                          ? Optional.of(cache.policies().applyTo(after))
                           : Optional.empty());
         });
   }
