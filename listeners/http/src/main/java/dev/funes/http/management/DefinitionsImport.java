@@ -23,12 +23,18 @@ import java.util.function.Consumer;
  * it creates anything. Every step is idempotent, so a client can repeat an import that has failed.
  */
 final class DefinitionsImport {
-  /** Skipping these would leave users believing that their limits and permissions apply. */
-  static final List<String> UNSUPPORTED = List.of("policies", "parameters");
 
   private static final List<String> SUPPORTED =
       List.of(
-          "users", "vhosts", "permissions", "topic_permissions", "exchanges", "queues", "bindings");
+          "users",
+          "vhosts",
+          "permissions",
+          "topic_permissions",
+          "exchanges",
+          "queues",
+          "bindings",
+          "policies",
+          "parameters");
 
   private record Name(String host, String name) {}
 
@@ -58,23 +64,20 @@ final class DefinitionsImport {
   List<String> run() {
     call.administer();
     JsonFields file = call.body();
-    List<String> unsupported = UNSUPPORTED.stream().filter(name -> !file.isEmpty(name)).toList();
-    if (!unsupported.isEmpty()) {
-      throw file.invalid(
-          String.join(", ", unsupported),
-          "cannot be imported; remove them from the file, and use queue settings");
-    }
+
     if (SUPPORTED.stream().noneMatch(file.json()::has)) {
       throw HttpProblem.invalid(
           "body", "the body must have one of " + String.join(", ", SUPPORTED));
     }
     AccountsImport accounts = new AccountsImport(call, file);
+    PolicyImport policies = new PolicyImport(call, file);
     read(file, "exchanges", this::readExchange);
     read(file, "queues", this::readQueue);
     read(file, "bindings", this::readBinding);
     comparisons.forEach(Step::run);
     List<String> warnings = accounts.run();
     creations.forEach(Step::run);
+    policies.run(); // Last, so that dead letters find their bindings.
     return warnings;
   }
 

@@ -63,7 +63,8 @@ final class DefinitionsResource {
             .put("rabbit_version", OverviewResource.API_VERSION)
             .put("rabbitmq_definition_format", call.hasHost() ? "single_virtual_host" : "cluster");
     putAccounts(call, json);
-    DefinitionsImport.UNSUPPORTED.forEach(json::putArray);
+    json.set("policies", section(call, PolicyResource.list(call, false)));
+    json.set("parameters", section(call, PolicyResource.parameters(call)));
     json.set("queues", section(call, queues.stream().map(RabbitJson::definition)));
     json.set(
         "exchanges",

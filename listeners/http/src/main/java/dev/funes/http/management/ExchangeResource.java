@@ -23,7 +23,10 @@ final class ExchangeResource {
   static void addTo(ManagementRoutes routes) {
     routes.listByHost(
         "exchanges",
-        call -> call.visible().exchanges().stream().map(ExchangeResource::json).toList());
+        call ->
+            call.visible().exchanges().stream()
+                .map(each -> PolicyResource.exchange(call, each))
+                .toList());
     routes.item(PATH, ExchangeResource::details);
     routes.add("PUT", PATH, ExchangeResource::declare);
     routes.add("DELETE", PATH, ExchangeResource::delete);
@@ -66,7 +69,7 @@ final class ExchangeResource {
   private static ObjectNode details(ManagementCall call) {
     Exchange exchange = existing(call);
     if (!exchange.getDelayed()) {
-      return json(exchange);
+      return PolicyResource.exchange(call, exchange);
     }
     WebRequest request = call.request();
     var describe =
@@ -77,8 +80,8 @@ final class ExchangeResource {
         request.call(
             () -> call.node().broker().exchanges().describe(request.context(), describe.build()));
     return found.getIncomplete()
-        ? json(exchange)
-        : json(exchange).put("messages_delayed", found.getScheduled());
+        ? PolicyResource.exchange(call, exchange)
+        : PolicyResource.exchange(call, exchange).put("messages_delayed", found.getScheduled());
   }
 
   private static WebResponse declare(ManagementCall call) {

@@ -33,6 +33,7 @@ public final class ManagementRoutes {
     new QueueResource(rates).addTo(all);
     ExchangeResource.addTo(all);
     BindingResource.addTo(all);
+    PolicyResource.addTo(all);
     MessageResource.addTo(all);
     DefinitionsResource.addTo(all);
     HealthResource.addTo(all);

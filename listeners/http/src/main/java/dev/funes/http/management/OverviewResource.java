@@ -23,8 +23,7 @@ record OverviewResource(QueueRates rates) {
         call -> call.cluster().getNodesList().stream().map(OverviewResource::node).toList());
     routes.list("feature-flags", OverviewResource::featureFlags);
     // Funes has none, and rejects their creation.
-    routes.listByHost("policies", _ -> List.of());
-    routes.listByHost("operator-policies", _ -> List.of());
+
   }
 
   static ObjectNode versions() {

@@ -4,22 +4,14 @@ import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.funes.broker.Broker;
-import dev.funes.broker.BrokerException;
-import dev.funes.broker.policy.PolicyRules;
 import dev.funes.broker.policy.RabbitPolicies;
-import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.JsonFields;
-import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.AppliedPolicies;
 import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.ChangePoliciesResponse;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Policy;
-import dev.funes.security.Operation;
-import dev.funes.security.Resource;
-import java.util.List;
 import java.util.stream.Stream;
 
 /** Lists, sets and deletes policies and operator policies, and converts them to and from JSON. */
@@ -68,32 +60,6 @@ final class PolicyResource {
                     .set("value", JSON.valueToTree(RabbitPolicies.fields(policy))));
   }
 
-  /** True for an entry of the parameters in definitions that is an operator policy. */
-  static boolean isOperatorPolicy(JsonFields parameter) {
-    return parameter.text("component", "").equals(RabbitPolicies.OPERATOR_COMPONENT);
-  }
-
-  /** Reads the policies and operator policies of a definitions file. */
-  static ChangePoliciesRequest read(ManagementCall call, JsonFields file) {
-    var change = ChangePoliciesRequest.newBuilder();
-    file.children("policies").forEach(entry -> change.addSet(read(call, entry, entry, false)));
-    file.children("parameters").stream()
-        .filter(PolicyResource::isOperatorPolicy)
-        .forEach(entry -> change.addSet(read(call, entry, entry.child("value"), true)));
-    return change.build();
-  }
-
-  /** Fails as {@link #change} would, but changes nothing. */
-  static void check(ManagementCall call, ChangePoliciesRequest change) {
-    WebRequest request = call.request();
-    request.call(() -> call.node().broker().policies().check(request.context(), change));
-  }
-
-  static ChangePoliciesResponse change(ManagementCall call, ChangePoliciesRequest change) {
-    WebRequest request = call.request();
-    return request.call(() -> call.node().broker().policies().change(request.context(), change));
-  }
-
   private static void addTo(ManagementRoutes routes, String root, boolean isOperator) {
     String path = root + "/{vhost}/{policy}";
     routes.listByHost(root, call -> list(call, isOperator).toList());
@@ -122,9 +88,9 @@ final class PolicyResource {
   }
 
   private static Policy existing(ManagementCall call, boolean isOperator) {
-    Policy wanted = inPath(call, isOperator);
-    return all(call).stream()
-        .filter(each -> PolicyRules.key(each).equals(PolicyRules.key(wanted)))
+    new PolicyAccess(call).requireVisible();
+    return visible(call, isOperator)
+        .filter(each -> each.getName().equals(call.request().path("policy")))
         .findAny()
         .orElseThrow(ManagementErrors::notFound);
   }
@@ -138,35 +104,12 @@ final class PolicyResource {
   }
 
   private static Stream<Policy> visible(ManagementCall call, boolean isOperator) {
-    Broker broker = call.node().broker();
-    WebRequest request = call.request();
-    request.call(() -> broker.authorizer().ready(request.context()));
-    return broker
-            .authorizer()
-            .allows(request.context(), Operation.DESCRIBE_CONFIGS, Resource.CLUSTER)
-        ? all(call).stream()
-            .filter(each -> each.getOperator() == isOperator)
-            .filter(each -> !call.hasHost() || each.getVirtualHost().equals(call.host()))
-        : Stream.empty();
+    return new PolicyAccess(call)
+        .visible().stream().filter(each -> each.getOperator() == isOperator);
   }
 
-  private static List<Policy> all(ManagementCall call) {
-    WebRequest request = call.request();
-    return request
-        .call(() -> call.node().broker().policies().list(request.context()))
-        .getPoliciesList();
-  }
-
-  private static Policy read(
-      ManagementCall call, JsonFields entry, JsonFields fields, boolean isOperator) {
-    String name = entry.text("name");
-    String host = call.hasHost() ? call.host() : entry.text("vhost");
-    try {
-      return RabbitPolicies.read(host, name, isOperator, fields.values());
-    } catch (BrokerException e) {
-      throw new GatewayException(
-          GatewayException.Kind.INVALID, entry.path() + ": " + e.error().message());
-    }
+  private static ChangePoliciesResponse change(ManagementCall call, ChangePoliciesRequest change) {
+    return new PolicyAccess(call).change(call.host(), change);
   }
 
   private static ObjectNode json(Policy policy) {

@@ -6,6 +6,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.host.HostResource;
 import dev.funes.broker.host.VirtualHosts;
+import dev.funes.broker.policy.PolicyRules;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -15,6 +16,7 @@ import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.AlterAccountsRequest;
 import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.Policy;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.User;
@@ -57,7 +59,14 @@ final class VirtualHostRemoval {
       CatalogChange change = CatalogChange.NONE.delete(exchange.key(), CatalogChange.ANY);
       change(exchange.ownsTopic() ? change.deleteTopicIfUnused(exchange.topicId()) : change);
     }
-    change(CatalogChange.NONE.delete(CatalogKind.VIRTUAL_HOST.key(call.host()), CatalogChange.ANY));
+    CatalogChange settings =
+        CatalogChange.NONE.delete(CatalogKind.VIRTUAL_HOST.key(call.host()), CatalogChange.ANY);
+    for (Policy policy : broker.queueLookup().policies().all()) {
+      if (policy.getVirtualHost().equals(call.host())) {
+        settings = settings.delete(PolicyRules.key(policy), CatalogChange.ANY);
+      }
+    }
+    change(settings);
     broker.audit().adminCall(context, "DeleteVirtualHost", Resource.CLUSTER, call.host(), "ok");
   }
 
