@@ -120,12 +120,12 @@ class DefinitionsRoundTripTest {
         Connection connection = amqp(SOURCE, "shop")) {
       assertThat(String.join("\n", source.apply(file, false).notes()))
           .contains(
-              "policies entry expiry",
               "queue history in vhost shop",
               "binding sales -> queue history",
               "exchange dice",
               "x-queue-mode")
           .doesNotContain("user app", "permission of app", "default_queue_type");
+      assertThat(source.export()).contains("name: expiry", "message-ttl: 1000");
       assertThatThrownBy(() -> source.plan(file, true))
           .hasMessageContaining("cannot be applied with pruning");
       assertThatThrownBy(() -> source.plan(file.replace("limit\":5", "limit\":\"5\""), false))

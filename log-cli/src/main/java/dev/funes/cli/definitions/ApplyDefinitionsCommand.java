@@ -141,7 +141,9 @@ public final class ApplyDefinitionsCommand implements Callable<Integer> {
       out.println(Terminal.printable(sign + " " + change.kind() + " " + change.name()));
       change.details().forEach(detail -> out.println("    " + Terminal.printable(detail)));
     }
-    if (plan.changes().stream().anyMatch(change -> !change.action().equals("create"))) {
+    // A new policy alters the queues that it matches.
+    if (plan.changes().stream()
+        .anyMatch(change -> !change.action().equals("create") || change.kind().equals("policy"))) {
       ImpactPrinter.print(plan.impact(), out);
     }
     out.flush();

@@ -59,6 +59,7 @@ final class QueueJson {
     json.writeObjectField("priorityMax", settings.priorityMax());
     json.writeObjectField("fairPriorities", settings.fairPriorities());
     writeMap("attributes", queue.attributes(), json);
+    PolicyOutput.write(queue.policies(), json);
   }
 
   static void writeMap(String name, Map<String, String> map, JsonGenerator json)

@@ -41,8 +41,13 @@ final class Plan {
     QUEUES,
     SETTINGS,
     BINDINGS,
-    /** After the bindings, because a queue may forward dead letters as soon as it is altered. */
+    /**
+     * After the bindings, because an altered queue or a policy may forward dead letters at once.
+     */
     DEAD_LETTER_EXCHANGES,
+    POLICIES,
+    /** A lower limit must not drop messages before a policy has given them a place to go. */
+    SETTINGS_UNDER_POLICIES,
     UNBINDINGS,
     QUEUE_DELETIONS,
     QUEUE_DELETIONS_WITH_TOPICS,

@@ -19,10 +19,12 @@ record PrunedReferences(
     ExchangeSection exchanges,
     QueueSection queues,
     BindingSection bindings,
-    SubscriptionSection subscriptions) {
+    SubscriptionSection subscriptions,
+    PolicySection policies) {
   /** Returns the references as the file would leave them. */
   ReferenceGraph graph() {
-    ReferenceGraph graph = ReferenceGraph.of(cluster.catalog(), cluster.broker().queueLookup());
+    ReferenceGraph graph =
+        ReferenceGraph.of(cluster.catalog(), cluster.broker().queueLookup(), policies.remaining());
     queues.listed().forEach(each -> graph.put(each.queue()));
     exchanges.listed().forEach(each -> graph.put(each.exchange()));
     Stream.concat(

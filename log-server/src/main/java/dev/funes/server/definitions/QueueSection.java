@@ -32,10 +32,12 @@ final class QueueSection extends Section<QueueDefinition> {
       TopicConfigs.of(QueueDefinitions.TOPIC_SETTINGS);
 
   private final TopicSection topics;
+  private final PolicySection policies;
 
-  QueueSection(ClusterAccess cluster, Plan plan, TopicSection topics) {
+  QueueSection(ClusterAccess cluster, Plan plan, TopicSection topics, PolicySection policies) {
     super("queue", cluster, plan);
     this.topics = topics;
+    this.policies = policies;
   }
 
   @Override
@@ -326,12 +328,14 @@ final class QueueSection extends Section<QueueDefinition> {
   }
 
   private void addAlteration(QueueDefinition after, AlterQueueRequest request) {
-    plan.step(
-        after.queue().getSettings().getDeadLetters().getAction()
-                == DeadLetterPolicy.Action.TO_EXCHANGE
-            ? Plan.Phase.DEAD_LETTER_EXCHANGES
-            : Plan.Phase.SETTINGS,
-        () -> cluster.broker().queues().alter(cluster.context(), request));
+    Plan.Phase phase = Plan.Phase.SETTINGS;
+    if (after.queue().getSettings().getDeadLetters().getAction()
+        == DeadLetterPolicy.Action.TO_EXCHANGE) {
+      phase = Plan.Phase.DEAD_LETTER_EXCHANGES;
+    } else if (policies.givesDeadLetterExchange(after.queue())) {
+      phase = Plan.Phase.SETTINGS_UNDER_POLICIES;
+    }
+    plan.step(phase, () -> cluster.broker().queues().alter(cluster.context(), request));
   }
 
   private Stream<QueueDefinition> existing(Queue queue) {

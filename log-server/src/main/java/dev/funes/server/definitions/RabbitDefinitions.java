@@ -4,8 +4,10 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.DeclarationRules;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.policy.RabbitPolicies;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Policy;
 import dev.funes.server.config.ConfigSection;
 import dev.funes.server.config.YamlValue;
 import java.util.HashSet;
@@ -16,20 +18,23 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Reads RabbitMQ's exported definitions into the sections, and notes everything that it leaves out.
  */
 final class RabbitDefinitions {
-  private static final Set<String> MARKS =
-      Set.of("rabbit_version", "rabbitmq_version", "rabbitmq_definition_format", "vhosts");
-  private static final Set<String> ENTRY_MARKS = Set.of("auto_delete", "destination_type");
+
   private static final Set<String> CARRIED =
       Set.of(
-          "vhosts", "users", "permissions", "topic_permissions", "exchanges", "queues", "bindings");
-  private static final Map<String, String> ADVICE =
-      Map.of("policies", "give its settings to each queue or exchange");
+          "vhosts",
+          "users",
+          "permissions",
+          "topic_permissions",
+          "exchanges",
+          "queues",
+          "bindings",
+          "policies",
+          "parameters");
 
   /**
    * The gateway has one error code for these and for malformed entries, which must fail the file.
@@ -47,6 +52,7 @@ final class RabbitDefinitions {
   private final ExchangeSection exchanges;
   private final QueueSection queues;
   private final BindingSection bindings;
+  private final PolicySection policies;
   private final Set<String> skipped = new HashSet<>();
 
   RabbitDefinitions(
@@ -54,7 +60,8 @@ final class RabbitDefinitions {
       Plan plan,
       ExchangeSection exchanges,
       QueueSection queues,
-      BindingSection bindings) {
+      BindingSection bindings,
+      PolicySection policies) {
     this.rules = cluster.rules();
     this.hosts = new RabbitHosts(cluster, plan);
     this.users = new RabbitUsers(cluster, plan);
@@ -62,25 +69,7 @@ final class RabbitDefinitions {
     this.exchanges = exchanges;
     this.queues = queues;
     this.bindings = bindings;
-  }
-
-  /**
-   * A handwritten file may lack the version, so JSON with RabbitMQ's keys in an entry counts too.
-   */
-  static boolean matches(ConfigSection file) {
-    var top = file.mapping().entries();
-    return MARKS.stream().anyMatch(top::containsKey)
-        || top.values().stream()
-            .flatMap(
-                each ->
-                    each.value() instanceof YamlValue.Sequence list
-                        ? list.items().stream()
-                        : Stream.empty())
-            .anyMatch(
-                item ->
-                    item instanceof YamlValue.Mapping entry
-                        && ENTRY_MARKS.stream().anyMatch(entry.entries()::containsKey)
-                        && entry.entries().keySet().containsAll(Set.of("vhost", "arguments")));
+    this.policies = policies;
   }
 
   void read(ConfigSection file) {
@@ -109,25 +98,28 @@ final class RabbitDefinitions {
                                     + FileValues.text(each, "name")
                                         .or(() -> FileValues.text(each, "user"))
                                         .orElse(""),
-                                ADVICE.getOrDefault(key, "Funes has no equivalent")));
+                                "Funes has no equivalent"));
               }
             });
     hosts.read(file, host);
     users.read(file);
-    read(file, exchanges, host, this::exchange);
-    read(file, queues, host, this::queue);
-    read(file, bindings, host, this::binding);
+    read(file, exchanges.key(), exchanges, host, this::exchange);
+    read(file, queues.key(), queues, host, this::queue);
+    read(file, bindings.key(), bindings, host, this::binding);
+    read(file, policies.key(), policies, host, (entry, in) -> policy(entry, in, false));
+    read(file, "parameters", policies, host, this::parameter);
   }
 
   private <T> void read(
       ConfigSection file,
+      String key,
       Section<T> section,
       String host,
       BiFunction<ConfigSection, String, Optional<T>> reader) {
-    for (ConfigSection entry : FileValues.entries(file, section.key())) {
+    for (ConfigSection entry : FileValues.entries(file, key)) {
       plan.at(
           entry.mapping().line(),
-          section.key(),
+          key,
           () ->
               reader
                   .apply(entry, entry.has("vhost") ? entry.text("vhost") : host)
@@ -182,6 +174,21 @@ final class RabbitDefinitions {
       return Optional.empty();
     }
     return Optional.of(binding);
+  }
+
+  private Optional<Policy> policy(ConfigSection entry, String host, boolean isOperator) {
+    return policies.fromRabbit(entry, host, isOperator, (what, why) -> skip(entry, what, why));
+  }
+
+  private Optional<Policy> parameter(ConfigSection entry, String host) {
+    if (FileValues.text(entry, "component").orElse("").equals(RabbitPolicies.OPERATOR_COMPONENT)) {
+      return policy(entry, host, true);
+    }
+    skip(
+        entry,
+        "parameters entry " + FileValues.text(entry, "name").orElse(""),
+        "Funes has no equivalent");
+    return Optional.empty();
   }
 
   private <T> Optional<T> convert(

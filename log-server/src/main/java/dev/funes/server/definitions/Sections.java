@@ -20,6 +20,7 @@ final class Sections {
   private final QueueSection queues;
   private final BindingSection bindings;
   private final SubscriptionSection subscriptions;
+  private final PolicySection policies;
   private final List<Section<?>> lists;
   private final AccessRuleSection rules;
 
@@ -31,12 +32,20 @@ final class Sections {
     schemas = new SchemaSection(cluster, plan, registry);
     topics = new TopicSection(cluster, plan, registry);
     exchanges = new ExchangeSection(cluster, plan, topics);
-    queues = new QueueSection(cluster, plan, topics);
+    policies = new PolicySection(cluster, plan);
+    queues = new QueueSection(cluster, plan, topics, policies);
     bindings = new BindingSection(cluster, plan, exchanges, queues);
     subscriptions = new SubscriptionSection(cluster, plan, exchanges, queues);
+
     lists =
         List.of(
-            topics, exchanges, queues, bindings, subscriptions, new QuotaSection(cluster, plan));
+            topics,
+            exchanges,
+            queues,
+            bindings,
+            subscriptions,
+            policies,
+            new QuotaSection(cluster, plan));
     rules = new AccessRuleSection(cluster, plan);
   }
 
@@ -49,13 +58,14 @@ final class Sections {
   }
 
   void plan(ConfigSection file, boolean prune) {
-    if (RabbitDefinitions.matches(file)) {
+    if (RabbitFormat.matches(file)) {
       if (prune) {
         throw Plan.invalid(
             "RabbitMQ's definitions cannot be applied with pruning, because they cannot list all queues and exchanges of Funes");
       }
-      new RabbitDefinitions(cluster, plan, exchanges, queues, bindings).read(file);
+      new RabbitDefinitions(cluster, plan, exchanges, queues, bindings, policies).read(file);
       planLists();
+      policies.addStep();
       return;
     }
     // A misspelt section would otherwise be reported as the absence of its entries.
@@ -74,6 +84,7 @@ final class Sections {
     lists.forEach(section -> section.read(file, prune));
     planLists();
     lists.reversed().forEach(Section::prune);
+    policies.addStep();
     if (prune) {
       plan.at(0, "pruning", references()::check);
     }
@@ -91,6 +102,6 @@ final class Sections {
   }
 
   private PrunedReferences references() {
-    return new PrunedReferences(cluster, exchanges, queues, bindings, subscriptions);
+    return new PrunedReferences(cluster, exchanges, queues, bindings, subscriptions, policies);
   }
 }

@@ -1,0 +1,190 @@
+package dev.funes.server.definitions;
+
+import dev.funes.broker.Policies;
+import dev.funes.broker.PolicyApi;
+import dev.funes.broker.policy.PolicyRules;
+import dev.funes.broker.policy.RabbitPolicies;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.AssessedChange;
+import dev.funes.proto.v1.ChangePoliciesRequest;
+import dev.funes.proto.v1.Policy;
+import dev.funes.proto.v1.Queue;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import dev.funes.server.config.ConfigSection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The policies and operator policies of a file. All their changes are one step, because a queue
+ * could otherwise fall under another policy in between, and lose messages.
+ */
+final class PolicySection extends Section<Policy> {
+  private static final String DEFINITION = RabbitPolicies.DEFINITION;
+
+  private final PolicyApi api;
+  private final ChangePoliciesRequest.Builder changes = ChangePoliciesRequest.newBuilder();
+  private @Nullable Policies remaining;
+
+  PolicySection(ClusterAccess cluster, Plan plan) {
+    super("policy", cluster, plan);
+    this.api = cluster.broker().policies();
+  }
+
+  @Override
+  String key() {
+    return "policies";
+  }
+
+  @Override
+  Stream<Policy> load() {
+    cluster.require(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+    return stored().all().stream().map(each -> each.toBuilder().clearAuthor().build());
+  }
+
+  @Override
+  void export(Map<String, Object> file) {
+    if (cluster.allows(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER)) {
+      super.export(file);
+    } else if (!stored().all().isEmpty()) {
+      plan.note("policies are left out: they need DESCRIBE_CONFIGS on the cluster");
+    }
+  }
+
+  @Override
+  Policy parse(ConfigSection entry) {
+    entry.rejectEmpty(DEFINITION, "write 'definition: {}' for a policy without settings");
+    if (!entry.has(DEFINITION)) {
+      throw Plan.invalid("needs a definition");
+    }
+    return PolicyRules.checked(
+        Policy.newBuilder()
+            .setName(FileValues.name(entry, "name"))
+            .setVirtualHost(FileValues.host(entry))
+            .setOperator(entry.flag("operator", false))
+            .setPattern(FileValues.name(entry, "pattern"))
+            .setApplyTo(FileValues.text(entry, "apply-to").orElse(""))
+            .setPriority(entry.integer("priority", Integer.MIN_VALUE, Integer.MAX_VALUE, 0))
+            .putAllDefinition(FileValues.texts(entry, DEFINITION))
+            .build());
+  }
+
+  /**
+   * Reads an entry of RabbitMQ's policies or parameters. A policy stays even if none of its keys is
+   * supported, because it keeps those with lower priorities from its queues.
+   *
+   * @param skip receives what is left out, and the reason
+   */
+  Optional<Policy> fromRabbit(
+      ConfigSection entry, String host, boolean isOperator, BiConsumer<String, String> skip) {
+    String name = FileValues.name(entry, "name");
+    String shown = (isOperator ? "operator policy " : "policy ") + inHost(name, host);
+    if (cluster.view().featureLevel() < FeatureLevel.POLICIES) {
+      skip.accept(shown, "it requires feature level " + FeatureLevel.POLICIES);
+      return Optional.empty();
+    }
+    var fields = FileValues.typed((isOperator ? entry.section("value") : entry).mapping());
+    if (fields.get(DEFINITION) instanceof Map<?, ?> definition) {
+      Map<String, Object> supported = new LinkedHashMap<>();
+      definition.forEach(
+          (key, value) -> {
+            if (PolicyRules.isSupported(key.toString())) {
+              supported.put(key.toString(), value);
+            } else {
+              skip.accept("key " + key + " of " + shown, "Funes does not support it");
+            }
+          });
+      fields.put(DEFINITION, supported);
+    }
+    return Optional.of(RabbitPolicies.read(host, name, isOperator, fields));
+  }
+
+  @Override
+  String id(Policy value) {
+    return PolicyRules.key(value).name();
+  }
+
+  @Override
+  String name(Policy value) {
+    return inHost(value.getName(), value.getVirtualHost())
+        + (value.getOperator() ? " (operator)" : "");
+  }
+
+  @Override
+  Fields fields(Policy value) {
+    Fields fields = new Fields().label("name", value.getName()).host(value.getVirtualHost());
+    if (value.getOperator()) {
+      fields.label("operator", true);
+    }
+    Map<String, Object> definition = new TreeMap<>();
+    value.getDefinitionMap().forEach((k, v) -> definition.put(k, RabbitPolicies.value(k, v)));
+    return fields
+        .put("pattern", value.getPattern())
+        .put("apply-to", value.getApplyTo(), "all")
+        .put("priority", value.getPriority(), 0)
+        .label(DEFINITION, Map.of())
+        .putAll(DEFINITION, definition);
+  }
+
+  @Override
+  void check(Policy value) {
+    cluster.require(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+  }
+
+  @Override
+  void create(Policy value) {
+    changes.addSet(value);
+  }
+
+  @Override
+  void alter(Policy before, Policy after) {
+    changes.addSet(after);
+  }
+
+  @Override
+  void delete(Policy value) {
+    changes.addDelete(value);
+  }
+
+  /** Call it after planning and pruning. */
+  void addStep() {
+    ChangePoliciesRequest request = changes.build();
+    if (request.getSetCount() + request.getDeleteCount() > 0) {
+      plan.at(
+          0,
+          key(),
+          () -> {
+            ClusterAccess.await(() -> api.check(cluster.context(), request));
+            plan.assess(AssessedChange.newBuilder().setChangePolicies(request));
+            plan.step(Plan.Phase.POLICIES, () -> api.change(cluster.context(), request));
+          });
+    }
+  }
+
+  /** The policies as the file would leave them. Call it once the file has been read. */
+  Policies remaining() {
+    if (remaining == null) {
+      var change =
+          ChangePoliciesRequest.newBuilder()
+              .addAllSet(listed().toList())
+              .addAllDelete(pruned().toList());
+      PolicyRules.requireCount(change.getSetCount() + change.getDeleteCount());
+      remaining = stored().with(change.build());
+    }
+    return remaining;
+  }
+
+  boolean givesDeadLetterExchange(Queue queue) {
+    return Policies.value(remaining().applyTo(queue).getPolicies(), "dead-letter-exchange")
+        .isPresent();
+  }
+
+  private Policies stored() {
+    return cluster.broker().queueLookup().policies();
+  }
+}
