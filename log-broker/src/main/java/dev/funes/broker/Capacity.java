@@ -32,6 +32,8 @@ public enum Capacity {
   EXCHANGE_URLS("subscribed URLs of one exchange", "Delete unused HTTP subscriptions."),
   SUBJECT_VERSIONS("versions of one schema subject", "Delete old versions permanently."),
   USERS("users", "Delete unused users."),
+  PERMISSION_CHARS(
+      "characters of permissions on virtual hosts", "Delete unused users and permissions."),
   ACCESS_RULES("access rules", "Delete unused rules, or combine them with prefixes."),
   QUOTAS("quotas", "Delete unused quotas."),
   SESSION_BYTES(

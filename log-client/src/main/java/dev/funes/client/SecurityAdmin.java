@@ -109,7 +109,9 @@ public final class SecurityAdmin {
     }
     for (UserInfo user : response.getUsersList()) {
       List<String> mechanisms =
-          user.getCredentialsList().stream().map(SecurityMessages::mechanism).toList();
+          user.getImportedHash().isEmpty()
+              ? user.getCredentialsList().stream().map(SecurityMessages::mechanism).toList()
+              : List.of("RABBITMQ-" + user.getImportedHash());
       String name = user.getName();
       users.put(name, new UserDescription(name, mechanisms, users.containsKey(name)));
     }

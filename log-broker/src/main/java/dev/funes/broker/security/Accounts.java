@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 record Accounts(
     Routing routing, SecurityChanges changes, @Nullable NodeSecurity settings, Executor executor) {
   private static final int UPDATES_MAX = 50_000;
-  private static final int PERMISSION_CHARS_MAX = 4 << 20;
 
   /** Keeps a command well below the size limit of a Raft entry. */
   private static final int CHANGES_PER_COMMAND = 100;
@@ -69,7 +68,9 @@ record Accounts(
       }
     }
     SecurityOutcome outcome =
-        draft.finish(SecurityOperations.USERS_MAX, PERMISSION_CHARS_MAX).outcome();
+        draft
+            .finish(SecurityOperations.USERS_MAX, SecurityOperations.PERMISSION_CHARS_MAX)
+            .outcome();
     if (outcome instanceof SecurityOutcome.UnknownUser(String name)) {
       throw SecurityRequestChecks.invalid(
           "user", "user %s does not exist, so it cannot have a permission".formatted(name));
@@ -124,7 +125,8 @@ record Accounts(
       RequestContext context, List<AccountChange> part) {
     return changes.commit(
         context,
-        new AlterAccounts(part, SecurityOperations.USERS_MAX, PERMISSION_CHARS_MAX),
+        new AlterAccounts(
+            part, SecurityOperations.USERS_MAX, SecurityOperations.PERMISSION_CHARS_MAX),
         _ -> AlterAccountsResponse.getDefaultInstance(),
         AlterAccountsRequest.newBuilder()
             .addAllUpdates(part.stream().map(AccountMessages::toForwarded).toList())

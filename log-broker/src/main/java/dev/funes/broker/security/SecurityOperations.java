@@ -68,6 +68,7 @@ public final class SecurityOperations implements SecurityApi {
   public static final int USERS_MAX = 10_000;
   public static final int ACLS_MAX = 20_000;
   public static final int QUOTAS_MAX = 10_000;
+  public static final int PERMISSION_CHARS_MAX = 4 << 20;
 
   /** Keeps a command well below the size limit of a Raft entry. */
   static final int ACLS_PER_REQUEST_MAX = 1_000;

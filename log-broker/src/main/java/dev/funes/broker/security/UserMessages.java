@@ -15,6 +15,7 @@ import dev.funes.proto.v1.UserInfo;
 import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityMetadataCommand.Condition;
 import dev.funes.security.Principal;
+import dev.funes.security.SaltedHash;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import dev.funes.security.User;
@@ -86,6 +87,8 @@ final class UserMessages {
   static UserInfo toInfo(String name, @Nullable User user, int aclCount) {
     UserInfo.Builder info = UserInfo.newBuilder().setName(name).setAclCount(aclCount);
     if (user != null) {
+      SaltedHash hash = user.account().hash();
+      info.setImportedHash(hash == null ? "" : hash.algorithm().name());
       for (ScramCredential credential : new TreeMap<>(user.credentials()).values()) {
         info.addCredentials(
             CredentialInfo.newBuilder()

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "list",
     aliases = "ls",
     description = {
-      "List the users that have a password, and the configured super-users.",
+      "List the stored users and the configured super-users.",
       "Other principals, which have only a certificate or token, are not stored."
     },
     footer = {"%nExamples:", "  funes user list", "  funes user list -f json | jq -r .name"})
