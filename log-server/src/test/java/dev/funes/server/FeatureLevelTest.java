@@ -42,6 +42,7 @@ import dev.funes.proto.v1.AclOperation;
 import dev.funes.proto.v1.AclPattern;
 import dev.funes.proto.v1.AclResourceType;
 import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AlterAccountsRequest;
 import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ChangeCatalogRequest;
@@ -382,6 +383,11 @@ class FeatureLevelTest {
         assertThatThrownBy(
                 () -> SecurityServiceGrpc.newBlockingStub(channel).addAcls(rules.build()))
             .hasMessageContaining(message);
+        assertThatThrownBy(
+                () ->
+                    SecurityServiceGrpc.newBlockingStub(channel)
+                        .alterAccounts(AlterAccountsRequest.getDefaultInstance()))
+            .hasMessageContaining("requires feature level " + FeatureLevel.RABBIT_ACCOUNTS);
         var ofMqtt = AccessRule.allow("ann", Operation.READ, ResourceType.MQTT_TOPIC, "#");
         assertThatThrownBy(() -> admin.security().addRules(List.of(ofMqtt)))
             .hasMessageContaining("MQTT topics requires feature level 7");

@@ -153,11 +153,12 @@ final class ConnectionResource {
 
   private static List<ObjectNode> consumers(ManagementCall call) {
     Broker broker = call.node().broker();
+    boolean seesAll = call.user().isAdministrator() || call.user().mayOnCluster(Operation.DESCRIBE);
     Map<String, Set<String>> waiting = new HashMap<>();
     List<ObjectNode> all = new ArrayList<>();
     for (ConnectionSummary connection : new VisibleConnections(call).ofEveryUser()) {
       String host = connection.getVirtualHost();
-      if (!call.user().isMonitor() && !call.user().hasPermissionIn(host)) {
+      if (!seesAll && !call.user().hasPermissionIn(host)) {
         continue;
       }
       for (ConsumerSummary consumer : connection.getConsumersList()) {

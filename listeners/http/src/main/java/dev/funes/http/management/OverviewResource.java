@@ -22,6 +22,14 @@ record OverviewResource(QueueRates rates) {
         "nodes",
         call -> call.cluster().getNodesList().stream().map(OverviewResource::node).toList());
     routes.list("feature-flags", OverviewResource::featureFlags);
+    for (String path :
+        List.of(
+            "global-parameters",
+            "parameters",
+            "parameters/{component}",
+            "parameters/{component}/{vhost}")) {
+      routes.list(path, _ -> List.of());
+    }
     // Funes has none, and rejects their creation.
 
   }

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.policy.RabbitPolicies;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.JsonFields;
+import dev.funes.gateway.RabbitAccounts;
 import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.Policy;
 import java.util.LinkedHashMap;
@@ -25,6 +26,10 @@ final class PolicyImport {
     file.children("policies").forEach(entry -> read(entry, entry, false));
     for (JsonFields entry : file.children("parameters")) {
       String component = entry.text("component");
+      if (component.equals("vhost-limits")) { // RabbitMQ exports it also when it is empty.
+        RabbitAccounts.requireNoLimits(entry, "value", component);
+        continue;
+      }
       if (!component.equals(RabbitPolicies.OPERATOR_COMPONENT)) {
         // Skipping it would leave users believing that their shovel or limit works.
         throw entry.invalid(

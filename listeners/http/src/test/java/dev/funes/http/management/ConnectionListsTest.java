@@ -39,7 +39,7 @@ class ConnectionListsTest {
               "vhosts/@v/connections?sort=user&columns=user,vhost,protocol,channels,peer_host,user_provided_name",
               "[%s,%s]".formatted(connection("@ann"), connection("@bob")));
           root.reads(
-              "vhosts/@v/channels?sort=user&columns=number,confirm,prefetch_count,consumer_count,messages_unacknowledged",
+              "vhosts/@v/channels?sort=number&columns=number,confirm,prefetch_count,consumer_count,messages_unacknowledged",
               "[{'number':1,'confirm':true,'prefetch_count':7,'consumer_count':1,'messages_unacknowledged':1},"
                   + "{'number':5,'confirm':false,'prefetch_count':0,'consumer_count':1,'messages_unacknowledged':0}]");
           BROKER
@@ -49,9 +49,9 @@ class ConnectionListsTest {
                   "[{'consumer_tag':'a','ack_required':true,'prefetch_count':7,'activity_status':'single_active','queue':{'name':'q'},'channel_details':{'user':'@ann'}},"
                       + "{'consumer_tag':'b','ack_required':false,'prefetch_count':0,'activity_status':'waiting','queue':{'name':'q'},'channel_details':{'user':'@bob'}}]");
         });
-    assertThat(BROKER.user("@eve", "management").get("consumers")).isEmpty();
+    assertThat(BROKER.user("@eve", "monitoring").get("consumers")).isEmpty();
     root.reads(
-        "channels/" + name("vhosts/@v/channels?sort=user") + "?columns=user", "{'user':'@ann'}");
+        "channels/" + name("vhosts/@v/channels?sort=number") + "?columns=user", "{'user':'@ann'}");
 
     second.basicCancel("b");
     eventually(() -> root.reads("consumers/@v?columns=consumer_tag", "[{'consumer_tag':'a'}]"));
@@ -69,7 +69,11 @@ class ConnectionListsTest {
     Connection bob = connect("@bob", "", 2);
     Connection cat = connect("@cat", "", 2);
     Client monitor = BROKER.user("@monitor", "monitoring");
-    eventually(() -> assertThat(monitor.get("vhosts/@v/connections")).hasSize(3));
+    eventually(
+        () ->
+            assertThat(monitor.get("connections").findValuesAsText("vhost"))
+                .filteredOn(BROKER.named("@v")::equals)
+                .hasSize(3));
     BROKER.as("@ann").reads("connections?columns=user", "[{'user':'@ann'}]");
     BROKER.as("@bob").expect("401 GET connections");
     String ofBob = "connections/" + name("connections/username/@bob");

@@ -232,7 +232,7 @@ class HostPermissionsTest {
     return BROKER.connect("@owner", host);
   }
 
-  /** Speaks MQTT 3.1.1, with packets below 128 bytes. */
+  /** Speaks MQTT 3.1.1, with packets below 128 bytes. A subscriber must receive a message. */
   private static boolean subscribes(String filter) throws IOException {
     String[] address = BROKER.cluster().address("mqtt", 1).split(":", 2);
     try (Socket socket =
@@ -251,7 +251,16 @@ class HostPermissionsTest {
       assertThat(socket.getInputStream().readNBytes(4)).containsExactly(0x20, 2, 0, 0);
       send(socket, 0x82, "\0\1" + text(filter) + "\0");
       byte[] response = socket.getInputStream().readNBytes(5);
-      return response.length == 5 && response[4] == 0;
+      if (response.length < 5 || response[4] != 0) {
+        return false;
+      }
+      BROKER
+          .root()
+          .expect(
+              "200 POST exchanges/%2F/amq.topic/publish {'routing_key':'lamp.on','payload':'!','payload_encoding':'string'}");
+      assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.ISO_8859_1))
+          .endsWith("lamp/on!");
+      return true;
     }
   }
 

@@ -81,14 +81,16 @@ final class ProvisionedBroker implements BeforeAllCallback, BeforeEachCallback, 
 
     /** Compares the response with JSON, in any order of fields. */
     void reads(String path, String json) {
-      assertThat(get(path))
-          .as(path)
-          .isEqualTo(new TestHttp.Reply(200, null, named(json).replace('\'', '"')).json());
+      assertThat(get(path)).as(path).isEqualTo(json(json));
     }
   }
 
+  static boolean isFunes() {
+    return PEER == null;
+  }
+
   static void onlyFunes() {
-    Assumptions.assumeTrue(PEER == null);
+    Assumptions.assumeTrue(isFunes());
   }
 
   @Override
@@ -148,6 +150,10 @@ final class ProvisionedBroker implements BeforeAllCallback, BeforeEachCallback, 
             .filter(entry -> !entry.name().startsWith("funes."))
             .map(entry -> entry.name() + " " + entry.version())
             .toList());
+  }
+
+  JsonNode json(String text) {
+    return new TestHttp.Reply(200, null, named(text).replace('\'', '"')).json();
   }
 
   String named(String text) {

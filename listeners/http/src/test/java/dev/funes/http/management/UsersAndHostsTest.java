@@ -13,6 +13,7 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
 import dev.funes.client.DefinitionsPlan;
+import dev.funes.client.UserDescription;
 import dev.funes.http.TestHttp;
 import dev.funes.http.management.ProvisionedBroker.Client;
 import java.util.List;
@@ -40,7 +41,7 @@ class UsersAndHostsTest {
       'permissions':[{'user':'@sha256','vhost':'@v','configure':'','write':'^in$','read':'.*'},\
       {'user':'@plain','vhost':'@v','configure':'.*','write':'.*','read':'.*'}],\
       'topic_permissions':[{'user':'@sha256','vhost':'@v','exchange':'in','write':'^a','read':''}],\
-      'parameters':[],'policies':[],\
+      'parameters':[{'component':'vhost-limits','vhost':'@v','name':'limits','value':[]}],'policies':[],\
       'queues':[{'name':'q','vhost':'@v','durable':true,'auto_delete':false,'arguments':{}}],\
       'exchanges':[{'name':'in','vhost':'@v','type':'topic','durable':true,'auto_delete':false,'internal':false,'arguments':{}}],\
       'bindings':[{'source':'in','vhost':'@v','destination':'q','destination_type':'queue','routing_key':'#','arguments':{}}]}\
@@ -96,15 +97,23 @@ class UsersAndHostsTest {
     List<Object> before = BROKER.metadata();
     Map.of(
             "user '@sha256': the write permission 'a(?!b)' in vhost '@v'",
-                FILE.replace("^in$", "a(?!b)"),
-            "the write permission '^(?!a)|b' on exchange 'in'", FILE.replace("'^a'", "'^(?!a)|b'"),
-            "user '@md5': password_hash must have 36 bytes", FILE.replace("_md5'", "_sha256'"),
-            "user '@md5': hashing_algorithm", FILE.replace("_md5'", "_bcrypt'"),
-            "user @eve does not exist", FILE.replace("'user':'@plain'", "'user':'@eve'"),
+            FILE.replace("^in$", "a(?!b)"),
+            "the write permission '^(?!a)|b' on exchange 'in'",
+            FILE.replace("'^a'", "'^(?!a)|b'"),
+            "user '@md5': password_hash must have 36 bytes",
+            FILE.replace("_md5'", "_sha256'"),
+            "user '@md5': hashing_algorithm",
+            FILE.replace("_md5'", "_bcrypt'"),
+            "user @eve does not exist",
+            FILE.replace("'user':'@plain'", "'user':'@eve'"),
             "users[0].limits of user '@sha256'",
-                FILE.replace("'limits':{}", "'limits':{'max-channels':1}"),
-            "default_queue_type of vhost '@v'", FILE.replace("quorum", "stream"),
-            "bindings[0].source", FILE.replace("'source':'in'", "'source':'out'"))
+            FILE.replace("'limits':{}", "'limits':{'max-channels':1}"),
+            "default_queue_type of vhost '@v'",
+            FILE.replace("quorum", "stream"),
+            "parameters[0].value of vhost-limits",
+            FILE.replace("'value':[]", "'value':{'max-queues':1}"),
+            "bindings[0].source",
+            FILE.replace("'source':'in'", "'source':'out'"))
         .forEach(
             (named, file) -> {
               TestHttp.Reply reply = root.send("POST definitions " + file);
@@ -118,7 +127,10 @@ class UsersAndHostsTest {
   void applyingAFileCreatesItsUsersAndNotesWhatItLeavesOut() throws Exception {
     ProvisionedBroker.onlyFunes();
     try (Admin client = TestHttp.admin(BROKER.cluster())) {
-      String faulty = FILE.replace("'^a'", "'a(?!b)'").replace("_md5'", "_bcrypt'");
+      String faulty =
+          FILE.replaceFirst("'parameters':.*?}],", "")
+              .replace("'^a'", "'a(?!b)'")
+              .replace("_md5'", "_bcrypt'");
       assertThat(apply(client, faulty).notes())
           .satisfiesExactly(
               note -> assertThat(note).contains(BROKER.named("user @md5 is not carried over")),
@@ -255,6 +267,8 @@ class UsersAndHostsTest {
     root.expect("204 POST definitions " + FILE);
     Connection old = BROKER.connect("@sha256", "pässword", "@v", 1);
     try (Admin client = TestHttp.admin(BROKER.cluster())) {
+      assertThat(client.security().listUsers())
+          .contains(new UserDescription(BROKER.named("@md5"), List.of("RABBITMQ-MD5"), false));
       client.security().setPassword(BROKER.named("@sha256"), "another password");
     }
     BROKER.as("@sha256", "pässword").expect("401 GET queues/@v/q");
