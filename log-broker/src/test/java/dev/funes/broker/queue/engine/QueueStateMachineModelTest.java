@@ -46,6 +46,7 @@ final class QueueStateMachineModelTest {
 
   private final List<ModelRecord> records = new ArrayList<>();
   private final List<Delivery> received = new ArrayList<>();
+  private final List<LeasePeriod> calls = new ArrayList<>();
   private final List<CompletableFuture<?>> results = new ArrayList<>();
   private final List<Runnable> checks = new ArrayList<>();
   private final List<Predicate<ModelRecord>> releasing = new ArrayList<>();
@@ -106,6 +107,14 @@ final class QueueStateMachineModelTest {
       }
     }
     drain();
+  }
+
+  /** From the start of a lease call until its caller no longer counts as waiting. */
+  private record LeasePeriod(long sentMillis, CompletableFuture<Long> endedMillis) {
+    boolean covers(long millis) {
+      return sentMillis <= millis
+          && millis <= endedMillis.getNow(millis) + SpareCredit.LIFETIME_MILLIS;
+    }
   }
 
   /** Lets the state machine finish its work, and then checks its figures and its next choice. */
@@ -233,7 +242,7 @@ final class QueueStateMachineModelTest {
 
   private void lease(String holder, int count, long waitMillis) {
     long sentMillis = test.now;
-    var _ =
+    CompletableFuture<?> call =
         send(
             batches && holder.isEmpty() && waitMillis == 0
                 ? QueueFixture.batchCall(count)
@@ -244,11 +253,17 @@ final class QueueStateMachineModelTest {
                   .getDeliveriesList()
                   .forEach(delivery -> delivered(holder, sentMillis, delivery));
             });
+    calls.add(new LeasePeriod(sentMillis, call.handle((_, _) -> test.now)));
   }
 
   private void delivered(String holder, long sentMillis, Delivery delivery) {
     ModelRecord model = model(delivery.getReceipt());
     rules.checkDelivery(model, delivery);
+    if (!model.maybeRedriven && test.now >= model.expiresMillis) {
+      assertThat(calls)
+          .as("a consumer was waiting when %s expired", model)
+          .anyMatch(call -> call.covers(model.expiresMillis));
+    }
     model.delivery = delivery;
     model.holder = holder;
     model.countUnknown = false;
