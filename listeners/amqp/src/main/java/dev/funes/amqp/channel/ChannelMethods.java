@@ -8,7 +8,6 @@ import dev.funes.amqp.wire.WireWriter;
 import dev.funes.broker.quota.LargeRequests;
 import dev.funes.broker.quota.UncommittedMessages;
 import dev.funes.gateway.Disposition;
-import dev.funes.gateway.GetResult;
 import dev.funes.gateway.HeldMessages;
 import dev.funes.proto.v1.ChannelSummary;
 import java.util.ArrayList;
@@ -33,6 +32,7 @@ final class ChannelMethods {
   private final HeldMessages held;
   private final ChannelSettlements settlements;
   private final ChannelConsumers consumers;
+  private final ChannelGets gets;
   private final Runnable unlist;
   private @Nullable ChannelTransaction transaction;
   private boolean failed;
@@ -57,6 +57,7 @@ final class ChannelMethods {
             held,
             settlements,
             e -> failChannel.accept(e, AmqpMethod.BASIC_CONSUME));
+    this.gets = new ChannelGets(responder, unacked, held, settlements);
     this.unlist = session.identity().addChannel(this::describe);
   }
 
@@ -78,7 +79,11 @@ final class ChannelMethods {
     return switch (command.method()) {
       case BASIC_PUBLISH -> publish(command);
       case BASIC_ACK, BASIC_NACK, BASIC_REJECT -> acknowledge(command.method(), in);
-      default -> whenIdle(() -> executeSynchronous(command.method(), in));
+      case BASIC_GET -> whenIdle(() -> gets.get(declarations.readQueue(in), in.bits().has(0)));
+      default -> {
+        gets.flush();
+        yield whenIdle(() -> executeSynchronous(command.method(), in));
+      }
     };
   }
 
@@ -104,7 +109,6 @@ final class ChannelMethods {
       case BASIC_CONSUME -> consumers.consume(declarations.readQueue(in), in);
       case BASIC_CANCEL -> consumers.cancel(in);
       case BASIC_CANCEL_OK -> AmqpSession.DONE; // Some clients respond to a cancel notification.
-      case BASIC_GET -> get(declarations.readQueue(in), in.bits().has(0));
       case BASIC_RECOVER -> responder.ok(recover(in), false, AmqpMethod.BASIC_RECOVER_OK);
       case BASIC_RECOVER_ASYNC -> recover(in);
       case CONFIRM_SELECT -> selectConfirms(in.bits().has(0));
@@ -127,6 +131,7 @@ final class ChannelMethods {
    */
   CompletableFuture<Void> release() {
     unlist.run();
+    gets.flush();
     CompletableFuture<Void> cancelled =
         consumers
             .stop()
@@ -204,48 +209,6 @@ final class ChannelMethods {
     return settlements
         .settle(entries.stream().map(UnackedDeliveries.Entry::message).toList(), disposition)
         .whenCompleteAsync((_, _) -> entries.forEach(consumers::settled), session.loop());
-  }
-
-  private CompletableFuture<Void> get(String queue, boolean noAck) {
-    if (!noAck && held.room() == 0) {
-      throw ReplyCode.PRECONDITION_FAILED.error(
-          "the node has reached its limit of unacknowledged messages, and this channel has "
-              + held.size());
-    }
-    return session
-        .gateway()
-        .get(queue)
-        .thenComposeAsync(
-            result -> {
-              if (result.isEmpty()) {
-                return respond(WireWriter.of(AmqpMethod.BASIC_GET_EMPTY).string(""));
-              }
-              if (held.absorb(result.get().received())) {
-                return get(queue, noAck);
-              }
-              sendTaken(result.get(), noAck);
-              return AmqpSession.DONE;
-            },
-            session.loop());
-  }
-
-  private void sendTaken(GetResult taken, boolean noAck) {
-    if (!session.output().isOpen()) {
-      settlements.add(taken.received(), Disposition.RETURN);
-      return;
-    }
-    EncodedDelivery message = EncodedDelivery.of(taken.received(), session);
-    long tag = unacked.nextTag();
-    WireWriter method =
-        message.describe(WireWriter.of(AmqpMethod.BASIC_GET_OK), tag).uint32(taken.remaining());
-    session.output().send(responder.channel(), method, message.header(), message.body());
-    session.meters().count(AmqpMeters.Event.DELIVERED, 1);
-    if (noAck) {
-      settlements.add(taken.received(), Disposition.ACK);
-    } else {
-      unacked.add(new UnackedDeliveries.Entry(tag, taken.received(), null));
-      held.add(taken.received());
-    }
   }
 
   private CompletableFuture<Void> recover(WireReader in) {
