@@ -12,6 +12,8 @@ import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
 import dev.funes.proto.v1.ExchangeType;
+import dev.funes.proto.v1.TraceMessagesRequest;
+import dev.funes.proto.v1.TraceMessagesResponse;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import dev.funes.security.Principal;
@@ -23,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,6 +100,7 @@ class ConsumedMessagesTest {
       }
     }
     assertThat(log("exchange.plain").endOffset()).isZero();
+    consumeBehindAScheduledMessage();
     publishThree(
         "delayed",
         MessageHeaders.DELIVER_AT,
@@ -147,6 +151,54 @@ class ConsumedMessagesTest {
     for (String queue : List.of("leased", "second", "audit")) {
       assertThat(TestClient.text(client.get(queue))).as(queue).isEqualTo("b");
     }
+
+    eventually().until(() -> log("exchange.later").sizeBytes() < 1_000);
+    TraceMessagesResponse traced =
+        client
+            .broker
+            .traces()
+            .trace(
+                client.context,
+                TraceMessagesRequest.newBuilder()
+                    .setTopic("exchange.later")
+                    .setMessageId("first")
+                    .build())
+            .join();
+    assertThat(traced.getMatchesList()).isNotEmpty();
+    assertThat(traced.getNotesList()).anyMatch(note -> note.contains("keep-consumed-messages"));
+  }
+
+  /** Both messages wait in the exchange's topic, and only the large second one becomes due. */
+  private void consumeBehindAScheduledMessage() {
+    client
+        .api
+        .declareExchange(
+            new ExchangeSpec(
+                "later",
+                ExchangeType.EXCHANGE_TYPE_FANOUT,
+                true,
+                false,
+                false,
+                Optional.empty(),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                ArgumentTable.EMPTY))
+        .join();
+    client.queues("due");
+    client.api.bind(TestClient.toQueue("later", "due", "")).join();
+    schedule("first", 1, 3_600_000);
+    schedule("second", 300_000, 200);
+    ack("due", 1);
+    assertThat(log("exchange.later").endOffset()).isGreaterThanOrEqualTo(2);
+  }
+
+  private void schedule(String id, int bytes, long delayMillis) {
+    List<Header> headers =
+        List.of(
+            new Header(MessageHeaders.MESSAGE_ID, id.getBytes(UTF_8)),
+            new Header(MessageHeaders.DELAY, Long.toString(delayMillis).getBytes(UTF_8)));
+    client.api.publish(new Message("later", "", null, new byte[bytes], headers), List.of()).join();
   }
 
   private void createNative(String queue, String topic) {

@@ -71,7 +71,8 @@ final class CopySearch {
             unknown
                 + "the search stopped after %d MiB; trace that topic instead"
                     .formatted(PARTITION_BYTES_MAX >> 20));
-      } else if (best == null && (range.trimmed() || topic.isCompacted())) {
+      } else if (best == null
+          && (range.trimmed() || topic.isCompacted() || call.deletesConsumed(topic))) {
         notes.add(unknown + "its records of that time may have been removed");
       } else {
         absent = best == null;

@@ -105,6 +105,9 @@ final class TopicSearch {
     if (range.trimmed()) {
       notes.add(REMOVED);
     }
+    if (call.deletesConsumed(topic)) {
+      notes.add("keep-consumed-messages is false, so consumed messages may have been removed");
+    }
     if (topic.isCompacted()) {
       notes.add("the topic is compacted, so earlier records of a key may have been removed");
     }

@@ -10,6 +10,8 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.Retry;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.Topic;
 import dev.funes.record.LogRecord;
 import dev.funes.security.Operation;
@@ -56,6 +58,14 @@ final class TraceCall {
 
   boolean allows(Operation operation, Resource resource) {
     return sources.authorizer().allows(context, operation, resource);
+  }
+
+  /** True if consumed records may be missing anywhere in the topic, not only before its start. */
+  boolean deletesConsumed(Topic topic) {
+    return sources.routing().replica().compactor().settled().isEnabled()
+        && !ResourceNames.isSubscribed(topic.name())
+        && sources.catalog().current().ofTopic(topic.topicId()).stream()
+            .anyMatch(CatalogEntry::ownsTopic);
   }
 
   long elapsedMillis() {

@@ -80,6 +80,11 @@ public final class SettledRemover {
     source = queues;
   }
 
+  /** True with {@code keep-consumed-messages: false}. */
+  public boolean isEnabled() {
+    return source != null;
+  }
+
   public PendingRemovals pending() {
     return pending;
   }
