@@ -56,6 +56,27 @@ class QueuePoliciesTest {
   }
 
   @Test
+  void aPurgedQuorumQueueStartsWithTheUrgentMessagesAgain() throws Exception {
+    String queue = queue(channel, Map.of("x-queue-type", "quorum"));
+    sendPriorities(queue, 0, 0, 0);
+    channel.basicGet(queue, true);
+    channel.basicGet(queue, true);
+    channel.queuePurge(queue);
+    sendPriorities(queue, 0, 7, 8, 9);
+
+    assertThat(String.join("", new Inbox(channel, queue, true).bodies(4))).isEqualTo("7809");
+  }
+
+  @Test
+  void aRedeclarationMustRepeatAnOverflowThatHasNoLimitYet() throws Exception {
+    String queue = queue(channel);
+    Map<String, Object> arguments = Map.of("x-overflow", "reject-publish");
+
+    assertThat(error(channel, () -> channel.queueDeclare(queue, true, false, false, arguments)))
+        .contains("406", "inequivalent arg 'x-overflow'");
+  }
+
+  @Test
   void aDeadLetterKeepsItsPriority() throws Exception {
     String dead = queue(channel, Map.of("x-max-priority", 9));
     sendPriorities(queue(channel, deadLettersTo(dead, Map.of("x-message-ttl", 0))), 1, 7);

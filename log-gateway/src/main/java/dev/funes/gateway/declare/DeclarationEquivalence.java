@@ -2,6 +2,7 @@ package dev.funes.gateway.declare;
 
 import static dev.funes.gateway.DeclarationArguments.DEAD_LETTER_STRATEGY;
 import static dev.funes.gateway.DeclarationArguments.DELIVERY_LIMIT;
+import static dev.funes.gateway.DeclarationArguments.OVERFLOW;
 import static dev.funes.gateway.DeclarationArguments.QUEUE_TYPE;
 
 import dev.funes.gateway.ArgumentTable;
@@ -43,9 +44,9 @@ final class DeclarationEquivalence {
   }
 
   /**
-   * Throws INEQUIVALENT if a queue would handle poison messages or dead letters otherwise than a
-   * declaration asks. One without a type fits both, because a virtual host's default may have set
-   * it.
+   * Throws INEQUIVALENT if a queue would handle poison messages, dead letters or overflow otherwise
+   * than a declaration asks. One without a type fits both, because a virtual host's default may
+   * have set it.
    */
   static void requireSameHandling(String subject, QueueArguments received, ArgumentTable stored) {
     QueueArguments current = new DeclarationArguments(stored.values(), subject).ofQueue();
@@ -56,6 +57,8 @@ final class DeclarationEquivalence {
       name = QUEUE_TYPE;
     } else if (received.deadLettersAtLeastOnce() != current.deadLettersAtLeastOnce()) {
       name = DEAD_LETTER_STRATEGY;
+    } else if (received.overflow() != current.overflow()) {
+      name = OVERFLOW; // Also without a limit, because a policy can add one.
     } else if (current.quorum()
         && received.disablesDeliveryLimit() != current.disablesDeliveryLimit()) {
       name = DELIVERY_LIMIT;

@@ -60,6 +60,11 @@ final class LeaseCursor {
     paused = pause;
   }
 
+  /** After a purge, fair priorities start with the urgent records again, as in RabbitMQ. */
+  void restartTurns() {
+    taken = 0;
+  }
+
   /** Discards the cached reads, because the settings, the log or the next offset have changed. */
   void reset() {
     base.reset();

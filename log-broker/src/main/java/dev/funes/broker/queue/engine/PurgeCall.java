@@ -89,6 +89,7 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
     state.purged().nextMovedTo(state.firstUnread());
     long purgedEarlier = state.purged().replace(tail);
     count(state, Math.max(0, state.skipTo(scan.from()) + tail.remaining() - purgedEarlier));
+    state.cursor().restartTurns();
     step.requireProgressWrite();
     ends.put(state.partition(), state.next());
   }
