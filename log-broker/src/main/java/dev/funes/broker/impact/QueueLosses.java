@@ -1,6 +1,7 @@
 package dev.funes.broker.impact;
 
 import dev.funes.broker.Policies;
+import dev.funes.broker.PolicyTtls;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -65,8 +66,9 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
     if (hasNewFilter(before, after)) {
       lose(state, LossCause.FILTER, waiting(figures), true);
     }
-    if (OptionalLimits.isLower(after.getTtlMillis(), before.getTtlMillis())
-        && figures.getOldestAgeMillis() + Assessment.SOON_MILLIS > after.getTtlMillis()) {
+    Queue queue = state.getSummary().getQueue();
+    if (lowersTtl(queue)
+        && figures.getOldestAgeMillis() + Assessment.SOON_MILLIS > ownTtlAfter(queue)) {
       drop(
           state,
           LossCause.TTL,
@@ -135,7 +137,16 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
         || hasNewFilter(before, after)
         || hasNewRoute(before, after)
         || dropsMore(before, after)
-        || OptionalLimits.isLower(after.getTtlMillis(), before.getTtlMillis());
+        || lowersTtl(queue);
+  }
+
+  /** That of a policy applies only to later messages. */
+  private boolean lowersTtl(Queue queue) {
+    return OptionalLimits.isLower(ownTtlAfter(queue), PolicyTtls.own(queue));
+  }
+
+  private long ownTtlAfter(Queue queue) {
+    return PolicyTtls.own(changes.alteredQueues.getOrDefault(queue.getName(), queue));
   }
 
   private boolean expiresSooner(Queue queue) {

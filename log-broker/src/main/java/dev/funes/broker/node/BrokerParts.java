@@ -168,7 +168,7 @@ public final class BrokerParts {
     this.policies =
         access.protect(
             new PolicyOperations(
-                catalog, queueDefinitions.lookup(), access.authorizer(), registry));
+                catalog, queueDefinitions.lookup(), access.authorizer(), clock, registry));
     this.queueEngine =
         new QueueEngine(
             routing,

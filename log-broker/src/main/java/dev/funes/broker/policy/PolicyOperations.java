@@ -24,19 +24,27 @@ import dev.funes.proto.v1.Policy;
 import dev.funes.proto.v1.Queue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements {@link PolicyApi} on the catalog. It does no authorization. Thread-safe. */
 public final class PolicyOperations implements PolicyApi {
-  private record Prepared(CatalogChange change, ChangePoliciesResponse response) {}
+  private record Prepared(
+      ChangePoliciesRequest request, CatalogChange change, ChangePoliciesResponse response) {}
 
   private final CatalogApi catalog;
   private final Authorizer authorizer;
+  private final EarlierTtlWriter earlierTtls;
 
   public PolicyOperations(
-      CatalogApi catalog, QueueLookup queues, Authorizer authorizer, MeterRegistry registry) {
+      CatalogApi catalog,
+      QueueLookup queues,
+      Authorizer authorizer,
+      InstantSource clock,
+      MeterRegistry registry) {
     this.catalog = catalog;
     this.authorizer = authorizer;
+    this.earlierTtls = new EarlierTtlWriter(catalog, queues, clock);
     Gauge.builder("policies", () -> queues.policies().all().size())
         .description("Policies and operator policies in the cluster")
         .register(registry);
@@ -74,7 +82,10 @@ public final class PolicyOperations implements PolicyApi {
             prepared ->
                 prepared.change.steps().isEmpty()
                     ? completedFuture(prepared.response)
-                    : catalog.change(prepared.change).thenApply(_ -> prepared.response));
+                    : earlierTtls
+                        .prepareFor(prepared.request)
+                        .thenCompose(_ -> catalog.change(prepared.change))
+                        .thenApply(_ -> prepared.response));
   }
 
   private CompletableFuture<Prepared> prepare(
@@ -124,6 +135,6 @@ public final class PolicyOperations implements PolicyApi {
               "the cluster would have more than " + max + " policies",
               max));
     }
-    return new Prepared(change, response.build());
+    return new Prepared(request, change, response.build());
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.InternalNames;
+import dev.funes.broker.PolicyTtls;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueDelays;
 import dev.funes.broker.exchange.ResourceNames;
@@ -158,7 +159,7 @@ final class RecordRules {
     long expiresAt = number(record, MessageHeaders.EXPIRES_AT, NEVER);
     long awaited = plus(expiresAt, own < 0 ? 0 : Math.max(0, IMMEDIATE_MILLIS - own));
     long expires = own == 0 ? awaited : expiresAt;
-    long ttl = settings.getTtlMillis();
+    long ttl = PolicyTtls.at(queue, record.timestampMillis());
     if (ttl >= 0 && record.timestampMillis() >= 0) {
       long from = Math.max(record.timestampMillis(), deliverAtMillis(record));
       expires = Math.min(expires, plus(from, ttl == 0 ? IMMEDIATE_MILLIS : ttl));
