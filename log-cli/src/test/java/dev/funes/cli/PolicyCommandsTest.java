@@ -100,9 +100,11 @@ class PolicyCommandsTest {
   void aChangeThatWouldDropMessagesNeedsConsent() {
     apply("queues: [{name: full, amqp: {durable: true}}]", "--yes").succeeded();
     fill("full");
-    for (String setting : new String[] {"max-length=1", "message-ttl=1", "expires=1000"}) {
+    for (String setting : new String[] {"max-length=1", "expires=1000"}) {
       assertNeedsConsent(run("policy set p full " + setting));
     }
+    run("policy set p full message-ttl=1").succeeded(); // It applies only to later messages.
+    run("policy delete p").succeeded();
     String low = "{name: low, pattern: '', definition: {max-length: 1}}";
     String shield = "{name: shield, pattern: full, priority: 1, definition: {}}";
     assertNeedsConsent(apply("policies: [%s]".formatted(low), "--yes"));

@@ -156,6 +156,23 @@ class PolicyBehaviorTest {
   }
 
   @Test
+  void aMessageKeepsTheTimeToLiveThatThePoliciesHadAtItsArrival() throws Exception {
+    for (String type : TYPES) {
+      api.queue(type, type, "");
+      send(type, "backlog");
+      api.policy(type, "'message-ttl':1," + TO_DEAD);
+      send(type, "short");
+      api.policy(type, "'message-ttl':3600000," + TO_DEAD);
+      send(type, "long");
+      api.policy(type, "'message-ttl':1," + TO_DEAD);
+
+      assertThat(channel.basicGet(type, true).getBody()).asString(UTF_8).isEqualTo("backlog");
+      assertThat(next("dead").getBody()).asString(UTF_8).isEqualTo("short");
+      assertThat(drain(type)).containsExactly("long");
+    }
+  }
+
+  @Test
   void onlyTheHighestPolicyThatSuitsTheQueueApplies() throws Exception {
     String policy = "{'pattern':'%s','priority':%d,'apply-to':'%s','definition':{%s}}";
     api.put("policies/V/low", policy.formatted("^(?!dead)", -1, "all", "'max-length':1"));
