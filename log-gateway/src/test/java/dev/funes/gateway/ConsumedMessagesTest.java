@@ -11,6 +11,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateTopicRequest;
+import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.TraceMessagesRequest;
 import dev.funes.proto.v1.TraceMessagesResponse;
@@ -199,6 +200,39 @@ class ConsumedMessagesTest {
             new Header(MessageHeaders.MESSAGE_ID, id.getBytes(UTF_8)),
             new Header(MessageHeaders.DELAY, Long.toString(delayMillis).getBytes(UTF_8)));
     client.api.publish(new Message("later", "", null, new byte[bytes], headers), List.of()).join();
+  }
+
+  @Test
+  void aScheduledMessageStaysWhileThoseAroundItAreRoutedAndTrimmed() {
+    var later =
+        new ExchangeSpec(
+            "later",
+            ExchangeType.EXCHANGE_TYPE_FANOUT,
+            true,
+            false,
+            false,
+            Optional.empty(),
+            true,
+            Optional.empty(),
+            Optional.empty(),
+            ArgumentTable.EMPTY);
+    eventually()
+        .until(() -> node.replica().view().featureLevel() >= FeatureLevel.SCHEDULED_MESSAGES);
+    client.api.declareExchange(later).join();
+    client.queues("due");
+    client.api.bind(TestClient.toQueue("later", "due", "")).join();
+
+    for (String delay : List.of("1", "3600000", "1")) {
+      var header = new Header(MessageHeaders.DELAY, delay.getBytes(UTF_8));
+      client.api.publish(new Message("later", "", null, null, List.of(header)), List.of()).join();
+    }
+
+    eventually().until(() -> client.ready("due") == 2);
+    eventually().until(() -> log("exchange.later").logStartOffset() > 0);
+    assertThat(log("exchange.later").logStartOffset()).isOne();
+    var describe = DescribeExchangeRequest.newBuilder().setName("later").build();
+    assertThat(client.broker.exchanges().describe(client.context, describe).join().getScheduled())
+        .isOne();
   }
 
   private void createNative(String queue, String topic) {
