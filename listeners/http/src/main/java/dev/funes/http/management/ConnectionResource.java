@@ -156,7 +156,7 @@ final class ConnectionResource {
     boolean seesAll = call.user().isAdministrator() || call.user().mayOnCluster(Operation.DESCRIBE);
     Map<String, Set<String>> waiting = new HashMap<>();
     List<ObjectNode> all = new ArrayList<>();
-    for (ConnectionSummary connection : new VisibleConnections(call).ofEveryUser()) {
+    for (ConnectionSummary connection : new VisibleConnections(call).list(true)) {
       String host = connection.getVirtualHost();
       if (!seesAll && !call.user().hasPermissionIn(host)) {
         continue;

@@ -29,22 +29,17 @@ record VisibleConnections(ManagementCall call) {
 
   /** Covers the virtual host of the path, if it has one. */
   List<ConnectionSummary> list(boolean details) {
-    return list(details, "", false);
+    return list(details, "");
   }
 
   /** Returns the connection with this name, with its details. */
   ConnectionSummary named(String name) {
     String id = name.substring(name.lastIndexOf(' ') + 1);
-    return (id.matches("[0-9a-z-]{3,20}") ? list(true, id, false) : List.<ConnectionSummary>of())
+    return (id.matches("[0-9a-z-]{3,20}") ? list(true, id) : List.<ConnectionSummary>of())
         .stream()
             .filter(each -> name(each).equals(name))
             .findAny()
             .orElseThrow(ManagementErrors::notFound);
-  }
-
-  /** For the list of consumers, which the caller confines to the virtual hosts of the principal. */
-  List<ConnectionSummary> ofEveryUser() {
-    return list(true, "", true);
   }
 
   /** An administrator may close any connection, and a user with a tag its own. */
@@ -56,10 +51,10 @@ record VisibleConnections(ManagementCall call) {
     call.request().call(() -> api().close(user.onCluster(needed, Operation.ALTER), close));
   }
 
-  private List<ConnectionSummary> list(boolean details, String search, boolean ofEveryUser) {
+  private List<ConnectionSummary> list(boolean details, String search) {
     ManagementUser user = call.user();
     RequestContext context = user.onCluster(UserTag.MANAGEMENT, Operation.DESCRIBE);
-    boolean seesAll = ofEveryUser || user.isMonitor();
+    boolean seesAll = user.isMonitor();
     List<ConnectionSummary> found = new ArrayList<>();
     long items = 0;
     for (NodeEndpoint node : call.node().broker().view().placement().nodes()) {

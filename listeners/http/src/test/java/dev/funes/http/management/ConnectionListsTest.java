@@ -42,13 +42,12 @@ class ConnectionListsTest {
               "vhosts/@v/channels?sort=number&columns=number,confirm,prefetch_count,consumer_count,messages_unacknowledged",
               "[{'number':1,'confirm':true,'prefetch_count':7,'consumer_count':1,'messages_unacknowledged':1},"
                   + "{'number':5,'confirm':false,'prefetch_count':0,'consumer_count':1,'messages_unacknowledged':0}]");
-          BROKER
-              .as("@ann")
-              .reads(
-                  "consumers/@v?sort=consumer_tag&columns=consumer_tag,ack_required,prefetch_count,activity_status,queue.name,channel_details.user",
-                  "[{'consumer_tag':'a','ack_required':true,'prefetch_count':7,'activity_status':'single_active','queue':{'name':'q'},'channel_details':{'user':'@ann'}},"
-                      + "{'consumer_tag':'b','ack_required':false,'prefetch_count':0,'activity_status':'waiting','queue':{'name':'q'},'channel_details':{'user':'@bob'}}]");
+          root.reads(
+              "consumers/@v?sort=consumer_tag&columns=consumer_tag,ack_required,prefetch_count,activity_status,queue.name,channel_details.user",
+              "[{'consumer_tag':'a','ack_required':true,'prefetch_count':7,'activity_status':'single_active','queue':{'name':'q'},'channel_details':{'user':'@ann'}},"
+                  + "{'consumer_tag':'b','ack_required':false,'prefetch_count':0,'activity_status':'waiting','queue':{'name':'q'},'channel_details':{'user':'@bob'}}]");
         });
+    BROKER.as("@ann").reads("consumers?columns=consumer_tag", "[{'consumer_tag':'a'}]");
     assertThat(BROKER.user("@eve", "monitoring").get("consumers")).isEmpty();
     root.reads(
         "channels/" + name("vhosts/@v/channels?sort=number") + "?columns=user", "{'user':'@ann'}");
