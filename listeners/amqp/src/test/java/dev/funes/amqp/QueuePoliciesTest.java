@@ -157,6 +157,18 @@ class QueuePoliciesTest {
   }
 
   @Test
+  void aTimeToLiveOfZeroAlsoEndsBehindABacklog() throws Exception {
+    var immediate = new BasicProperties.Builder().expiration("0").build();
+    String queue = queue(channel);
+    send(channel, queue, "first");
+    channel.basicPublish("", queue, immediate, "missed".getBytes(UTF_8));
+    send(channel, queue, "last");
+    assertThat(ready(channel, queue)).isEqualTo(3);
+
+    assertThat(new Inbox(channel, queue, true).bodies(2)).containsExactly("first", "last");
+  }
+
+  @Test
   void aConsumerGetsMessagesOnlyWhileThoseWithAHigherPriorityAreFull() throws Exception {
     channel.basicQos(3);
     for (String queue : List.of(queue(channel), exclusive(null))) {

@@ -23,6 +23,14 @@ final class UnreadCursor {
   private @Nullable Checked head;
   private boolean demand;
 
+  /** True if the last search left a record for which no consumer had credit. */
+  private boolean hasBacklog;
+
+  /**
+   * The records below this offset arrived behind a backlog, so no consumer was waiting for them.
+   */
+  private long backlogEnd;
+
   UnreadCursor(QueuePartitionState state, BacklogCounter backlog, int level) {
     this.state = state;
     this.backlog = backlog;
@@ -49,10 +57,15 @@ final class UnreadCursor {
   /** Returns true if the head can be leased, given capacity in the window. */
   boolean search(QueueStep step) {
     state.blocked().unblock(state.window());
+    if (hasBacklog) {
+      backlogEnd = state.log().end();
+    }
+    hasBacklog = false;
     for (Checked first = check(step); first != null; first = check(step)) {
       boolean blocked = state.window().keys().contains(first.range().key());
       if (!blocked || !passBlocked(step, first.range().key())) {
         step.wakeAt(first.expiry().deadlineMillis(step, 0));
+        hasBacklog = step.creditSinceMillis() == RecordRules.NEVER;
         return !blocked;
       }
     }
@@ -112,7 +125,8 @@ final class UnreadCursor {
         if (position(step) >= state.log().end() || !step.hasBudget() || !readNext(step)) {
           return null;
         }
-      } else if (head.expiry().hasPassed(step, 0)) {
+      } else if (head.expiry().hasPassed(step, 0)
+          || (head.expiry().immediate() && head.range().from() < backlogEnd)) {
         state.deadLetter(step, pass(step), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
       } else {
         return head;
