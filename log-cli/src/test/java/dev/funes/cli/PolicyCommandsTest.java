@@ -155,6 +155,10 @@ class PolicyCommandsTest {
 
   @Test
   void rabbitMqsPoliciesAreCarriedOverWithoutTheirUnsupportedKeys() {
+    String extra =
+        "{note: x, parameters: [{name: n, component: operator_policy, value: {pattern: a, definition: {}}}]}";
+    assertThat(apply(extra, "--dry-run").succeeded().lines()).contains("+ policy n (operator)");
+
     String file =
         """
         {"queues": [{"name": "q", "vhost": "v", "durable": true, "auto_delete": false}],

@@ -24,6 +24,7 @@ import dev.funes.client.CommittedOffset;
 import dev.funes.client.FunesException;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.NodeDescription;
+import dev.funes.client.Policy;
 import dev.funes.client.QueueSettings;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.SecurityAdmin;
@@ -388,6 +389,8 @@ class FeatureLevelTest {
                     SecurityServiceGrpc.newBlockingStub(channel)
                         .alterAccounts(AlterAccountsRequest.getDefaultInstance()))
             .hasMessageContaining("requires feature level " + FeatureLevel.RABBIT_ACCOUNTS);
+        assertThatThrownBy(() -> admin.policies().set(Policy.of("p", "", Map.of("expires", "1"))))
+            .hasMessageContaining("a policy requires feature level " + FeatureLevel.POLICIES);
         var ofMqtt = AccessRule.allow("ann", Operation.READ, ResourceType.MQTT_TOPIC, "#");
         assertThatThrownBy(() -> admin.security().addRules(List.of(ofMqtt)))
             .hasMessageContaining("MQTT topics requires feature level 7");

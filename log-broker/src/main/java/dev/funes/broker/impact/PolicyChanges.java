@@ -62,7 +62,7 @@ final class PolicyChanges {
     if (missed > 0) {
       report.note(
           ImpactReport.count(missed, "exclusive queue")
-              + " without arguments would get the policy only after their clients reconnect");
+              + " without arguments would get the policy only in a new connection");
     }
   }
 

@@ -42,7 +42,8 @@ final class RabbitFormat {
       Set<String> known = SHARED_SECTIONS.get(section);
       isPure &= known != null || OWN_SECTIONS.contains(section);
       for (Set<String> keys : keysOfEntries(file, section)) {
-        if (isUnderscored(keys) && keys.containsAll(Set.of("vhost", "arguments"))) {
+        if ((isUnderscored(keys) && keys.containsAll(Set.of("vhost", "arguments")))
+            || (section.equals("parameters") && keys.contains("component"))) {
           return true;
         }
         hasMark |= isMarked(section, keys);
@@ -57,7 +58,7 @@ final class RabbitFormat {
       case "queues" -> keys.contains("durable");
       case "exchanges" ->
           keys.contains("durable") && (isUnderscored(keys) || keys.contains("arguments"));
-      case "parameters" -> keys.contains("component");
+
       default -> keys.contains("destination_type");
     };
   }
