@@ -153,14 +153,12 @@ final class ConnectionResource {
 
   private static List<ObjectNode> consumers(ManagementCall call) {
     Broker broker = call.node().broker();
-    boolean seesAll = call.user().isAdministrator() || call.user().mayOnCluster(Operation.DESCRIBE);
+
     Map<String, Set<String>> waiting = new HashMap<>();
     List<ObjectNode> all = new ArrayList<>();
     for (ConnectionSummary connection : new VisibleConnections(call).list(true)) {
       String host = connection.getVirtualHost();
-      if (!seesAll && !call.user().hasPermissionIn(host)) {
-        continue;
-      }
+
       for (ConsumerSummary consumer : connection.getConsumersList()) {
         Queue queue = broker.queueLookup().byName(ResourceNames.queue(host, consumer.getQueue()));
         boolean isSingle = queue != null && queue.getSettings().getSingleActiveConsumer();

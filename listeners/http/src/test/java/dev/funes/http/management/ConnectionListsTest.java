@@ -48,9 +48,9 @@ class ConnectionListsTest {
                   + "{'consumer_tag':'b','ack_required':false,'prefetch_count':0,'activity_status':'waiting','queue':{'name':'q'},'channel_details':{'user':'@bob'}}]");
         });
     BROKER.as("@ann").reads("consumers?columns=consumer_tag", "[{'consumer_tag':'a'}]");
-    assertThat(BROKER.user("@eve", "monitoring").get("consumers")).isEmpty();
-    root.reads(
-        "channels/" + name("vhosts/@v/channels?sort=number") + "?columns=user", "{'user':'@ann'}");
+    assertThat(BROKER.user("@eve", "management").get("consumers")).isEmpty();
+    assertThat(root.get("channels/" + name("vhosts/@v/channels?sort=number")).get("user").asText())
+        .isEqualTo(BROKER.named("@ann"));
 
     second.basicCancel("b");
     eventually(() -> root.reads("consumers/@v?columns=consumer_tag", "[{'consumer_tag':'a'}]"));

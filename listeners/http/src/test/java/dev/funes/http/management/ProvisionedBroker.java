@@ -23,15 +23,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * A secure cluster that test classes share, or the RabbitMQ named by {@code -Damqp.peer=HOST:PORT}
- * and {@code -Damqp.peer.management=HOST:PORT}. In requests and names, {@code @} stands for a
- * prefix of the current test, and an apostrophe for a quotation mark. Users and virtual hosts with
- * that prefix are deleted after the test.
+ * and {@code -Dmanagement.peer=HOST:PORT}. In requests and names, {@code @} stands for a prefix of
+ * the current test, and an apostrophe for a quotation mark. Users and virtual hosts with that
+ * prefix are deleted after the test.
  */
 final class ProvisionedBroker implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
   static final String PASSWORD = "secret";
 
   private static final String PEER = System.getProperty("amqp.peer");
-  private static final String PEER_MANAGEMENT = System.getProperty("amqp.peer.management");
+  private static final String PEER_MANAGEMENT = System.getProperty("management.peer");
   private static final int NODES = 2;
 
   private final List<Connection> connections = new ArrayList<>();
