@@ -17,7 +17,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The bindings of a file. All keys of a binding identify it, so it is never altered. */
+/**
+ * The bindings of a file. All keys of a binding identify it, except for the types of its arguments:
+ * entries that differ only in those are variants of one binding. A binding without types stands for
+ * all variants.
+ */
 final class BindingSection extends Section<BindingRequest> {
   private final ExchangeSection exchanges;
   private final QueueSection queues;
@@ -138,12 +142,56 @@ final class BindingSection extends Section<BindingRequest> {
   @Override
   void create(BindingRequest value) {
     authorize(exchanges.needed(value.getVirtualHost(), value.getExchange()), value);
-    plan.step(Plan.Phase.BINDINGS, () -> cluster.declarations().bind(cluster.context(), value));
+    variants(value).forEach(this::bind);
+  }
+
+  @Override
+  BindingRequest merged(BindingRequest first, BindingRequest second) {
+    if (first.getBinding().getTypedArgumentsCount() == 0) {
+      return first;
+    }
+    if (second.getBinding().getTypedArgumentsCount() == 0) {
+      return second;
+    }
+    BindingRequest.Builder both = first.toBuilder();
+    missingFrom(first, second)
+        .forEach(
+            each ->
+                both.getBindingBuilder().addTypedArguments(each.getBinding().getTypedArguments(0)));
+    return both.build();
+  }
+
+  @Override
+  BindingRequest completed(BindingRequest value, BindingRequest existing) {
+    if (!hasExactTypes(value) || !hasExactTypes(existing)) {
+      return existing;
+    }
+    return prunes() ? value : merged(existing, value);
+  }
+
+  @Override
+  List<String> differences(BindingRequest before, BindingRequest after) {
+    return Stream.concat(
+            missingFrom(before, after).map(each -> "add the types of " + shownTypes(each)),
+            missingFrom(after, before).map(each -> "remove the types of " + shownTypes(each)))
+        .toList();
+  }
+
+  @Override
+  void export(Map<String, Object> file) {
+    file.put(
+        key(),
+        current().values().stream()
+            .flatMap(each -> hasExactTypes(each) ? variants(each) : Stream.of(each))
+            .map(each -> fields(each).written())
+            .toList());
   }
 
   @Override
   void alter(BindingRequest before, BindingRequest after) {
-    throw new IllegalStateException("a binding has no settings");
+    authorize(exchanges.needed(after.getVirtualHost(), after.getExchange()), after);
+    missingFrom(before, after).forEach(this::bind);
+    missingFrom(after, before).forEach(this::unbind);
   }
 
   @Override
@@ -165,7 +213,45 @@ final class BindingSection extends Section<BindingRequest> {
           "the exchange is auto-delete and would go with its last binding; prune it too, or keep a binding");
     }
     authorize(source, value);
-    plan.step(Plan.Phase.UNBINDINGS, () -> cluster.declarations().unbind(cluster.context(), value));
+    variants(value).forEach(this::unbind);
+  }
+
+  private void bind(BindingRequest variant) {
+    plan.step(Plan.Phase.BINDINGS, () -> cluster.declarations().bind(cluster.context(), variant));
+  }
+
+  private void unbind(BindingRequest variant) {
+    plan.step(
+        Plan.Phase.UNBINDINGS, () -> cluster.declarations().unbind(cluster.context(), variant));
+  }
+
+  /** Returns the variants of the second binding that the first lacks. */
+  private Stream<BindingRequest> missingFrom(BindingRequest first, BindingRequest second) {
+    var known = variants(first).map(this::types).toList();
+    return variants(second).filter(each -> !known.contains(types(each)));
+  }
+
+  /** False if the binding has no types, or some that a file cannot express. */
+  private boolean hasExactTypes(BindingRequest value) {
+    return variants(value).allMatch(each -> types(each).isPresent());
+  }
+
+  private Optional<Map<String, Object>> types(BindingRequest variant) {
+    return cluster.rules().typedArguments(variant.getBinding());
+  }
+
+  private static String shownTypes(BindingRequest variant) {
+    return variant.getBinding().getTypedArguments(0);
+  }
+
+  /** A request may name only one variant. */
+  private static Stream<BindingRequest> variants(BindingRequest value) {
+    Binding binding = value.getBinding();
+    return binding.getTypedArgumentsCount() < 2
+        ? Stream.of(value)
+        : binding.getTypedArgumentsList().stream()
+            .map(each -> binding.toBuilder().clearTypedArguments().addTypedArguments(each))
+            .map(each -> value.toBuilder().setBinding(each).build());
   }
 
   /** Returns the name of the queue, or the topic of the exchange. */
@@ -174,7 +260,11 @@ final class BindingSection extends Section<BindingRequest> {
   }
 
   private void authorize(Exchange source, BindingRequest value) {
-    ClusterAccess.await(() -> cluster.declarations().check(cluster.context(), source, value));
+    variants(value)
+        .forEach(
+            each ->
+                ClusterAccess.await(
+                    () -> cluster.declarations().check(cluster.context(), source, each)));
     if (toExchange(value.getBinding())) {
       cluster.require(Operation.WRITE, Resource.topic(destination(value)));
     } else {

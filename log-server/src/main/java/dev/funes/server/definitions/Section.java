@@ -62,6 +62,15 @@ abstract class Section<T> {
     return value;
   }
 
+  /** Returns two entries with one identity as one; null if they contradict each other. */
+  @Nullable T merged(T first, T second) {
+    return first.equals(second) ? first : null;
+  }
+
+  List<String> differences(T before, T after) {
+    return fields(after).differencesFrom(fields(before));
+  }
+
   /** Returns true to spare a resource that the file does not list. */
   boolean isKept(T value) {
     return false;
@@ -101,9 +110,14 @@ abstract class Section<T> {
 
   final void add(ConfigSection entry, T value) {
     Listed<T> first = listed.putIfAbsent(id(value), new Listed<>(entry.mapping().line(), value));
-    if (first != null && !first.value().equals(value)) {
+    if (first == null) {
+      return;
+    }
+    T both = merged(first.value(), value);
+    if (both == null) {
       throw Plan.invalid("%s is already defined on line %d".formatted(name(value), first.line()));
     }
+    listed.put(id(value), new Listed<>(first.line(), both));
   }
 
   private void forEachEntry(Consumer<T> work) {
@@ -129,7 +143,7 @@ abstract class Section<T> {
       return;
     }
     T after = completed(value, before);
-    List<String> differences = fields(after).differencesFrom(fields(before));
+    List<String> differences = differences(before, after);
     if (!differences.isEmpty()) {
       plan.change("alter", kind, name(value), differences);
       alter(before, after);
@@ -157,6 +171,10 @@ abstract class Section<T> {
               plan.change("delete", kind, name(value), losses(value));
               plan.at(0, "pruning " + kind + " " + name(value), () -> delete(value));
             });
+  }
+
+  final boolean prunes() {
+    return prunes;
   }
 
   final Stream<T> pruned() {
