@@ -12,6 +12,7 @@ import static dev.funes.amqp.Amqp.send;
 import static dev.funes.amqp.Amqp.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.rabbitmq.client.AMQP.BasicProperties;
 import com.rabbitmq.client.Channel;
@@ -103,6 +104,24 @@ class ArgumentEffectsTest {
     channel.queueDeclare(dead, true, false, false, null);
 
     assertThat(text(get(channel, dead).getBody())).isEqualTo("waits");
+  }
+
+  @Test
+  void aQueueThatStillOwesADeadLetterIsNotEmpty() throws Exception {
+    TestBroker.onlyFunes();
+    String dead = name();
+    String queue = queue(channel, deadLettersTo(dead, AT_LEAST_ONCE));
+    send(channel, queue, "waits");
+    eventually().until(() -> explanation(queue).contains("no queue"));
+
+    assertThatThrownBy(() -> broker.channel().queueDelete(queue, false, true))
+        .rootCause()
+        .hasMessageContaining("not empty");
+
+    channel.queueDeclare(dead, true, false, false, null);
+    assertThat(text(get(channel, dead).getBody())).isEqualTo("waits");
+    eventually().until(() -> partition(queue).figures().dead() == 0);
+    channel.queueDelete(queue, false, true);
   }
 
   @Test

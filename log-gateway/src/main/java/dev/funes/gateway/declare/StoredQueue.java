@@ -213,11 +213,12 @@ final class StoredQueue implements QueueHandle {
           "a partition of " + caller.queue(name()) + " did not respond");
     }
     var figures = summary.getFigures();
+    long owed = summary.getQueue().getSettings().getKeepUnroutable() ? figures.getDead() : 0;
     return new QueueStatus(
         name(),
         figures.getReady(),
         summary.getConsumerCount(),
-        figures.getDelayed() + figures.getBehindTransaction());
+        figures.getDelayed() + figures.getBehindTransaction() + owed);
   }
 
   private QueueStatus certainStatus(QueueSummary summary) {
