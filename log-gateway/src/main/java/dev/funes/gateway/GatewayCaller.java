@@ -18,6 +18,7 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * The principal and virtual host of a client, and the checks of its permissions.
@@ -108,30 +109,30 @@ public record GatewayCaller(
     CompletableFuture<Void> ready = broker.authorizer().ready(context);
     boolean isCurrent = ready.isDone();
     RoutingKeyAccess known = keys(operation, exchange);
-    return isCurrent && known.allows(key, scope)
-        ? ready
-        : broker
+    if (isCurrent && known.allows(key, scope)) {
+      return ready;
+    }
+    CompletableFuture<Void> check =
+        broker
             .authorizer()
             .require(
                 context,
                 operation,
                 known.resource(key),
                 () -> keys(operation, exchange).allows(key, scope));
+    if (known.topics().isUniform() || known.exchange().equals(MqttTopicAccess.LOG)) {
+      return check;
+    }
+    // The keys of other exchanges are not MQTT topics.
+    String shown = scope == Scope.NAME ? key : key.replace('+', '*');
+    return deniedAs(
+        check, operation, () -> "the key '%s' of %s".formatted(shown, exchange(exchange)));
   }
 
   /** The error does not name the topic, which the client may not know. */
   public CompletableFuture<Void> requireWriteToQueue(String name, String topic) {
-    return naming(name)
-        .require(Operation.WRITE, Resource.topic(topic))
-        .exceptionallyCompose(
-            failure ->
-                failedFuture(
-                    BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
-                        ? new GatewayException(
-                            Kind.ACCESS_DENIED,
-                            "user %s has no WRITE permission on the topic of %s"
-                                .formatted(context.principal().name(), queue(name)))
-                        : failure))
+    CompletableFuture<Void> check = naming(name).require(Operation.WRITE, Resource.topic(topic));
+    return deniedAs(check, Operation.WRITE, () -> "the topic of " + queue(name))
         .thenRun(
             () -> {
               if (ResourceNames.isReserved(topic)) {
@@ -141,6 +142,19 @@ public record GatewayCaller(
                         + " reads an exchange or an internal topic, and accepts no messages");
               }
             });
+  }
+
+  private CompletableFuture<Void> deniedAs(
+      CompletableFuture<Void> check, Operation operation, Supplier<String> subject) {
+    return check.exceptionallyCompose(
+        failure ->
+            failedFuture(
+                BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
+                    ? new GatewayException(
+                        Kind.ACCESS_DENIED,
+                        "user %s has no %s permission on %s"
+                            .formatted(context.principal().name(), operation, subject.get()))
+                    : failure));
   }
 
   /** Writes an authorized change to the audit log when it ends. */

@@ -4,7 +4,9 @@ import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
 import dev.funes.broker.Grant;
 import dev.funes.broker.host.HostAccess;
+import dev.funes.broker.host.HostIntent;
 import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
@@ -27,7 +29,20 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
   /** An empty author may do everything. */
   public static RoutingKeyAccess of(
       Broker broker, Author author, Operation operation, String exchangeTopic) {
+    return of(broker, author, operation, exchangeTopic, HostIntent.NONE);
+  }
+
+  /** What the author of a binding, or a member of its subscription, may read through it. */
+  public static RoutingKeyAccess through(Broker broker, Author author, StoredBinding binding) {
+    HostIntent intent =
+        new HostIntent(HostIntent.Kind.USE, List.of(), binding.getBinding().getRoutingKey());
+    return of(broker, author, Operation.READ, binding.getSourceTopic(), intent);
+  }
+
+  private static RoutingKeyAccess of(
+      Broker broker, Author author, Operation operation, String exchangeTopic, HostIntent intent) {
     Resource exchange = Resource.topic(exchangeTopic);
+    HostAccess access = HostAccess.ofAuthor(broker::view, broker.catalog()::current, author);
     return author.getPrincipal().isEmpty() || broker.nodeSecurity().isEmpty()
         ? new RoutingKeyAccess(exchange, MqttTopicAccess.UNRESTRICTED)
         : of(
@@ -38,9 +53,7 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
                 operation,
                 exchange)
             .with(
-                HostAccess.ofAuthor(broker::view, broker.catalog()::current, author),
-                operation,
-                author.getClientId());
+                access == null ? null : access.intending(intent), operation, author.getClientId());
   }
 
   /**
@@ -63,9 +76,10 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
         topics.granting(
             (topic, scope) -> {
               String key = TopicAddress.swapSeparators(topic);
-              return scope == Scope.NAME
-                  ? !checksMessages || keys.test(key)
-                  : keys.test(Objects.requireNonNullElse(bindingKey, key.replace('+', '*')));
+              if (scope != Scope.NAME) {
+                return keys.test(Objects.requireNonNullElse(bindingKey, key.replace('+', '*')));
+              }
+              return checksMessages ? keys.test(key) : bindingKey == null || keys.test(bindingKey);
             }));
   }
 

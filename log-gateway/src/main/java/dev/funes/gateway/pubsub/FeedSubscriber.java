@@ -211,7 +211,10 @@ public final class FeedSubscriber {
     if (takes && !keys.topics().hasPermission() && outbox.hasWaiting()) {
       return (SubscriberPump.Read) access::requireAny; // Ends the connection, and skips nothing.
     }
-    outbox.restrictTo(key -> keys.allows(key, Scope.NAME));
+    // A topic permission judges patterns, and may have changed since the client subscribed.
+    outbox.restrictTo(
+        key -> keys.allows(key, Scope.NAME),
+        keys.topics().isUniform() ? null : each -> keys.allows(access.filter(each), Scope.SOME));
     List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
     List<Integer> released = outbox.takeReleases();
     if (outbox.backlog.isNodeFull()) {

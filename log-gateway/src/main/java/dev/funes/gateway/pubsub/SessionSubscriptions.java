@@ -173,6 +173,13 @@ final class SessionSubscriptions {
     return match(record, true, entry -> patterns.test(entry.getPattern()));
   }
 
+  /** True if subscriptions match these keys, and the patterns of all of them fail the test. */
+  boolean matchesOnlyDenied(List<TopicRecord.Key> keys, Predicate<String> allowed) {
+    Collection<Parsed> matched = matching(keys);
+    return !matched.isEmpty()
+        && matched.stream().noneMatch(each -> allowed.test(each.entry.getPattern()));
+  }
+
   private void count(int words) {
     if (!closed) {
       wordCount += words;

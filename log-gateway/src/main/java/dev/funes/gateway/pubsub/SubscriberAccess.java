@@ -46,8 +46,11 @@ record SubscriberAccess(GatewayCaller caller, SessionSpec.Dialect dialect) {
   }
 
   CompletableFuture<Void> require(String pattern) {
-    String filter =
-        dialect == SessionSpec.Dialect.MQTT ? pattern : RoutingKeyAccess.filterOf(pattern);
-    return caller.requireOnKey(Operation.READ, TopicSession.EXCHANGE, filter, Scope.SOME);
+    return caller.requireOnKey(Operation.READ, TopicSession.EXCHANGE, filter(pattern), Scope.SOME);
+  }
+
+  /** Returns a pattern of the client in the MQTT dialect. */
+  String filter(String pattern) {
+    return dialect == SessionSpec.Dialect.MQTT ? pattern : RoutingKeyAccess.filterOf(pattern);
   }
 }

@@ -45,6 +45,7 @@ final class SubscriberOutbox {
   private final Set<Integer> releases = new LinkedHashSet<>(2);
   private int batchBytes;
   private Predicate<String> readable = _ -> true;
+  private @Nullable Predicate<String> allowedPatterns;
 
   /** True if the client was offline or had no capacity, since the last deliveries were taken. */
   private boolean stalled;
@@ -162,9 +163,15 @@ final class SubscriberOutbox {
     }
   }
 
-  /** From now on, skips the messages whose routing keys fail the test. */
-  void restrictTo(Predicate<String> keys) {
+  /**
+   * From now on, skips the messages whose routing keys fail the first test, or whose subscriptions
+   * fail the second.
+   *
+   * @param patterns null if every subscription is allowed
+   */
+  void restrictTo(Predicate<String> keys, @Nullable Predicate<String> patterns) {
     readable = keys;
+    allowedPatterns = patterns;
   }
 
   boolean hasWaiting() {
@@ -276,7 +283,11 @@ final class SubscriberOutbox {
 
   /** As for a binding, one readable key is enough. A message is retained only under its own. */
   private boolean mayRead(TopicRecord record, boolean isRetained) {
-    for (TopicRecord.Key key : isRetained ? record.keys().subList(0, 1) : record.keys()) {
+    List<TopicRecord.Key> keys = isRetained ? record.keys().subList(0, 1) : record.keys();
+    if (allowedPatterns != null && subscriptions.matchesOnlyDenied(keys, allowedPatterns)) {
+      return false;
+    }
+    for (TopicRecord.Key key : keys) {
       if (readable.test(key.text())) {
         return true;
       }

@@ -73,8 +73,7 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
 
   private boolean allowsMember(
       Author member, StoredBinding stored, List<String> keys, Scope scope) {
-    RoutingKeyAccess source =
-        RoutingKeyAccess.of(broker, member, Operation.READ, stored.getSourceTopic());
+    RoutingKeyAccess source = RoutingKeyAccess.through(broker, member, stored);
     Topic topic = topicOf(stored.getBinding().getResource());
     return keys.stream().anyMatch(key -> source.allows(key, scope))
         && topic != null
@@ -86,8 +85,7 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
     if (author.getPrincipal().isEmpty()) {
       return;
     }
-    RoutingKeyAccess source =
-        RoutingKeyAccess.of(broker, author, Operation.READ, stored.getSourceTopic());
+    RoutingKeyAccess source = RoutingKeyAccess.through(broker, author, stored);
     if (keys.stream().noneMatch(key -> source.allows(key, scope))) {
       throw denial(
           author, Operation.READ, source.resource(keys.getFirst()), "the topic of the source");

@@ -2,10 +2,12 @@ package dev.funes.http.management;
 
 import static dev.funes.http.management.ProvisionedBroker.isAllowed;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.GetResponse;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -120,6 +123,9 @@ class HostPermissionsTest {
         .isTrue();
     Channel channel = user.createChannel();
     await().until(() -> channel.basicGet(queue, true) != null);
+    assertThatThrownBy(() -> channel.queueBind(queue, "amq.topic", "eve.*"))
+        .rootCause()
+        .hasMessageContainingAll("'eve.*'", "exchange 'amq.topic'");
   }
 
   @Test
@@ -225,6 +231,32 @@ class HostPermissionsTest {
     assertThat(subscribes("#")).isFalse();
   }
 
+  @Test
+  void aNarrowerTopicPermissionStopsTheSubscriptionsThatItNoLongerAllows() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    BROKER.user("@u", "");
+    BROKER.permit("@u", "%2F", ".*", ".*", ".*");
+    Channel channel = BROKER.connect("@u", "/").createChannel();
+    String queue = channel.queueDeclare().getQueue();
+    channel.queueBind(queue, "amq.topic", "door.*");
+    channel.queueBind(queue, "amq.topic", "#.on");
+    try (Socket socket = mqtt()) {
+      send(socket, 0x82, "\0\1" + text("door/+") + "\0" + text("lamp/+") + "\0");
+      assertThat(socket.getInputStream().readNBytes(6)).endsWith(0, 0);
+
+      BROKER
+          .root()
+          .expect(
+              "201 PUT topic-permissions/%2F/@u {'exchange':'amq.topic','write':'','read':'^(lamp[.][*]|#[.]on)$'}");
+      publish("door.up");
+      publish("lamp.on");
+
+      assertThat(nextPublish(socket)).endsWith("lamp/on!");
+    }
+    GetResponse first = await().until(() -> channel.basicGet(queue, true), Objects::nonNull);
+    assertThat(first.getEnvelope().getRoutingKey()).isEqualTo("lamp.on");
+  }
+
   private static Connection owner(String host) throws Exception {
     BROKER.root().expect("201 PUT vhosts/" + host + " {}");
     BROKER.user("@owner", "");
@@ -234,34 +266,49 @@ class HostPermissionsTest {
 
   /** Speaks MQTT 3.1.1, with packets below 128 bytes. A subscriber must receive a message. */
   private static boolean subscribes(String filter) throws IOException {
-    String[] address = BROKER.cluster().address("mqtt", 1).split(":", 2);
-    try (Socket socket =
-        TestHttp.tls(BROKER.cluster(), null)
-            .getSocketFactory()
-            .createSocket(address[0], Integer.parseInt(address[1]))) {
-      socket.setSoTimeout(30_000);
-      send(
-          socket,
-          0x10,
-          text("MQTT")
-              + "\4\302\0\0"
-              + text("lamp")
-              + text(BROKER.named("@u"))
-              + text(ProvisionedBroker.PASSWORD));
-      assertThat(socket.getInputStream().readNBytes(4)).containsExactly(0x20, 2, 0, 0);
+    try (Socket socket = mqtt()) {
       send(socket, 0x82, "\0\1" + text(filter) + "\0");
       byte[] response = socket.getInputStream().readNBytes(5);
       if (response.length < 5 || response[4] != 0) {
         return false;
       }
-      BROKER
-          .root()
-          .expect(
-              "200 POST exchanges/%2F/amq.topic/publish {'routing_key':'lamp.on','payload':'!','payload_encoding':'string'}");
-      assertThat(new String(socket.getInputStream().readNBytes(12), StandardCharsets.ISO_8859_1))
-          .endsWith("lamp/on!");
+      publish("lamp.on");
+      assertThat(nextPublish(socket)).endsWith("lamp/on!");
       return true;
     }
+  }
+
+  private static Socket mqtt() throws IOException {
+    String[] address = BROKER.cluster().address("mqtt", 1).split(":", 2);
+    Socket socket =
+        TestHttp.tls(BROKER.cluster(), null)
+            .getSocketFactory()
+            .createSocket(address[0], Integer.parseInt(address[1]));
+    socket.setSoTimeout(30_000);
+    send(
+        socket,
+        0x10,
+        text("MQTT")
+            + "\4\302\0\0"
+            + text("lamp")
+            + text(BROKER.named("@u"))
+            + text(ProvisionedBroker.PASSWORD));
+    assertThat(socket.getInputStream().readNBytes(4)).containsExactly(0x20, 2, 0, 0);
+    return socket;
+  }
+
+  private static void publish(String key) {
+    BROKER
+        .root()
+        .expect(
+            "200 POST exchanges/%2F/amq.topic/publish {'routing_key':'"
+                + key
+                + "','payload':'!','payload_encoding':'string'}");
+  }
+
+  /** Reads a message whose topic has seven characters. */
+  private static String nextPublish(Socket socket) throws IOException {
+    return new String(socket.getInputStream().readNBytes(12), StandardCharsets.ISO_8859_1);
   }
 
   private static void send(Socket socket, int type, String body) throws IOException {
