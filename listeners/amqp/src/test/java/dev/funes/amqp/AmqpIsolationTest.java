@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Slow clients and large messages delay nobody else, and no client is closed for them. */
+/** Slow clients and large messages delay no other client, and no client is closed for them. */
 @Tag("slow")
 class AmqpIsolationTest {
   private static final int MIB = 1 << 20;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Slow subscribers delay nobody else, and are not closed for memory. */
+/** Slow subscribers delay no other client, and are not closed for memory. */
 @Tag("slow")
 class MqttIsolationTest {
   @RegisterExtension static final TestNode node = new TestNode();

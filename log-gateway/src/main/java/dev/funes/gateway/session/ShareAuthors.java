@@ -101,7 +101,7 @@ record ShareAuthors(ForwardContext node, ShareMembers members) {
             });
   }
 
-  /** While nobody may read, the list stays, so that restored rules apply at once. */
+  /** While no member may read, the list stays, so that restored rules apply at once. */
   private CompletableFuture<Void> store(CatalogEntry entry, List<Author> candidates) {
     StoredBinding binding = ExchangeEntries.binding(entry);
     List<Author> wanted = chosen(binding, candidates);
