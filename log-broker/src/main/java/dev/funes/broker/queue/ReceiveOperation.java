@@ -174,6 +174,7 @@ final class ReceiveOperation {
         .setBatchKeys(request.getBatchKeys())
         .setSharedLease(request.getSharedLease())
         .setTransferLease(request.getTransferLease())
+        .setCountReady(request.getCountReady() && layout.parts().size() == 1)
         .addAllPartitions(layout.among(request.getPartitionsList(), to));
   }
 

@@ -1,7 +1,5 @@
 package dev.funes.gateway.consume;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
@@ -65,15 +63,7 @@ public final class ClientConsumers {
     if (isNew) {
       var _ = getter.open(); // A failure also fails take().
     }
-    return getter
-        .take()
-        .thenCompose(
-            received ->
-                received.isEmpty()
-                    ? completedFuture(Optional.empty())
-                    : Futures.call(queue::remaining)
-                        .exceptionally(_ -> 0L)
-                        .thenApply(ready -> Optional.of(new GetResult(received.get(), ready))));
+    return getter.take();
   }
 
   public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {

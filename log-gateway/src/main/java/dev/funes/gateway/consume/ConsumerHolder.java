@@ -11,12 +11,14 @@ import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.GetResult;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.proto.v1.ConsumerSummary;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
+import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.Settlement;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerHolder implements ConsumerSubscription, QueueSink {
   private static final long HAND_OVER_SECONDS_MAX = 10;
+  private static final ReceiveRequest ONE =
+      ReceiveRequest.newBuilder().setRecordsMax(1).setCountReady(true).build();
 
   private final QueueHandle queue;
   private final ConsumerOptions options;
@@ -165,14 +169,27 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     }
   }
 
-  CompletableFuture<Optional<ReceivedMessage>> take() {
+  CompletableFuture<Optional<GetResult>> take() {
     synchronized (this) {
       unsettled++; // Keeps the session while the call is in flight.
     }
     return session
-        .thenCompose(opened -> BrokerCalls.retryIdempotent(() -> opened.receive(1)))
-        .thenApply(deliveries -> leases(deliveries).stream().findFirst())
+        .thenCompose(opened -> BrokerCalls.retryIdempotent(() -> opened.receive(ONE)))
+        .thenCompose(this::counted)
         .whenComplete((_, _) -> release(1));
+  }
+
+  private CompletableFuture<Optional<GetResult>> counted(List<Delivery> deliveries) {
+    if (deliveries.isEmpty()) {
+      return completedFuture(Optional.empty());
+    }
+    Delivery delivery = deliveries.getFirst();
+    ReceivedMessage received = leases(deliveries).getFirst();
+    CompletableFuture<Long> ready =
+        delivery.hasReady()
+            ? completedFuture(delivery.getReady())
+            : Futures.call(queue::remaining).exceptionally(_ -> 0L);
+    return ready.thenApply(count -> Optional.of(new GetResult(received, count)));
   }
 
   CompletableFuture<Void> settle(Receipt receipt, Settlement.Action action) {

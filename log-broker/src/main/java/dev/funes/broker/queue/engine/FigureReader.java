@@ -16,6 +16,7 @@ import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.remote.NotCachedException;
 import dev.funes.replication.remote.RemoteReadException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,10 @@ final class FigureReader {
     this.context = context;
     this.group = group;
     this.topicId = topicId;
+  }
+
+  long ready(List<QueuePartitionFigures> partitions) {
+    return partitions.stream().mapToLong(each -> read(each).getFigures().getReady()).sum();
   }
 
   QueuePartition.Builder read(QueuePartitionFigures snapshot) {

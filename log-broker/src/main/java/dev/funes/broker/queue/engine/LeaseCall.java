@@ -8,6 +8,7 @@ import dev.funes.proto.v1.LeaseRecordsResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A request for records. It waits in {@link LeaseWaiters} until it gets a response. */
@@ -109,6 +110,23 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     return request.getSharedLease() && step.hasFeature(FeatureLevel.SHARED_LEASES)
         ? SettleCall.SHARED_HOLDER
         : holder();
+  }
+
+  /** Adds the count to the prepared response, if the caller has asked for it. */
+  void countReady(LongSupplier ready) {
+    if (request.getCountReady()) {
+      amend(response -> withReady(response, ready));
+    }
+  }
+
+  private static LeaseRecordsResponse withReady(LeaseRecordsResponse response, LongSupplier ready) {
+    int last = response.getDeliveriesCount() - 1;
+    return last < 0
+        ? response
+        : response.toBuilder()
+            .setDeliveries(
+                last, response.getDeliveries(last).toBuilder().setReady(ready.getAsLong()))
+            .build();
   }
 
   void failAsReplaced() {

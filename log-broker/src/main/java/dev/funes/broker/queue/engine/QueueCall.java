@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,11 @@ abstract class QueueCall<T> {
 
   final void prepare(T value) {
     response = value;
+  }
+
+  /** Changes the prepared response. */
+  final void amend(UnaryOperator<T> change) {
+    response = change.apply(requireNonNull(response));
   }
 
   final void continuesInNextStep() {

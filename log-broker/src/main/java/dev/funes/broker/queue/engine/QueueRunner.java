@@ -205,6 +205,9 @@ final class QueueRunner {
     queuedCalls = state.machine().queuedCalls();
     failing = false;
     for (QueueCall<?> call : state.machine().takeResponding()) {
+      if (call instanceof LeaseCall lease) {
+        lease.countReady(() -> figures.ready(partitions));
+      }
       if (wrote || !call.needsLeadership()) {
         complete(call);
       } else {
