@@ -89,7 +89,7 @@ final class CopyAppender implements AutoCloseable {
                   : deadLetter(copies, true);
           return new Dispatched(1, stored.thenApply(_ -> true), Optional::empty);
         };
-    return checked(publisher, sender, copies, append)
+    return checked(sender, copies, append)
         .thenCompose(Dispatched::committed)
         .thenRun(() -> copies.countDrops(drops))
         .whenComplete((_, _) -> copies.written().complete(null));
@@ -99,7 +99,7 @@ final class CopyAppender implements AutoCloseable {
     GatewayPublisher publisher = publisher(listener);
     int count = copies.count();
     CompletableFuture<Dispatched> passed =
-        checked(publisher, sender, copies, () -> appendChecked(publisher, sender, copies, count));
+        checked(sender, copies, () -> appendChecked(publisher, sender, copies, count));
     return passed.state() == Future.State.SUCCESS
         ? passed.resultNow()
         : new Dispatched(
@@ -110,7 +110,7 @@ final class CopyAppender implements AutoCloseable {
 
   /** Rejects the copies that their topics would, and then runs the append in the sender's order. */
   private <T> CompletableFuture<T> checked(
-      GatewayPublisher publisher, PublishSource sender, MessageCopies copies, Supplier<T> append) {
+      PublishSource sender, MessageCopies copies, Supplier<T> append) {
 
     Catalog catalog = node.broker().catalog().current();
     for (MessageCopy copy : copies.remaining()) {
@@ -119,7 +119,7 @@ final class CopyAppender implements AutoCloseable {
         continue;
       }
       try {
-        publisher.check(copy.topic(), copy.record(), copy.bytes());
+        copy.check(node.broker().limits());
       } catch (BrokerException e) {
         RoutingDropReason reason =
             e.error().code() == ErrorCode.RECORD_TOO_LARGE

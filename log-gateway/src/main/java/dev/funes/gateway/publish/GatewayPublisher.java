@@ -11,14 +11,11 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.quota.LargeRequests;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.AppendSharedResponse;
-import dev.funes.record.Murmur2;
-import dev.funes.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -82,32 +79,13 @@ final class GatewayPublisher implements AutoCloseable {
     this.ticks = node.timer().every("maintain publishers", 1_000, this::tick);
   }
 
-  /** Throws a {@link BrokerException} if the record would make the topic reject its batch. */
-  void check(Topic topic, PublishRecord record, long bytes) {
-    int limit =
-        Math.min(broker.limits().recordBytesMax(), batchBytesMax(topic) - RecordBatch.HEADER_BYTES);
-    if (bytes > limit) {
-      String message =
-          "the message has %d bytes with its headers, more than the limit of %d"
-              .formatted(bytes, limit);
-      throw new BrokerException(
-          BrokerErrors.overLimit(ErrorCode.RECORD_TOO_LARGE, "message", message, limit));
-    }
-    if (record.key() == null && topic.isCompacted()) {
-      throw new BrokerException(
-          BrokerErrors.invalid(
-              "key", "the message has no key, but is routed to a compacted topic"));
-    }
-  }
-
   /**
-   * Queues the copies of a message that have passed {@link #check}. A result fails with
+   * Queues the copies of a message that have passed {@link MessageCopy#check}. A result fails with
    * UNKNOWN_TOPIC if its topic is deleted.
    */
   List<QueuedPublish> append(List<MessageCopy> copies, PublishSource sender) {
     int[] partitions = new int[copies.size()];
-    Arrays.setAll(
-        partitions, i -> partition(copies.get(i).topic(), copies.get(i).record(), sender));
+    Arrays.setAll(partitions, i -> copies.get(i).partition(sender));
     boolean[] shared = SharedLanes.select(broker.view(), copies, partitions);
     List<QueuedPublish> queued = new ArrayList<>(copies.size());
     CompletableFuture<Void> room = null;
@@ -127,7 +105,8 @@ final class GatewayPublisher implements AutoCloseable {
                 new NamedPartition(topic.name(), partitions[i]), this::newPublisher);
         publisher.useTopic(topic.topicId());
         queued.add(
-            publisher.add(copy.record(), copy.bytes(), shared[i], batchBytesMax(topic), now));
+            publisher.add(
+                copy.record(), copy.bytes(), shared[i], copy.batchBytesMax(broker.limits()), now));
         room = publisher.room() == null ? room : publisher.room();
         // An existing batch is already due for a visit, or waits for a result that causes one.
         if (queued.getLast().index() == 0) {
@@ -167,23 +146,8 @@ final class GatewayPublisher implements AutoCloseable {
     context.connection().close();
   }
 
-  static int partition(Topic topic, PublishRecord record, PublishSource sender) {
-    if (topic.partitionCount() == 1 || ResourceNames.usesOnePartition(topic.name())) {
-      return 0;
-    }
-    // A duplicate must reach the partition of its first version, also from another connection.
-    byte[] key = record.key() != null ? record.key() : record.deduplicationId();
-    return key == null
-        ? Math.floorMod(sender.number(), topic.partitionCount())
-        : Murmur2.partition(key, topic.partitionCount());
-  }
-
   private PartitionPublisher newPublisher(NamedPartition partition) {
     return new PartitionPublisher(partition, completion -> completions.add(completion));
-  }
-
-  private int batchBytesMax(Topic topic) {
-    return Math.min(broker.limits().batchBytesMax(), topic.batchBytesMax());
   }
 
   private void wake() {

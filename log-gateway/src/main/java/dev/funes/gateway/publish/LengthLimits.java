@@ -89,7 +89,7 @@ final class LengthLimits implements AutoCloseable {
       if (queues.isEmpty()) {
         continue;
       }
-      int partition = GatewayPublisher.partition(copy.topic(), copy.record(), sender);
+      int partition = copy.partition(sender);
       byte[] value = copy.record().value();
       List<CompletableFuture<Boolean>> results = new ArrayList<>();
       for (Queue queue : queues) {
