@@ -306,8 +306,7 @@ final class QueueOperations implements QueueApi {
                     .purge(layout, request)
                     .thenCompose(
                         purged ->
-                            node.definitions
-                                .resetDeduplication(layout.queue())
+                            FifoDeduplication.reset(node.definitions, layout.queue())
                                 .thenApply(_ -> purged)));
   }
 

@@ -9,7 +9,6 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.broker.PeerClient;
-import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueDelays;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.dependants.TopicSuitability;
@@ -40,7 +39,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -296,33 +294,6 @@ public final class QueueDefinitions {
                           ? Optional.of(cache.policies().applyTo(after))
                           : Optional.empty());
         });
-  }
-
-  /** Makes a FIFO queue accept the messages that it has had again. Other queues stay unchanged. */
-  public CompletableFuture<Void> resetDeduplication(Queue queue) {
-    if (!QueueAttributes.isFifo(queue)) {
-      return completedFuture(null);
-    }
-    var request =
-        AlterQueueRequest.newBuilder()
-            .setName(queue.getName())
-            .setQueueId(queue.getQueueId())
-            .putAttributes(
-                QueueAttributes.LAST_PURGE,
-                "/" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits()));
-    return alter(request.build(), _ -> false, Author.getDefaultInstance())
-        .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                // Callers must not repeat the purge by themselves, because it would drop later
-                // messages.
-                throw new BrokerException(
-                    BrokerErrors.unknownOutcome(
-                        "the queue was purged, but may still drop the same messages as duplicates: "
-                            + BrokerErrors.from(failure).message()));
-              }
-              return null;
-            });
   }
 
   /**
