@@ -30,8 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Clients of different nodes, while the leader of their queue stops. */
 @Tag("slow")
 class AmqpFailoverTest {
-  @RegisterExtension
-  static final FunesCluster cluster = FunesCluster.ofNodes(3).withListener("amqp");
+  @RegisterExtension final FunesCluster cluster = FunesCluster.ofNodes(3).withListener("amqp");
 
   private static final int MESSAGES = 200;
 
@@ -110,7 +109,7 @@ class AmqpFailoverTest {
     assertThat(text(get(survivor, dead).getBody())).isEqualTo("waits");
   }
 
-  private static int leaderOf(String queue) {
+  private int leaderOf(String queue) {
     try (Admin admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build())) {
       return eventually()
           .until(
