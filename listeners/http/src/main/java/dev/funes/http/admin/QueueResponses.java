@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.proto.v1.AppliedPolicies;
+import dev.funes.proto.v1.AppliedSetting;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
@@ -65,13 +67,17 @@ final class QueueResponses {
       boolean keepUnroutable,
       Map<String, String> attributes,
       @Nullable String vhost,
-      @Nullable String amqpName) {
+      @Nullable String amqpName,
+      @Nullable String policy,
+      @Nullable String operatorPolicy,
+      List<PolicySetting> policySettings) {
     static Definition of(Queue queue) {
       QueueSettings settings = queue.getSettings();
       DeadLetterPolicy policy = settings.getDeadLetters();
       String host = queue.getAttributesOrDefault("gateway.virtual-host", "");
       String declared = queue.getAttributesOrDefault("gateway.name", "");
       boolean isDeclared = ResourceNames.isDeclaredAs(queue.getName(), host, declared);
+      AppliedPolicies policies = queue.getPolicies();
       return new Definition(
           queue.getName(),
           queue.getQueueId(),
@@ -97,7 +103,22 @@ final class QueueResponses {
           settings.getKeepUnroutable(),
           new TreeMap<>(queue.getAttributesMap()),
           ApiValues.when(isDeclared, host),
-          ApiValues.when(isDeclared, declared));
+          ApiValues.when(isDeclared, declared),
+          ApiValues.when(!policies.getPolicy().isEmpty(), policies.getPolicy()),
+          ApiValues.when(!policies.getOperatorPolicy().isEmpty(), policies.getOperatorPolicy()),
+          policies.getSettingsList().stream().map(PolicySetting::of).toList());
+    }
+  }
+
+  record PolicySetting(String key, String value, String source) {
+    static PolicySetting of(AppliedSetting setting) {
+      String source =
+          switch (setting.getSource()) {
+            case POLICY -> "policy";
+            case OPERATOR_POLICY -> "operator-policy";
+            case OWN, SOURCE_UNSPECIFIED, UNRECOGNIZED -> "own";
+          };
+      return new PolicySetting(setting.getKey(), setting.getValue(), source);
     }
   }
 

@@ -125,7 +125,7 @@ components:
   schemas:
     QueueDefinition:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, policy, operatorPolicy, policySettings]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: "Never reused."}
@@ -152,6 +152,16 @@ components:
         attributes: {type: object, additionalProperties: {type: string}, description: "What the protocol that declared the queue knows about it."}
         vhost: {type: [string, "null"], description: "The virtual host, if an AMQP client declared the queue."}
         amqpName: {type: [string, "null"], description: "The name under which an AMQP client declared the queue."}
+        policy: {type: [string, "null"], description: "The name of the policy that applies."}
+        operatorPolicy: {type: [string, "null"], description: "The name of the operator policy that applies."}
+        policySettings: {type: array, items: {$ref: "#/components/schemas/PolicySetting"}, description: "The keys of those policies."}
+    PolicySetting:
+      type: object
+      required: [key, value, source]
+      properties:
+        key: {type: string}
+        value: {type: string, description: "The value that is in effect."}
+        source: {type: string, description: "Where that value comes from: own, policy or operator-policy."}
     NewQueue:
       type: object
       required: [name]
@@ -202,7 +212,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, policy, operatorPolicy, policySettings, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -229,6 +239,9 @@ components:
         attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
+        policy: {$ref: "#/components/schemas/QueueDefinition/properties/policy"}
+        operatorPolicy: {$ref: "#/components/schemas/QueueDefinition/properties/operatorPolicy"}
+        policySettings: {$ref: "#/components/schemas/QueueDefinition/properties/policySettings"}
         ready: {type: integer, format: int64, description: "Includes the records that the queue has not read yet."}
         readyBytes: {type: integer, format: int64, description: "The total size of the values of the ready records; 0 without a lengthBytesMax."}
         leased: {type: integer, format: int64}
@@ -270,7 +283,7 @@ components:
         presentHeaders: {$ref: "#/components/schemas/Binding/properties/presentHeaders"}
     Queue:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, policy, operatorPolicy, policySettings, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -297,6 +310,9 @@ components:
         attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
+        policy: {$ref: "#/components/schemas/QueueDefinition/properties/policy"}
+        operatorPolicy: {$ref: "#/components/schemas/QueueDefinition/properties/operatorPolicy"}
+        policySettings: {$ref: "#/components/schemas/QueueDefinition/properties/policySettings"}
         ready: {$ref: "#/components/schemas/QueueSummary/properties/ready"}
         readyBytes: {$ref: "#/components/schemas/QueueSummary/properties/readyBytes"}
         leased: {type: integer, format: int64}
