@@ -28,6 +28,8 @@ const DEFAULTS = {
   filter: "",
   deadLetters: "keep",
   discardExpired: false,
+  keepAtDeliveryLimit: false,
+  keepUnroutable: false,
 };
 
 /** @param {string} topic "" to suggest none */
@@ -115,6 +117,8 @@ function settingFields(initial, form) {
     ${configField("delayMillis", String(initial.delayMillis), form, DELAY)}
     ${field("Dead letters", html`<input name="deadLetters" required value=${initial.deadLetters} spellcheck="false" autocapitalize="off" />`, "keep, discard, queue:NAME or exchange:NAME")}
     ${checkbox("discardExpired", "Discard expired records", initial.discardExpired)}
+    ${checkbox("keepAtDeliveryLimit", "Keep records at the delivery limit", initial.keepAtDeliveryLimit)}
+    ${checkbox("keepUnroutable", "Keep unroutable records until a queue takes them", initial.keepUnroutable)}
     ${field("Filter", html`<textarea name="filter" class="mono" rows="2" spellcheck="false" placeholder="json.total > 100" .defaultValue=${initial.filter}></textarea>`)}
     ${checkbox("singleActiveConsumer", "Only one consumer is active at a time", initial.singleActiveConsumer)}`;
 }
@@ -137,6 +141,8 @@ function changes(initial, form) {
     overflow: formText(form, "overflow"),
     deadLetters: formText(form, "deadLetters"),
     discardExpired: form.has("discardExpired"),
+    keepAtDeliveryLimit: form.has("keepAtDeliveryLimit"),
+    keepUnroutable: form.has("keepUnroutable"),
     filter: formText(form, "filter"),
     singleActiveConsumer: form.has("singleActiveConsumer"),
   };
