@@ -37,7 +37,8 @@ public interface OffsetApi {
    * Commits the valid offsets, and returns the errors of the other partitions. Offsets beyond the
    * end of a partition are valid, and the last offset for a partition wins. A client that is not a
    * member can commit only to a group without members. A partition that a member does not own gets
-   * NOT_OWNER. The request is never forwarded.
+   * NOT_OWNER. A commit that may be late fails with RETRY; see {@link CommitConnection}. The
+   * request is never forwarded.
    */
   CompletableFuture<Map<NamedPartition, BrokerError>> commitEach(
       RequestContext context, String group, OffsetCommitter committer, List<OffsetCommit> offsets);

@@ -132,6 +132,11 @@ public final class KafkaSocket implements AutoCloseable {
     }
   }
 
+  /** Discards responses until the node closes the connection. */
+  public void skipUntilClosed() throws IOException {
+    socket.getInputStream().readAllBytes();
+  }
+
   @Override
   public void close() throws IOException {
     socket.close();

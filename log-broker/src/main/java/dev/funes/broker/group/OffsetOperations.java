@@ -55,8 +55,9 @@ public final class OffsetOperations implements OffsetApi {
     GroupNameRules names = new GroupNameRules(routes.features());
     GroupStates states = new GroupStates(replica, routes.barriers());
     this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
-    this.partitions = new PartitionOffsets(routes, states, classic);
-    this.transactional = new TransactionalOffsets(routes, enlister, commits, partitions);
+    LateCommitFence fence = new LateCommitFence(replica);
+    this.partitions = new PartitionOffsets(routes, states, classic, fence);
+    this.transactional = new TransactionalOffsets(routes, enlister, commits, partitions, fence);
     this.offsets = new GroupOffsets(replica, routing, states);
     this.resets =
         new OffsetResets(

@@ -44,13 +44,16 @@ final class PartitionOffsets {
   private final Replica replica;
   private final GroupStates states;
   private final ClassicOperations classic;
+  private final LateCommitFence fence;
 
-  PartitionOffsets(Routing routes, GroupStates states, ClassicOperations classic) {
+  PartitionOffsets(
+      Routing routes, GroupStates states, ClassicOperations classic, LateCommitFence fence) {
     this.routes = routes;
     this.names = new GroupNameRules(routes.features());
     this.replica = routes.replica();
     this.states = states;
     this.classic = classic;
+    this.fence = fence;
   }
 
   CompletableFuture<Map<NamedPartition, BrokerError>> commit(
@@ -126,18 +129,10 @@ final class PartitionOffsets {
     if (accepted.isEmpty()) {
       return CompletableFuture.completedFuture(rejected);
     }
-    boolean member = committer.isMember();
-    return replica
-        .consumerGroups()
-        .commitOffsets(
-            group,
-            member ? committer.memberId() : "",
-            member ? committer.instanceId() : "",
-            member ? committer.generation() : 0,
-            accepted)
+    return propose(group, committer, accepted)
         .thenCompose(
             outcome -> {
-              if (member
+              if (committer.isMember()
                   && outcome instanceof Outcome.NotOwner(PartitionId lost)
                   && !isClassic(group, committer)) {
                 return commitOwned(view, group, committer, offsets, rejected, lost);
@@ -147,6 +142,25 @@ final class PartitionOffsets {
               }
               return CompletableFuture.completedFuture(rejected);
             });
+  }
+
+  private CompletableFuture<Outcome> propose(
+      String group, OffsetCommitter committer, List<GroupOffset> offsets) {
+    var groups = replica.consumerGroups();
+    if (!committer.isMember()) {
+      return groups.commitOffsets(group, "", "", 0, offsets);
+    }
+    return fence.commit(
+        group,
+        committer,
+        offsets,
+        () ->
+            groups.commitOffsets(
+                group,
+                committer.memberId(),
+                committer.instanceId(),
+                committer.generation(),
+                offsets));
   }
 
   /** Apply has named a partition that the member lost. Rejects all such, and retries the rest. */

@@ -35,17 +35,20 @@ final class TransactionalOffsets {
   private final TransactionEnlister enlister;
   private final OffsetCommits commits;
   private final PartitionOffsets partitions;
+  private final LateCommitFence fence;
 
   TransactionalOffsets(
       Routing routes,
       TransactionEnlister enlister,
       OffsetCommits commits,
-      PartitionOffsets partitions) {
+      PartitionOffsets partitions,
+      LateCommitFence fence) {
     this.routes = routes;
     this.names = new GroupNameRules(routes.features());
     this.enlister = enlister;
     this.commits = commits;
     this.partitions = partitions;
+    this.fence = fence;
   }
 
   /** The fields of a request besides its offsets. */
@@ -134,17 +137,17 @@ final class TransactionalOffsets {
     return requireFeatureLevel()
         .thenCompose(_ -> enlist(target))
         .thenCompose(
-            number ->
-                routes
-                    .replica()
-                    .consumerGroups()
-                    .stageOffsets(
-                        new StageOffsets(
-                            commit,
-                            producer.producerId(),
-                            producer.epoch(),
-                            number,
-                            target.checksOwners)))
+            number -> {
+              var command =
+                  new StageOffsets(
+                      commit, producer.producerId(), producer.epoch(), number, target.checksOwners);
+              return fence.stage(
+                  target.group,
+                  producer.producerId(),
+                  committer.connection(),
+                  offsets,
+                  () -> routes.replica().consumerGroups().stageOffsets(command));
+            })
         .thenAccept(outcome -> requireDone(target, outcome));
   }
 

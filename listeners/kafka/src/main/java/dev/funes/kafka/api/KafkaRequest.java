@@ -1,5 +1,6 @@
 package dev.funes.kafka.api;
 
+import dev.funes.broker.CommitConnection;
 import dev.funes.broker.RequestContext;
 import java.util.function.Supplier;
 
@@ -17,6 +18,9 @@ public interface KafkaRequest {
   String clientId();
 
   RequestContext context();
+
+  /** The age of the connection, by which the broker detects late offset commits. */
+  CommitConnection commitConnection();
 
   /** Lets the next request of the connection start. Responses are still sent in order. */
   void proceed();
@@ -42,6 +46,9 @@ public interface KafkaRequest {
 
   /** Closes the connection. */
   void disconnect();
+
+  /** Closes the connection, and logs the reason, which must be printable. */
+  void disconnect(String reason);
 
   /**
    * Returns the connection's state of this type, which is created on first use and closed with the

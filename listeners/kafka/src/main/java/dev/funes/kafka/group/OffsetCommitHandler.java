@@ -3,6 +3,7 @@ package dev.funes.kafka.group;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.CommitConnection;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetApi;
@@ -35,7 +36,8 @@ final class OffsetCommitHandler {
         new OffsetCommitter(
             data.memberId(),
             requireNonNullElse(data.groupInstanceId(), ""),
-            data.generationIdOrMemberEpoch());
+            data.generationIdOrMemberEpoch(),
+            request.commitConnection());
     CommitPipeline pipeline = CommitPipeline.of(request);
     var source = new CommitPipeline.Source(data.groupId(), committer);
     CompletableFuture<OffsetCommitResponseData> response =
@@ -50,11 +52,24 @@ final class OffsetCommitHandler {
                     .thenApply(
                         rejected ->
                             response(data, partition -> partitionError(rejected.get(partition)))),
-            error -> response(data, _ -> groupError(error)));
+            error -> {
+              disconnectIfLate(request, error);
+              return response(data, _ -> groupError(error));
+            });
     if (pipeline.hasCapacity()) {
       request.proceedWithSameApi();
     }
     return response;
+  }
+
+  /**
+   * A client that still waits on the connection repeats the commit on a new one. An error code
+   * would not make every client reconnect.
+   */
+  static void disconnectIfLate(KafkaRequest request, BrokerError error) {
+    if (error.code() == ErrorCode.RETRY && error.field().equals(CommitConnection.RECONNECT_FIELD)) {
+      request.disconnect(error.message());
+    }
   }
 
   /** The error of every partition when the whole commit fails. */

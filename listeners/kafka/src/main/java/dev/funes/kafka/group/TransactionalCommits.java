@@ -36,7 +36,10 @@ final class TransactionalCommits {
         new TransactionalProducer(data.transactionalId(), data.producerId(), data.producerEpoch());
     var committer =
         new OffsetCommitter(
-            data.memberId(), requireNonNullElse(data.groupInstanceId(), ""), data.generationId());
+            data.memberId(),
+            requireNonNullElse(data.groupInstanceId(), ""),
+            data.generationId(),
+            request.commitConnection());
     boolean adds = request.version() >= ADDS_GROUP_VERSION;
     return CoordinatorCalls.call(
         request,
@@ -47,7 +50,10 @@ final class TransactionalCommits {
                     rejected ->
                         response(
                             data, each -> OffsetCommitHandler.partitionError(rejected.get(each)))),
-        error -> response(data, _ -> groupError(error)));
+        error -> {
+          OffsetCommitHandler.disconnectIfLate(request, error);
+          return response(data, _ -> groupError(error));
+        });
   }
 
   /** A Java producer treats most codes as fatal, where it could retry or abort the transaction. */

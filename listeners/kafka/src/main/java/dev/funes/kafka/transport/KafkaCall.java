@@ -1,5 +1,6 @@
 package dev.funes.kafka.transport;
 
+import dev.funes.broker.CommitConnection;
 import dev.funes.broker.RequestContext;
 import dev.funes.kafka.api.KafkaRequest;
 import java.util.function.Supplier;
@@ -14,6 +15,7 @@ final class KafkaCall implements KafkaRequest {
   private final KafkaConnection connection;
   private final short version;
   private final String clientId;
+  private final CommitConnection commitConnection;
   private volatile boolean omitted;
   private @Nullable ApiMessage response;
   private boolean done;
@@ -30,6 +32,7 @@ final class KafkaCall implements KafkaRequest {
     this.correlationId = correlationId;
     this.version = version;
     this.clientId = clientId;
+    this.commitConnection = connection.commitConnection();
     this.heapBytes = heapBytes;
   }
 
@@ -51,6 +54,11 @@ final class KafkaCall implements KafkaRequest {
   @Override
   public RequestContext context() {
     return login().context();
+  }
+
+  @Override
+  public CommitConnection commitConnection() {
+    return commitConnection;
   }
 
   @Override
@@ -81,6 +89,11 @@ final class KafkaCall implements KafkaRequest {
   @Override
   public void disconnect() {
     connection.close();
+  }
+
+  @Override
+  public void disconnect(String reason) {
+    connection.close(reason);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.funes.kafka.transport;
 
+import dev.funes.broker.CommitConnection;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.quota.LargeRequests;
 import dev.funes.kafka.api.KafkaApi;
@@ -64,6 +65,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   private int currentApiKey;
   private boolean pumping;
+  private boolean responded;
+  private CommitConnection commitConnection = new CommitConnection(System.nanoTime(), false);
 
   /** A TLS channel stays active until it has sent its closing alert. */
   private volatile boolean closing;
@@ -86,6 +89,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object bytes) {
     idle.reset();
+    if (responded && !commitConnection.answered()) {
+      commitConnection = new CommitConnection(commitConnection.openedNanos(), true);
+    }
     frames.add((ByteBuf) bytes);
     pump();
   }
@@ -122,6 +128,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     return listener;
   }
 
+  CommitConnection commitConnection() {
+    return commitConnection;
+  }
+
   KafkaLogin login() {
     return login;
   }
@@ -144,6 +154,16 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
   void close() {
     closing = true;
     var _ = channel.close();
+  }
+
+  /** Any thread may call. */
+  void close(String reason) {
+    update(
+        () -> {
+          if (channel.isActive() && !closing) {
+            var _ = reject(reason);
+          }
+        });
   }
 
   private void pump() {
@@ -173,6 +193,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     }
     if (sent) {
       channel.flush();
+      responded = true;
     }
   }
 

@@ -19,6 +19,8 @@ import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.consumer.internals.ConsumerProtocol;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
@@ -141,6 +143,7 @@ final class GroupMigrationTest {
                           .setName(group.name)
                           .setPartitions(List.of(lost))));
       try (var socket = BROKER.socket()) {
+        socket.call(new ApiVersionsRequestData(), 0, new ApiVersionsResponseData());
         var response = socket.call(late, 8, new OffsetCommitResponseData());
         assertThat(response.topics().getFirst().partitions().getFirst().errorCode())
             .isEqualTo(Errors.ILLEGAL_GENERATION.code());

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -126,48 +125,6 @@ class MemberCommitsTest {
       assertThat(socket.receive(new ConsumerGroupHeartbeatResponseData(), 1).heartbeatIntervalMs())
           .isEqualTo(5_000);
     }
-  }
-
-  /** A request on a connection that the client has abandoned can arrive after later commits. */
-  @Test
-  void aLateCommitOfAPartitionsOwnerReplacesItsNewerOne() throws Exception {
-    TopicPartition partition = new TopicPartition(topic, 0);
-    Map<String, Object> settings =
-        Map.of("group.id", group, "group.protocol", "consumer", "enable.auto.commit", false);
-    try (var member = BROKER.consumer(settings);
-        var socket = BROKER.socket()) {
-      subscribe(member, topic);
-      var earlier = member.groupMetadata();
-      subscribe(member, topic, BROKER.topic(1, Map.of()).name());
-      assertThat(member.groupMetadata().generationId()).isGreaterThan(earlier.generationId());
-      member.commitSync(Map.of(partition, new OffsetAndMetadata(9)));
-      var offsets =
-          new OffsetCommitRequestTopic()
-              .setName(topic)
-              .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(7)));
-      var late =
-          new OffsetCommitRequestData()
-              .setGroupId(group)
-              .setMemberId(earlier.memberId())
-              .setGenerationIdOrMemberEpoch(earlier.generationId())
-              .setTopics(List.of(offsets));
-
-      var response = socket.call(late, 9, new OffsetCommitResponseData());
-
-      short code = response.topics().getFirst().partitions().getFirst().errorCode();
-      assertThat(Errors.forCode(code)).isEqualTo(Errors.NONE);
-      assertThat(member.committed(Set.of(partition)).get(partition).offset()).isEqualTo(7);
-    }
-  }
-
-  private static void subscribe(Consumer<?, ?> member, String... topics) {
-    member.subscribe(List.of(topics));
-    eventually()
-        .until(
-            () -> {
-              member.poll(Duration.ofMillis(100));
-              return member.assignment().size() == topics.length;
-            });
   }
 
   @ParameterizedTest
