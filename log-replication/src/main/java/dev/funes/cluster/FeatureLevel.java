@@ -132,8 +132,11 @@ public final class FeatureLevel {
   /** Adds RabbitMQ's password hashes, tags and permissions, and stored virtual hosts. */
   public static final int RABBIT_ACCOUNTS = 11;
 
+  /** Adds moves of partitions between Raft groups. */
+  public static final int PARTITION_MOVES = 12;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = SHARED_RECORDS;
+  public static final int SUPPORTED = PARTITION_MOVES;
 
   private FeatureLevel() {}
 

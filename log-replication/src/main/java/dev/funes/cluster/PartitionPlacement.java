@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Maps partitions and names to data Raft groups. A partition never changes its Raft group.
- * Immutable.
+ * Maps partitions and names to data Raft groups, and lists the moves of partitions. Immutable.
  *
- * <p>A topic that was created or given more partitions at {@link FeatureLevel#GROWTH} has a stored
- * Raft group for each partition. Everything else is hashed over the cluster's initial Raft groups.
+ * <p>A topic that was created or given more partitions at {@link FeatureLevel#GROWTH}, or has had a
+ * move, has a stored Raft group for each partition. Everything else is hashed over the cluster's
+ * initial Raft groups.
  */
 public final class PartitionPlacement {
   private final int hashedCount;
   private final Map<Long, int[]> stored;
   private final int highest;
+  private final PartitionMoves moves;
 
-  private PartitionPlacement(int hashedCount, Map<Long, int[]> stored, int highest) {
+  private PartitionPlacement(
+      int hashedCount, Map<Long, int[]> stored, int highest, PartitionMoves moves) {
+    this.moves = moves;
     this.hashedCount = hashedCount;
     this.stored = stored;
     this.highest = highest;
@@ -43,7 +46,7 @@ public final class PartitionPlacement {
     for (int[] raftGroups : copy.values()) {
       highest = Math.max(highest, highestOf(raftGroups));
     }
-    return new PartitionPlacement(hashedCount, copy, highest);
+    return new PartitionPlacement(hashedCount, copy, highest, PartitionMoves.NONE);
   }
 
   /** The number of data Raft groups with which the cluster was founded. */
@@ -85,16 +88,34 @@ public final class PartitionPlacement {
   PartitionPlacement with(long topicId, int[] raftGroups) {
     Map<Long, int[]> changed = new HashMap<>(stored);
     changed.put(topicId, raftGroups);
-    return new PartitionPlacement(hashedCount, changed, Math.max(highest, highestOf(raftGroups)));
+    return new PartitionPlacement(
+        hashedCount, changed, Math.max(highest, highestOf(raftGroups)), moves);
+  }
+
+  public PartitionMoves moves() {
+    return moves;
+  }
+
+  public PartitionPlacement withMoves(PartitionMoves changed) {
+    return new PartitionPlacement(hashedCount, stored, highest, changed);
+  }
+
+  /** Puts a partition of the topic into the target of its move. */
+  public PartitionPlacement switched(Topic topic, PartitionMove move) {
+    int[] raftGroups = new int[topic.partitionCount()];
+    Arrays.setAll(raftGroups, partition -> raftGroupOf(topic.topicId(), partition));
+    raftGroups[move.partition().partition()] = move.to().value();
+    return with(topic.topicId(), raftGroups)
+        .withMoves(
+            moves
+                .with(move.with(PartitionMove.Phase.SWITCHED, move.attempt()))
+                .withNextEpoch(topic.topicId()));
   }
 
   PartitionPlacement without(long topicId) {
-    if (!stored.containsKey(topicId)) {
-      return this;
-    }
     Map<Long, int[]> changed = new HashMap<>(stored);
     changed.remove(topicId);
-    return new PartitionPlacement(hashedCount, changed, highest);
+    return new PartitionPlacement(hashedCount, changed, highest, moves.withoutTopic(topicId));
   }
 
   private static int highestOf(int[] raftGroups) {
@@ -113,6 +134,7 @@ public final class PartitionPlacement {
     return this == other
         || (other instanceof PartitionPlacement that
             && hashedCount == that.hashedCount
+            && moves.equals(that.moves)
             && stored.size() == that.stored.size()
             && stored.entrySet().stream()
                 .allMatch(each -> Arrays.equals(each.getValue(), that.stored.get(each.getKey()))));

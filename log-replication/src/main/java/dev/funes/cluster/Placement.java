@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The desired replicas and leader of each Raft group, and the Raft group of each partition and
- * consumer group. Metadata commands move replicas, but a partition or consumer group never changes
- * its Raft group. Immutable; {@link ClusterView#placement} returns the current value.
+ * consumer group. Metadata commands move replicas and partitions, but a consumer group never
+ * changes its Raft group. Immutable; {@link ClusterView#placement} returns the current value.
  *
  * @param clusterId the cluster's name, which must not change while its data is kept
  * @param nodes all nodes, sorted by id; at most {@value #NODES_MAX}
@@ -175,6 +175,10 @@ public record Placement(
    */
   public RaftGroupId raftGroupOf(PartitionId partition) {
     return new RaftGroupId(partitions.raftGroupOf(partition.topicId(), partition.partition()));
+  }
+
+  public PartitionMoves moves() {
+    return partitions.moves();
   }
 
   /** Returns the Raft group that stores a consumer group and its offsets. */

@@ -72,6 +72,16 @@ public final class WireFormat {
     return rest;
   }
 
+  /** Reads a byte that is an index into the constants. */
+  public static <T> T readConstant(ByteBuffer in, T[] constants) {
+    byte index = readByte(in);
+    if (index < 0 || index >= constants.length) {
+      throw new MalformedEntryException(
+          "expected 0 to " + (constants.length - 1) + ", was " + index);
+    }
+    return constants[index];
+  }
+
   public static boolean readFlag(ByteBuffer in) {
     byte flag = readByte(in);
     if (flag < 0 || flag > 1) {
@@ -126,11 +136,11 @@ public final class WireFormat {
     }
   }
 
-  static void putPartition(ByteBuffer out, PartitionId partition) {
+  public static void putPartition(ByteBuffer out, PartitionId partition) {
     out.putLong(partition.topicId()).putInt(partition.partition());
   }
 
-  static PartitionId readPartition(ByteBuffer in) {
+  public static PartitionId readPartition(ByteBuffer in) {
     long topicId = readLong(in);
     int partition = readInt(in);
     try {

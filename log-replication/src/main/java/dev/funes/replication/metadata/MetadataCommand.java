@@ -21,6 +21,7 @@ sealed interface MetadataCommand
         MetadataCommand.AllocateOwnedProducerId,
         MetadataCommand.ChangeSecurity,
         MetadataCommand.ChangeCatalog,
+        MoveMetadataCommand,
         PlacementCommand,
         TopicMetadataCommand {
 
@@ -90,7 +91,7 @@ sealed interface MetadataCommand
         ByteBuffer out = header((byte) 40, body.remaining() + 3 * Integer.BYTES).put(body);
         yield out.putInt(partitionsMax).putInt(queuesMax).putInt(bytesMax).flip();
       }
-      case PlacementCommand _, TopicMetadataCommand _ ->
+      case PlacementCommand _, MoveMetadataCommand _, TopicMetadataCommand _ ->
           throw new IllegalStateException("expected its own encoding");
     };
   }
@@ -127,6 +128,9 @@ sealed interface MetadataCommand
                   WireFormat.readInt(in),
                   WireFormat.readInt(in));
           default -> {
+            if (MoveWire.hasType(type)) {
+              yield MoveWire.decode(type, in);
+            }
             TopicMetadataCommand topic = TopicMetadataCommand.decode(type, in);
             yield topic != null ? topic : PlacementCommand.decode(type, in);
           }

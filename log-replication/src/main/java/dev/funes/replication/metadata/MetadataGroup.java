@@ -321,7 +321,12 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetLevel(level, confirmed));
   }
 
-  private CompletableFuture<PlacementOutcome> place(PlacementCommand command) {
+  /** Requires {@link dev.funes.cluster.FeatureLevel#PARTITION_MOVES}. */
+  public CompletableFuture<PlacementOutcome> changeMoves(MoveMetadataCommand command) {
+    return place(command);
+  }
+
+  private CompletableFuture<PlacementOutcome> place(MetadataCommand command) {
     if (!state.leads()) {
       return completedFuture(new PlacementOutcome.NotLeader(leader()));
     }

@@ -3,6 +3,7 @@ package dev.funes.replication.metadata;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.PartitionMoves;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.raft.TermIndexed;
@@ -89,6 +90,9 @@ record MetadataSnapshot(
 
   /** The section of {@link AccountCodec}. It follows the security section. */
   private static final byte SECTION_ACCOUNTS = 9;
+
+  /** The section of {@link MoveWire}. It follows that of {@link GrowthWire}. */
+  private static final byte SECTION_MOVES = 10;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
@@ -182,6 +186,9 @@ record MetadataSnapshot(
     if (placement != null && GrowthWire.isNeeded(placement)) {
       sections.put(SECTION_GROWTH, GrowthWire.encode(placement));
     }
+    if (placement != null && !placement.moves().equals(PartitionMoves.NONE)) {
+      sections.put(SECTION_MOVES, MoveWire.encode(placement.moves()));
+    }
     if (!members.uuid().isEmpty()) {
       ByteBuffer body = ByteBuffer.allocate(WireFormat.stringBytes(members.uuid()));
       WireFormat.putString(body, members.uuid());
@@ -271,13 +278,17 @@ record MetadataSnapshot(
         catalog = CatalogCodec.readCatalog(in);
       } else if (tag == SECTION_UUID) {
         members = members.withUuid(WireFormat.readString(in));
-      } else if (tag == SECTION_GROWTH) {
+      } else if (tag == SECTION_GROWTH || tag == SECTION_MOVES) {
         if (placement == null) {
           throw new MalformedEntryException("partitions are placed, but Raft groups are not");
         }
-        placement = GrowthWire.read(in, placement);
+        placement =
+            tag == SECTION_GROWTH
+                ? GrowthWire.read(in, placement)
+                : placement.withPartitions(
+                    placement.partitions().withMoves(MoveWire.readMoves(in)));
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ACCOUNTS);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_MOVES);
       }
     }
     WireFormat.readEnd(in);

@@ -226,7 +226,8 @@ public final class MetadataState implements GroupStateMachine {
           new MetadataReply.OfSecurity(changeSecurity(change, index));
       case MetadataCommand.ChangeCatalog change ->
           new MetadataReply.OfCatalog(changeCatalog(change));
-      case PlacementCommand change -> new MetadataReply.OfPlacement(place(change));
+      case PlacementCommand change -> place(PlacementApplier.apply(view(), change));
+      case MoveMetadataCommand move -> place(MoveDecisions.apply(view(), move));
     };
   }
 
@@ -253,13 +254,11 @@ public final class MetadataState implements GroupStateMachine {
     return outcome;
   }
 
-  private PlacementOutcome place(PlacementCommand change) {
-    ClusterView view = view();
-    PlacementApplier.Result result = PlacementApplier.apply(view, change);
-    if (result.view() != view) {
+  private MetadataReply place(PlacementApplier.Result result) {
+    if (result.view() != view()) {
       published.publish(result.view());
     }
-    return result.outcome();
+    return new MetadataReply.OfPlacement(result.outcome());
   }
 
   private SecurityOutcome.Applied changeSecurity(SecurityMetadataCommand change, long index) {

@@ -184,8 +184,7 @@ final class PlacementWire {
     return new ClusterMembers(founded, dataIds, duties, new TreeSet<>(retired), balancing, "");
   }
 
-  private static <T> List<T> readList(
-      ByteBuffer in, int bytesEach, Function<ByteBuffer, T> element) {
+  static <T> List<T> readList(ByteBuffer in, int bytesEach, Function<ByteBuffer, T> element) {
     int count = WireFormat.readCount(in, bytesEach);
     List<T> list = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

@@ -46,6 +46,7 @@ final class TopicApplier {
           MetadataCommand.AllocateOwnedProducerId _,
           MetadataCommand.ChangeSecurity _,
           MetadataCommand.ChangeCatalog _,
+          MoveMetadataCommand _,
           PlacementCommand _ ->
           throw new IllegalArgumentException("expected a topic command, was " + command);
     };

@@ -1,0 +1,67 @@
+package dev.funes.cluster;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The unfinished moves of partitions, and how often the partitions of each topic have moved.
+ *
+ * @param all in the order in which they run; at most one for each partition
+ * @param epochs by topic id, the number of moves that have switched. Other topics have epoch 0
+ */
+public record PartitionMoves(List<PartitionMove> all, Map<Long, Long> epochs) {
+  public static final PartitionMoves NONE = new PartitionMoves(List.of(), Map.of());
+
+  public static final int MOVES_MAX = 10_000;
+
+  public PartitionMoves {
+    all = List.copyOf(all);
+    epochs = Map.copyOf(epochs);
+  }
+
+  /** The one move of the cluster that may copy now, or null. */
+  public @Nullable PartitionMove running() {
+    return all.stream().filter(move -> !move.isDecided()).findFirst().orElse(null);
+  }
+
+  public boolean isRunning(PartitionId partition) {
+    PartitionMove move = running();
+    return move != null && move.partition().equals(partition);
+  }
+
+  public @Nullable PartitionMove of(PartitionId partition) {
+    return all.stream().filter(move -> move.partition().equals(partition)).findAny().orElse(null);
+  }
+
+  /** Two placements with the same epoch agree on the Raft groups of the topic's partitions. */
+  public long epoch(long topicId) {
+    return epochs.isEmpty() ? 0 : epochs.getOrDefault(topicId, 0L);
+  }
+
+  public PartitionMoves withAll(List<PartitionMove> moves) {
+    return new PartitionMoves(moves, epochs);
+  }
+
+  /** Replaces the move of the same partition. */
+  public PartitionMoves with(PartitionMove changed) {
+    return withAll(
+        all.stream()
+            .map(move -> move.partition().equals(changed.partition()) ? changed : move)
+            .toList());
+  }
+
+  PartitionMoves withNextEpoch(long topicId) {
+    Map<Long, Long> changed = new HashMap<>(epochs);
+    changed.merge(topicId, 1L, Long::sum);
+    return new PartitionMoves(all, changed);
+  }
+
+  PartitionMoves withoutTopic(long topicId) {
+    Map<Long, Long> others = new HashMap<>(epochs);
+    others.remove(topicId);
+    return new PartitionMoves(
+        all.stream().filter(move -> move.partition().topicId() != topicId).toList(), others);
+  }
+}
