@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /** Creates the errors that all protocols report. */
 public final class BrokerErrors {
+  /** Clients treat it like an election: they ask for the partition's leader and retry. */
+  public static final BrokerError PARTITION_MOVING =
+      unavailable("the partition is moving to another Raft group");
+
   private static final Logger LOG = LoggerFactory.getLogger(BrokerErrors.class);
 
   /** Most elections end between two attempts at this interval. */

@@ -3,6 +3,7 @@ package dev.funes.log;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,48 @@ final class LogAppender {
       throw e;
     }
     return endingAt(view, lastOffset + 1, with(view.segments(), next));
+  }
+
+  /** See {@link PartitionLog#appendMoved}. */
+  LogView appendMoved(
+      LogView view, LogSettings settings, RecordBatch batch, SegmentOrigin origin, long generation)
+      throws IOException {
+    long offset = view.endOffset();
+    Segment last = view.last();
+    List<Segment> segments = view.segments();
+    // The other conditions apply if two replicas of the source have different segment boundaries.
+    if (last == null
+        || offset == origin.baseOffset()
+        || last.isRewritten() != origin.rewritten()
+        || batch.sizeBytes() > Integer.MAX_VALUE - last.position()
+        || batch.lastOffset() - last.baseOffset() > Integer.MAX_VALUE) {
+      sync.directoryChanges();
+      Path file = directory.resolve(SegmentFiles.name(offset, origin.rewritten() ? generation : 0));
+      seal(last);
+      segments =
+          with(
+              segments,
+              Segment.create(
+                  file, settings.segmentBytes(), batch.sizeBytes(), origin.firstAppendMillis()));
+    } else if (last.isSealed()) {
+      // A restart opens a rewritten segment as a sealed one.
+      Files.deleteIfExists(SegmentFiles.indexOf(last.file()));
+      Segment growing =
+          SegmentSwap.open(last.file(), last.position(), last, settings.segmentBytes());
+      segments = with(segments.subList(0, segments.size() - 1), growing);
+      last.close();
+    }
+    Segment target = segments.getLast();
+    target.cover(target.position() + batch.sizeBytes());
+    target.append(
+        batch.bytes(),
+        batch,
+        offset,
+        batch.leaderEpoch(),
+        origin.lastAppendMillis(),
+        files,
+        writer);
+    return endingAt(view, batch.nextOffset(), segments);
   }
 
   /** See {@link PartitionLog#appendWritten}. Returns null if the log continues in another place. */

@@ -160,6 +160,18 @@ public final class PartitionLog implements AutoCloseable {
     publish(view);
   }
 
+  /**
+   * Appends a batch of a partition that moves here. The batch keeps its bytes, its segment and that
+   * segment's ages, whatever the settings. The log must have no readers. Apply thread only.
+   *
+   * @param batch its base offset must be the log's end offset
+   * @param generation for a rewritten segment that begins with this batch
+   */
+  public void appendMoved(RecordBatch batch, SegmentOrigin origin, long generation)
+      throws IOException {
+    view = appender.appendMoved(view, settings, batch, origin, generation);
+  }
+
   /** The time of the last {@link #appendCopies} since the log was opened, or 0. Thread-safe. */
   public long lastCopyMillis() {
     return lastCopyMillis;
@@ -352,6 +364,12 @@ public final class PartitionLog implements AutoCloseable {
    */
   public long localStartOffset() {
     return view.startOffset();
+  }
+
+  /** The base offset of the first local segment; the end offset if there is none. Thread-safe. */
+  public long firstSegmentOffset() {
+    LogView now = view;
+    return now.segments().isEmpty() ? now.endOffset() : now.segments().getFirst().baseOffset();
   }
 
   /** The segments in the object store. Thread-safe. */

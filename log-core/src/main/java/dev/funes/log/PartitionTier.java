@@ -31,7 +31,7 @@ public record PartitionTier(String prefix, long startOffset, List<RemoteSegment>
   }
 
   public String key(RemoteSegment segment) {
-    return prefix + segment.name();
+    return segment.isInherited() ? segment.name() : prefix + segment.name();
   }
 
   /** The number of segments that end at or before an offset: the index of the one that holds it. */

@@ -16,4 +16,22 @@ public record RemoteSegment(
     long recordCount,
     long lastAppendMillis,
     long maxTimestampMillis,
-    String name) {}
+    String name) {
+  /**
+   * True if another Raft group uploaded it before the partition moved. Its name is its whole key.
+   */
+  public boolean isInherited() {
+    return name.indexOf('/') >= 0;
+  }
+
+  public RemoteSegment withName(String changed) {
+    return new RemoteSegment(
+        baseOffset,
+        nextOffset,
+        sizeBytes,
+        recordCount,
+        lastAppendMillis,
+        maxTimestampMillis,
+        changed);
+  }
+}

@@ -140,6 +140,15 @@ final class Segment {
         || isOlderThan(limits.segmentMillis(), nowMillis);
   }
 
+  /** Makes room for batches up to a position, whatever the size limit. */
+  void cover(int end) {
+    mapping.cover(end);
+  }
+
+  boolean isSealed() {
+    return index == null;
+  }
+
   /** Raises the segment's maximum size. */
   void grow(int segmentBytes) {
     mapping.grow(segmentBytes);

@@ -105,8 +105,8 @@ final class SegmentSwap {
     return position;
   }
 
-  private static Segment open(Path path, int bytes, Segment old, int segmentBytes)
-      throws IOException {
+  /** Opens the first bytes of a file as a segment with the ages of another one. */
+  static Segment open(Path path, int bytes, Segment old, int segmentBytes) throws IOException {
     try (BatchFile file = BatchFile.open(path)) {
       BatchWalk walk = new BatchWalk(file, bytes, SegmentFiles.baseOffset(path), false);
       String problem = walk.finish();

@@ -359,7 +359,9 @@ public final class KeyedState implements AutoCloseable {
       database.scan(new byte[] {prefix}, update);
     }
     for (StateTable table : StateTable.values()) {
-      database.scan(table.key(new byte[0]), update);
+      if (table != StateTable.PRODUCERS) {
+        database.scan(table.key(new byte[0]), update);
+      }
     }
     return ContentDigest.of(digest);
   }

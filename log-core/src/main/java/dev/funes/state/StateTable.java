@@ -25,9 +25,16 @@ public enum StateTable {
   /** The version of each owner of rows. */
   ROW_VERSIONS('v'),
   /** The rows of each owner, such as the leases of a queue. */
-  OWNED_ROWS('q');
+  OWNED_ROWS('q'),
+  /** The part that the Raft group has in the latest move of each partition. */
+  MOVES('f'),
+  /**
+   * The producers of each partition, as raw rows for a move. Changes bypass the {@link
+   * ProducerCache}, so the partition must not be accepting appends.
+   */
+  PRODUCERS('p');
 
-  /** Differs from those in {@link StateKeys}. */
+  /** Differs from those in {@link StateKeys}, except for {@link #PRODUCERS}. */
   private final byte prefix;
 
   StateTable(char prefix) {

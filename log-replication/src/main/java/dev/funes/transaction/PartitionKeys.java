@@ -4,12 +4,12 @@ import dev.funes.cluster.PartitionId;
 import java.nio.ByteBuffer;
 
 /** The keys of rows that belong to a partition: {@code [topic:i64][partition:i32][number:i64]}. */
-final class PartitionKeys {
+public final class PartitionKeys {
   private static final int PREFIX_BYTES = Long.BYTES + Integer.BYTES;
 
   private PartitionKeys() {}
 
-  static byte[] prefix(PartitionId id) {
+  public static byte[] prefix(PartitionId id) {
     return start(id, PREFIX_BYTES).array();
   }
 
@@ -18,7 +18,7 @@ final class PartitionKeys {
     return start(id, PREFIX_BYTES + Long.BYTES).putLong(number).array();
   }
 
-  static PartitionId partition(byte[] key) {
+  public static PartitionId partition(byte[] key) {
     ByteBuffer in = ByteBuffer.wrap(key);
     return new PartitionId(in.getLong(), in.getInt());
   }

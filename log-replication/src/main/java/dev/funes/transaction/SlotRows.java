@@ -38,9 +38,15 @@ public final class SlotRows {
 
   /** Visits the slots of all partitions. */
   public static void forEach(RowReader rows, BiConsumer<PartitionId, PartitionSlot> visitor) {
+    forEach(rows, new byte[0], visitor);
+  }
+
+  /** Visits the slots whose keys start with a prefix. */
+  public static void forEach(
+      RowReader rows, byte[] prefix, BiConsumer<PartitionId, PartitionSlot> visitor) {
     rows.scan(
         StateTable.PARTITION_SLOTS,
-        new byte[0],
+        prefix,
         (key, value) -> {
           visitor.accept(PartitionKeys.partition(key), decode(PartitionKeys.number(key), value));
           return true;
@@ -55,11 +61,14 @@ public final class SlotRows {
         RowLayout.writer(0).array());
   }
 
-  /** Visits the partitions that have had a transactional batch. */
-  public static void forEachTransactional(RowReader rows, Consumer<PartitionId> visitor) {
+  /**
+   * Visits the partitions that have had a transactional batch, and whose keys start with a prefix.
+   */
+  public static void forEachTransactional(
+      RowReader rows, byte[] prefix, Consumer<PartitionId> visitor) {
     rows.scan(
         StateTable.TRANSACTIONAL_PARTITIONS,
-        new byte[0],
+        prefix,
         (key, _) -> {
           visitor.accept(PartitionKeys.partition(key));
           return true;

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.LeaderRouter;
+import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterMembers;
@@ -147,24 +148,6 @@ final class ClusterChanges {
 
   /** Throws {@link BrokerException} unless the change was made. */
   CompletableFuture<Void> done(CompletableFuture<PlacementOutcome> change) {
-    return change.thenApply(
-        outcome ->
-            switch (outcome) {
-              case PlacementOutcome.Done() -> null;
-              case PlacementOutcome.Invalid(String field, String why) ->
-                  throw new BrokerException(BrokerErrors.invalid(field, why));
-              case PlacementOutcome.Moved(var replicas) ->
-                  throw new BrokerException(
-                      BrokerErrors.retry("the raft group has moved to nodes " + replicas, 500));
-              case PlacementOutcome.NotLeader(var leader) ->
-                  throw new BrokerException(BrokerErrors.notLeader(replica.placement(), leader));
-              case PlacementOutcome.Busy(long retryAfterMillis) ->
-                  throw new BrokerException(
-                      BrokerErrors.retry(
-                          "the cluster metadata cannot be changed right now",
-                          Math.max(1, retryAfterMillis)));
-              case PlacementOutcome.UnknownOutcome(String why) ->
-                  throw new BrokerException(BrokerErrors.unknownOutcome(why));
-            });
+    return change.thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), outcome));
   }
 }

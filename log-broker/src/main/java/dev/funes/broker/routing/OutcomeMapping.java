@@ -10,6 +10,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.record.BatchValidator;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TransactionOutcome;
+import dev.funes.replication.metadata.PlacementOutcome;
 
 /** Maps the outcomes of replicated commands to errors. */
 public final class OutcomeMapping {
@@ -26,6 +27,27 @@ public final class OutcomeMapping {
     }
   }
 
+  /** Throws a {@link BrokerException} unless the change was made. */
+  public static void requireDone(Placement placement, PlacementOutcome outcome) {
+    BrokerError error =
+        switch (outcome) {
+          case PlacementOutcome.Done() -> null;
+          case PlacementOutcome.Invalid(String field, String why) ->
+              BrokerErrors.invalid(field, why);
+          case PlacementOutcome.Moved(var replicas) ->
+              BrokerErrors.retry("the raft group has moved to nodes " + replicas, 500);
+          case PlacementOutcome.NotLeader(var leader) -> BrokerErrors.notLeader(placement, leader);
+          case PlacementOutcome.Busy(long retryAfterMillis) ->
+              BrokerErrors.retry(
+                  "the cluster metadata cannot be changed right now",
+                  Math.max(1, retryAfterMillis));
+          case PlacementOutcome.UnknownOutcome(String why) -> BrokerErrors.unknownOutcome(why);
+        };
+    if (error != null) {
+      throw new BrokerException(error);
+    }
+  }
+
   /**
    * Returns the error for a failed command.
    *
@@ -35,6 +57,7 @@ public final class OutcomeMapping {
   public static BrokerError error(Placement placement, String subject, Outcome outcome) {
     return switch (outcome) {
       case Outcome.UnknownPartition() -> BrokerErrors.unknownTopic(subject);
+      case Outcome.Moving() -> BrokerErrors.PARTITION_MOVING;
       case Outcome.OutOfOrder(int expected, int sequence) ->
           BrokerErrors.of(
               ErrorCode.OUT_OF_ORDER_SEQUENCE,

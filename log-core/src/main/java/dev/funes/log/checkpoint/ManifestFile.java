@@ -26,7 +26,10 @@ final class ManifestFile {
   private static final int FIRST_VERSION = 1;
 
   /** Adds a generation to each segment. Written only if a segment has been rewritten. */
-  private static final int VERSION = 2;
+  private static final int GENERATIONS_VERSION = 2;
+
+  /** Adds the arrival of each partition. Written only if one has come from another Raft group. */
+  private static final int VERSION = 3;
 
   private static final int CRC_BYTES = 4;
   private static final int BYTES_MIN = 8 + CRC_BYTES;
@@ -38,17 +41,14 @@ final class ManifestFile {
       var bytes = new ByteArrayOutputStream();
       var out = new DataOutputStream(bytes);
       out.writeInt(MAGIC);
-      boolean generations =
-          manifest.partitions().stream()
-              .flatMap(partition -> partition.checkpoint().segments().stream())
-              .anyMatch(segment -> segment.generation() != 0);
-      out.writeInt(generations ? VERSION : FIRST_VERSION);
+      int version = version(manifest.partitions());
+      out.writeInt(version);
       out.writeLong(manifest.term());
       out.writeLong(manifest.index());
       out.writeLong(manifest.timeMillis());
       out.writeInt(manifest.partitions().size());
       for (ManifestPartition partition : manifest.partitions()) {
-        write(partition, generations, out);
+        write(partition, version, out);
       }
       out.writeInt(crc(bytes.toByteArray(), bytes.size()));
       return ByteBuffer.wrap(bytes.toByteArray());
@@ -57,7 +57,18 @@ final class ManifestFile {
     }
   }
 
-  private static void write(ManifestPartition partition, boolean generations, DataOutputStream out)
+  private static int version(List<ManifestPartition> partitions) {
+    if (partitions.stream().anyMatch(partition -> partition.arrival() != 0)) {
+      return VERSION;
+    }
+    return partitions.stream()
+            .flatMap(partition -> partition.checkpoint().segments().stream())
+            .anyMatch(segment -> segment.generation() != 0)
+        ? GENERATIONS_VERSION
+        : FIRST_VERSION;
+  }
+
+  private static void write(ManifestPartition partition, int version, DataOutputStream out)
       throws IOException {
     out.writeLong(partition.topicId());
     out.writeInt(partition.partition());
@@ -77,9 +88,12 @@ final class ManifestFile {
       out.writeInt(segment.headersCrc());
       out.writeLong(segment.firstAppendMillis());
       out.writeLong(segment.lastAppendMillis());
-      if (generations) {
+      if (version >= GENERATIONS_VERSION) {
         out.writeLong(segment.generation());
       }
+    }
+    if (version == VERSION) {
+      out.writeLong(partition.arrival());
     }
   }
 
@@ -112,13 +126,13 @@ final class ManifestFile {
               .formatted(file, version, VERSION));
     }
     try {
-      return readContent(in, version == VERSION);
+      return readContent(in, version);
     } catch (IOException | IllegalArgumentException e) {
       throw new CorruptLogException(file, content - in.available(), "invalid manifest: " + e);
     }
   }
 
-  private static CheckpointManifest readContent(DataInputStream in, boolean generations)
+  private static CheckpointManifest readContent(DataInputStream in, int version)
       throws IOException {
     long term = in.readLong();
     long index = in.readLong();
@@ -126,12 +140,12 @@ final class ManifestFile {
     int count = in.readInt();
     List<ManifestPartition> partitions = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      partitions.add(readPartition(in, generations));
+      partitions.add(readPartition(in, version));
     }
     return new CheckpointManifest(term, index, timeMillis, partitions);
   }
 
-  private static ManifestPartition readPartition(DataInputStream in, boolean generations)
+  private static ManifestPartition readPartition(DataInputStream in, int version)
       throws IOException {
     long topicId = in.readLong();
     int partition = in.readInt();
@@ -149,14 +163,15 @@ final class ManifestFile {
               in.readInt(),
               in.readLong(),
               in.readLong(),
-              generations ? in.readLong() : 0));
+              version >= GENERATIONS_VERSION ? in.readLong() : 0));
     }
     return new ManifestPartition(
         topicId,
         partition,
         topicName,
         settings,
-        new PartitionCheckpoint(startOffset, endOffset, segments));
+        new PartitionCheckpoint(startOffset, endOffset, segments),
+        version == VERSION ? in.readLong() : 0);
   }
 
   private static int crc(byte[] bytes, int length) {

@@ -41,11 +41,8 @@ final class BatchAssembly implements AutoCloseable {
   private long timeMillis;
   private long lastPartMillis;
 
-  /**
-   * @param directory of the Raft group
-   */
-  BatchAssembly(Path directory) {
-    this.path = directory.resolve("batch.tmp");
+  BatchAssembly(Path path) {
+    this.path = path;
   }
 
   /** Thread-safe. */

@@ -25,6 +25,8 @@ import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.GroupCommand;
+import dev.funes.replication.command.MoveCommand;
+import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.Outcome.Appended;
 import dev.funes.replication.command.Outcome.Applied;
 import dev.funes.replication.command.Outcome.Conflict;
@@ -42,8 +44,10 @@ import dev.funes.state.KeyedState;
 import dev.funes.state.ProducerState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the commands of an entry to the partitions and the keyed state. The result depends only
@@ -60,13 +64,20 @@ final class CommandApplier implements AutoCloseable {
   private final BatchAssembly assembly;
   private final TierApplier tiers;
   private final TransactionApplier transactions;
+  private final MoveStates moveStates;
+  private final BatchAssembly copiedParts;
+  private final MoveApplier moves;
 
   private int leaderEpoch;
   private long index;
   private long timeMillis;
 
-  CommandApplier(LocalPartitions partitions, KeyedState keyed, BatchAssembly assembly) {
-    this.assembly = assembly;
+  /**
+   * @param directory of the Raft group
+   */
+  CommandApplier(LocalPartitions partitions, KeyedState keyed, Path directory) {
+    this.assembly = new BatchAssembly(directory.resolve("batch.tmp"));
+    this.copiedParts = new BatchAssembly(directory.resolve("move.tmp"));
     this.partitions = partitions;
     this.keyed = keyed;
     this.changes = new EntryChanges(keyed);
@@ -75,14 +86,28 @@ final class CommandApplier implements AutoCloseable {
     this.compaction = new CompactionApplier(partitions, changes);
     this.tiers = new TierApplier(partitions, keyed, changes);
     this.transactions = new TransactionApplier(keyed, changes);
+    this.moveStates = new MoveStates(keyed.rows());
+    var copies = new CopyApplier(partitions, keyed, changes, copiedParts);
+    this.moves = new MoveApplier(partitions, changes, moveStates, slots, compaction, tiers, copies);
+  }
+
+  MoveStates moves() {
+    return moveStates;
   }
 
   PartitionSlots slots() {
     return slots.slots();
   }
 
-  BatchAssembly assembly() {
-    return assembly;
+  /** True while the parts of a batch are being collected. Thread-safe. */
+  boolean hasParts() {
+    return assembly.isOpen() || copiedParts.isOpen();
+  }
+
+  /** Runs for an entry without commands. */
+  void enterTerm(long term) {
+    assembly.enterTerm(term);
+    copiedParts.enterTerm(term);
   }
 
   CompactionApplier compaction() {
@@ -101,6 +126,7 @@ final class CommandApplier implements AutoCloseable {
     changes.begin(index);
     compaction.beginEntry(term, index, timeMillis);
     assembly.beginEntry(term, timeMillis);
+    copiedParts.beginEntry(term, timeMillis);
     List<Applied> outcomes = new ArrayList<>(entry.commands().size());
     for (Command command : entry.commands()) {
       outcomes.add(apply(command, data, outcomes));
@@ -113,6 +139,8 @@ final class CommandApplier implements AutoCloseable {
   private Applied apply(Command command, DirectData data, List<Applied> earlier)
       throws IOException {
     return switch (command) {
+      case MoveCommand move -> moves.apply(move, index);
+      case Command other when isOfClosedPartition(other) -> new Outcome.Moving();
       case Append append -> append(append);
       case AppendCopies copies -> append(copies);
       case AppendInTerm inTerm -> append(inTerm);
@@ -129,7 +157,7 @@ final class CommandApplier implements AutoCloseable {
       case ExpireProducers(long beforeMillis) -> expire(beforeMillis);
       case OpenSlot open -> slots.open(open, timeMillis);
       case CloseSlot close -> slots.close(close, leaderEpoch, timeMillis);
-      case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis);
+      case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis, moveStates::isClosed);
       case RowCommand rows -> OwnedRows.apply(rows, index, changes.now().rows());
       case RowsAfterAppends(var appends, var rows) ->
           appends.stream().allMatch(append -> append.isMetBy(earlier))
@@ -140,6 +168,32 @@ final class CommandApplier implements AutoCloseable {
       case TierCommand tier -> tiers.apply(tier, leaderEpoch);
       case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
     };
+  }
+
+  /** Appends check that themselves, because some of them must clean up after a rejection. */
+  private boolean isOfClosedPartition(Command command) {
+    PartitionId id =
+        switch (command) {
+          case PutPartition put -> put.partition();
+          case TrimBefore trim -> trim.partition();
+          case OpenSlot open -> open.partition();
+          case CloseSlot close -> close.partition();
+          case TierCommand.AddRemoteSegment add -> add.partition();
+          case TierCommand.Offload offload -> offload.partition();
+          case CompactionCommand.RewriteChunk chunk -> chunk.partition();
+          case CompactionCommand.PassDone pass -> pass.partition();
+          default -> null;
+        };
+    return id != null && moveStates.isClosed(id);
+  }
+
+  /** Returns null if the partition accepts no appends; see {@link #rejection}. */
+  private @Nullable PartitionLog writable(PartitionId id) {
+    return moveStates.isClosed(id) ? null : partitions.log(id);
+  }
+
+  private Applied rejection(PartitionId id) {
+    return moveStates.isClosed(id) ? new Outcome.Moving() : new UnknownPartition();
   }
 
   private Applied append(AppendParts parts, ByteBuffer batch) throws IOException {
@@ -163,9 +217,9 @@ final class CommandApplier implements AutoCloseable {
   }
 
   private Applied append(AppendCopies copies) throws IOException {
-    PartitionLog log = partitions.log(copies.partition());
+    PartitionLog log = writable(copies.partition());
     if (log == null) {
-      return new UnknownPartition();
+      return rejection(copies.partition());
     }
     if (copies.expectedOffset() != log.endOffset()) {
       return new Conflict(log.endOffset());
@@ -193,9 +247,9 @@ final class CommandApplier implements AutoCloseable {
 
   private Applied append(Append append) throws IOException {
     ByteBuffer bytes = append.batch();
-    PartitionLog log = partitions.log(append.partition());
+    PartitionLog log = writable(append.partition());
     if (log == null) {
-      return new UnknownPartition();
+      return rejection(append.partition());
     }
     RecordBatch batch;
     try {
@@ -226,10 +280,11 @@ final class CommandApplier implements AutoCloseable {
   }
 
   private Applied tryAppend(DirectAppend append, DirectData data) throws IOException {
-    PartitionLog log = partitions.log(append.partition());
-    if (log == null) {
-      return new UnknownPartition();
+    LocalPartitions.Partition partition = partitions.partition(append.partition());
+    if (partition == null || moveStates.isClosed(append.partition())) {
+      return rejection(append.partition());
     }
+    PartitionLog log = partition.log();
     RecordBatch header = append.batch();
     return admit(
         append.partition(),
@@ -237,7 +292,9 @@ final class CommandApplier implements AutoCloseable {
         header,
         () -> {
           long endOffset = log.endOffset();
-          if (header.leaderEpoch() != leaderEpoch || header.baseOffset() != endOffset) {
+          if (header.leaderEpoch() != leaderEpoch
+              || header.baseOffset() != endOffset
+              || append.arrival() != partition.arrival()) {
             return new Conflict(endOffset);
           }
           data.append(append, log, index, timeMillis);
@@ -305,13 +362,11 @@ final class CommandApplier implements AutoCloseable {
   }
 
   private Applied drop(PartitionId id) throws IOException {
-    tiers.drop(id);
+    boolean hasMoved = moveStates.delete(changes.now().rows(), id);
     if (!partitions.drop(id, index)) {
-      return new UnknownPartition();
+      return hasMoved ? new Done() : new UnknownPartition();
     }
-    changes.now().deletePartition(id.topicId(), id.partition());
-    slots.dropped(id);
-    compaction.dropped(id);
+    moves.deleteRows(id, List.of());
     return new Done();
   }
 
@@ -333,8 +388,10 @@ final class CommandApplier implements AutoCloseable {
     changes.flush();
     keyed.forEachProducer(
         (topicId, partition, producerId, state) -> {
+          PartitionId id = new PartitionId(topicId, partition);
           if (state.lastTimestampMillis() < beforeMillis
-              && slots.slots().open(new PartitionId(topicId, partition), producerId) == null) {
+              && !moveStates.isClosed(id)
+              && slots.slots().open(id, producerId) == null) {
             changes.now().deleteProducer(topicId, partition, producerId);
           }
         });
@@ -345,6 +402,7 @@ final class CommandApplier implements AutoCloseable {
   @Override
   public void close() {
     assembly.close();
+    copiedParts.close();
     compaction.close();
     changes.close();
   }

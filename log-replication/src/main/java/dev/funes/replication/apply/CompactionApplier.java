@@ -165,11 +165,16 @@ final class CompactionApplier implements AutoCloseable {
 
   /** Deletes the compaction state of a dropped partition. */
   void dropped(PartitionId partition) throws IOException {
+    discardOf(partition);
+    CompactionProgress.delete(rows(), partition);
+  }
+
+  /** Discards the open rewrite if it is one of this partition. */
+  void discardOf(PartitionId partition) throws IOException {
     Rewrite rewrite = open;
     if (rewrite != null && rewrite.partition.equals(partition)) {
       discard();
     }
-    CompactionProgress.delete(rows(), partition);
   }
 
   private RowChanges rows() {

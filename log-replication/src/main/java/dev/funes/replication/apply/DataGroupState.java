@@ -92,7 +92,7 @@ public final class DataGroupState implements GroupStateMachine {
         new DirectData(
             directory.resolve(PartitionFiles.DIRECTORY),
             committed,
-            id -> partitions().log(id),
+            id -> partitions().partition(id),
             this::leads);
     this.open = open;
     this.applied = open.checkpointer().latest();
@@ -131,6 +131,11 @@ public final class DataGroupState implements GroupStateMachine {
     return open.applier().slots();
   }
 
+  /** Returns the states of moves. Installing a checkpoint replaces the object. Thread-safe. */
+  public MoveStates moves() {
+    return open.applier().moves();
+  }
+
   /** Returns the checkpointer, which also serves checkpoints to other nodes. Thread-safe. */
   public Checkpointer checkpointer() {
     return open.checkpointer();
@@ -148,7 +153,7 @@ public final class DataGroupState implements GroupStateMachine {
 
   /** A checkpoint holds neither the chunks of a rewrite nor the parts of a batch. */
   private boolean mayCheckpoint() {
-    return !isRewriting() && !open.applier().assembly().isOpen();
+    return !isRewriting() && !open.applier().hasParts();
   }
 
   /** Returns true if this node is the leader and may accept commands. Thread-safe. */
@@ -242,7 +247,7 @@ public final class DataGroupState implements GroupStateMachine {
 
   @Override
   public void advance(long term, long index) {
-    open.applier().assembly().enterTerm(term);
+    open.applier().enterTerm(term);
     applied = new TermIndexed(term, index);
   }
 

@@ -12,6 +12,7 @@ import dev.funes.replication.command.Command.DirectAppend;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.MalformedEntryException;
 import dev.funes.replication.command.UnknownCommandException;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.disk.PartitionFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ public final class DirectData implements EntryData {
 
   private final PartitionFiles files;
   private final CommitMark committed;
-  private final Function<PartitionId, @Nullable PartitionLog> logs;
+  private final Function<PartitionId, LocalPartitions.@Nullable Partition> stored;
   private final BooleanSupplier leads;
   private final DirectWriter writer = new DirectWriter();
   private final MissingBatches missing;
@@ -53,19 +54,19 @@ public final class DirectData implements EntryData {
 
   /**
    * @param partitions the parent directory of the Raft group's partitions
-   * @param logs returns a partition's log, or null if this replica has not created it
+   * @param stored returns a partition, or null if this replica has not created it
    * @param leads true on the leader, which serves the consumers. A follower leaves the page cache
    *     to other Raft groups
    */
   DirectData(
       Path partitions,
       CommitMark committed,
-      Function<PartitionId, @Nullable PartitionLog> logs,
+      Function<PartitionId, LocalPartitions.@Nullable Partition> stored,
       BooleanSupplier leads) {
     this.files = new PartitionFiles(partitions);
     this.committed = committed;
     this.missing = new MissingBatches(committed.index());
-    this.logs = logs;
+    this.stored = stored;
     this.leads = leads;
   }
 
@@ -187,8 +188,10 @@ public final class DirectData implements EntryData {
   }
 
   private boolean isTaken(DirectAppend append) {
-    PartitionLog log = logs.apply(append.partition());
-    return log != null && log.isTaken(append.place());
+    LocalPartitions.Partition partition = stored.apply(append.partition());
+    return partition != null
+        && partition.arrival() == append.arrival()
+        && partition.log().isTaken(append.place());
   }
 
   /** The batches of a partition form one run even if those of others are between them. */
@@ -210,7 +213,7 @@ public final class DirectData implements EntryData {
   }
 
   private Path directory(DirectAppend append) {
-    return files.directory(append.partition(), append.topicName());
+    return files.directory(append.partition(), append.topicName(), append.arrival());
   }
 
   @Override

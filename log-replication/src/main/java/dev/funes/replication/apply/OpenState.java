@@ -71,7 +71,7 @@ record OpenState(
     if (newest != null) {
       checkpointer.restored(newest);
     }
-    CommandApplier applier = new CommandApplier(partitions, keyed, new BatchAssembly(directory));
+    CommandApplier applier = new CommandApplier(partitions, keyed, directory);
     return new OpenState(partitions, keyed, applier, checkpointer);
   }
 

@@ -6,6 +6,7 @@ import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.RowCommand.ChangeRows;
 import dev.funes.replication.command.RowCommand.DropOwner;
 import dev.funes.state.RowChanges;
+import dev.funes.state.RowRange;
 import dev.funes.state.RowReader;
 import dev.funes.state.StateTable;
 import java.nio.ByteBuffer;
@@ -86,10 +87,7 @@ public final class OwnedRows {
       case ChangeRows(_, _, var puts, var deletes) -> {
         deletes.forEach(key -> changes.delete(StateTable.OWNED_ROWS, key(owner, key)));
         puts.forEach(row -> changes.put(StateTable.OWNED_ROWS, key(owner, row.key()), row.value()));
-        changes.put(
-            StateTable.ROW_VERSIONS,
-            versionKey,
-            ByteBuffer.allocate(Long.BYTES).putLong(index).array());
+        setVersion(changes, owner, index);
         yield new Outcome.RowsChanged(index);
       }
       case DropOwner _ -> {
@@ -97,6 +95,26 @@ public final class OwnedRows {
         yield new Outcome.Done();
       }
     };
+  }
+
+  /** The rows of an owner from one key up to, but not including, another. */
+  public static RowRange range(long owner, byte[] from, byte[] end) {
+    return new RowRange(StateTable.OWNED_ROWS, key(owner, from), key(owner, end));
+  }
+
+  static void setVersion(RowChanges changes, long owner, long index) {
+    changes.put(
+        StateTable.ROW_VERSIONS,
+        key(owner, EMPTY),
+        ByteBuffer.allocate(Long.BYTES).putLong(index).array());
+  }
+
+  /** Gives the owner of a range a version if it has none, because only then can its rows expire. */
+  static void requireVersion(RowChanges changes, RowRange range, long index) {
+    long owner = ByteBuffer.wrap(Arrays.copyOf(range.from(), OWNER_BYTES)).getLong();
+    if (changes.get(StateTable.ROW_VERSIONS, key(owner, EMPTY)) == null) {
+      setVersion(changes, owner, index);
+    }
   }
 
   private static RowReader.Visitor withoutOwner(RowReader.Visitor visitor) {

@@ -6,6 +6,7 @@ import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.state.RowReader;
 import dev.funes.transaction.AbortedRows;
 import dev.funes.transaction.AbortedTransaction;
+import dev.funes.transaction.PartitionKeys;
 import dev.funes.transaction.PartitionSlot.Open;
 import dev.funes.transaction.SlotRows;
 import java.util.Comparator;
@@ -45,10 +46,26 @@ public final class PartitionSlots {
   /** Loads the state from the database. */
   PartitionSlots(RowReader rows) {
     this.rows = rows;
-    SlotRows.forEachTransactional(rows, id -> obtain(id).hasMarkers = true);
-    partitions.forEach((id, each) -> each.lastAbortOffset = AbortedRows.lastMarkerOffset(rows, id));
+    load(new byte[0]);
+  }
+
+  /** Replaces the state of one partition with that in the database. */
+  void load(PartitionId id) {
+    partitions.remove(id);
+    load(PartitionKeys.prefix(id));
+  }
+
+  private void load(byte[] prefix) {
+    SlotRows.forEachTransactional(
+        rows,
+        prefix,
+        id -> {
+          obtain(id).hasMarkers = true;
+          obtain(id).lastAbortOffset = AbortedRows.lastMarkerOffset(rows, id);
+        });
     SlotRows.forEach(
         rows,
+        prefix,
         (id, slot) -> {
           if (slot instanceof Open open) {
             obtain(id).open.put(open.producerId(), open);

@@ -28,6 +28,7 @@ import dev.funes.transaction.TransactionEnd;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,12 +188,23 @@ final class SlotApplier {
     SlotRows.deletePartition(rows(), id);
   }
 
-  Applied expire(long beforeMillis) throws IOException {
+  /** Restores the state of a partition that has moved here. The rows must be flushed. */
+  void load(PartitionId id, PartitionLog log) {
+    slots.load(id);
+    log.holdStableOffset(slots.obtain(id).firstOpenOffset());
+  }
+
+  /**
+   * @param spared the partitions whose rows must not change
+   */
+  Applied expire(long beforeMillis, Predicate<PartitionId> spared) throws IOException {
     changes.flush();
     SlotRows.forEach(
         keyed.rows(),
         (id, slot) -> {
-          if (slot instanceof Closed closed && closed.closedMillis() < beforeMillis) {
+          if (slot instanceof Closed closed
+              && closed.closedMillis() < beforeMillis
+              && !spared.test(id)) {
             SlotRows.delete(rows(), id, slot.producerId());
           }
         });

@@ -27,11 +27,13 @@ import java.util.List;
  */
 final class TierApplier {
   private final LocalPartitions partitions;
+  private final KeyedState keyed;
   private final EntryChanges changes;
 
   /** Gives the restored partitions their tiers. */
   TierApplier(LocalPartitions partitions, KeyedState keyed, EntryChanges changes) {
     this.partitions = partitions;
+    this.keyed = keyed;
     this.changes = changes;
     TierRows.read(keyed.rows())
         .forEach(
@@ -46,9 +48,7 @@ final class TierApplier {
   Applied apply(TierCommand command, long term) throws IOException {
     return switch (command) {
       case SetNamespace(String namespace) -> {
-        if (TierRows.namespace(rows()) == null) {
-          TierRows.setNamespace(rows(), namespace);
-        }
+        useNamespace(namespace);
         yield new Done();
       }
       case AddRemoteSegment add -> add(add, term);
@@ -114,10 +114,21 @@ final class TierApplier {
     }
   }
 
-  /** Deletes the rows of a partition that is about to be dropped. */
-  void drop(PartitionId id) {
-    PartitionLog log = partitions.log(id);
-    if (log != null && !log.tier().isEmpty()) {
+  /** Sets the namespace, unless the Raft group has one. */
+  void useNamespace(String namespace) {
+    if (TierRows.namespace(rows()) == null) {
+      TierRows.setNamespace(rows(), namespace);
+    }
+  }
+
+  /** Gives a partition that has moved here its tier. The rows must be flushed. */
+  void load(PartitionId id, PartitionLog log) {
+    log.tier(TierRows.read(keyed.rows(), id));
+  }
+
+  /** Deletes the rows of a partition. */
+  void dropped(PartitionId id) {
+    if (TierRows.hasTier(rows(), id)) {
       TierRows.keepOnly(rows(), id, PartitionTier.EMPTY);
     }
   }

@@ -10,6 +10,7 @@ import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.log.checkpoint.ManifestPartition;
 import dev.funes.raft.TermIndexed;
+import dev.funes.replication.apply.MoveStates;
 import dev.funes.replication.checkpoint.CheckpointSwitch;
 import dev.funes.replication.checkpoint.Checkpointer;
 import dev.funes.replication.disk.DirectoryOperations;
@@ -60,9 +61,7 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
         CheckpointStore.manifest(staged.resolve(CheckpointStore.MANIFEST));
     PartitionFiles partitions = new PartitionFiles(directory.resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : manifest.partitions()) {
-      Files.createDirectories(
-          partitions.directory(
-              new PartitionId(each.topicId(), each.partition()), each.topicName()));
+      Files.createDirectories(partitions.directory(each));
     }
     CheckpointStore store = new CheckpointStore(directory.resolve(Checkpointer.CHECKPOINTS));
     Path checkpoint = store.prepare(manifest.index());
@@ -87,6 +86,8 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
       } else {
         TierRows.clearNamespace(changes.rows());
       }
+      TierRows.adoptInherited(state.rows(), changes.rows());
+      MoveStates.forgetNamespaces(state.rows(), changes.rows());
       // A backup shows one instant, but a client may have committed an offset beyond the end.
       for (String group : state.groups()) {
         for (GroupOffset each : state.offsets(group)) {

@@ -1,6 +1,5 @@
 package dev.funes.replication.backup;
 
-import dev.funes.cluster.PartitionId;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
 import dev.funes.log.checkpoint.Checkpoint;
@@ -49,8 +48,7 @@ public final class GroupUpload {
     PartitionFiles files =
         new PartitionFiles(capture.groupDirectory().resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : checkpoint.manifest().partitions()) {
-      Path partition =
-          files.directory(new PartitionId(each.topicId(), each.partition()), each.topicName());
+      Path partition = files.directory(each);
       for (SegmentPosition segment : each.checkpoint().segments()) {
         Path file = SegmentPrefix.file(partition, segment);
         items.add(new Item(segment.positionBytes(), writer -> upload(file, segment, writer)));

@@ -83,8 +83,9 @@ public final class RestorePlan {
       listed.forEach(file -> sizes.put(file.name(), file.sizeBytes()));
       for (ManifestPartition each : manifest.partitions()) {
         PartitionId id = new PartitionId(each.topicId(), each.partition());
-        requireListed(id, each, sizes);
-        endOffsets.put(id, each.checkpoint().endOffset());
+        requireListed(each, sizes);
+        // A partition that is moving also has a copy, which may be shorter.
+        endOffsets.merge(id, each.checkpoint().endOffset(), Math::max);
       }
     }
   }
@@ -100,13 +101,13 @@ public final class RestorePlan {
     return HexFormat.fromHexDigitsToLong(BackupChunks.hash(text.toString().getBytes(UTF_8)), 0, 16);
   }
 
-  private void requireListed(PartitionId id, ManifestPartition partition, Map<String, Long> sizes)
+  private void requireListed(ManifestPartition partition, Map<String, Long> sizes)
       throws StoreException {
     // The name becomes a directory.
     if (TopicName.problem(partition.topicName()) != null) {
       throw StoreException.damaged(backupId, "a topic has an invalid name");
     }
-    Path directory = new PartitionFiles(Path.of("")).directory(id, partition.topicName());
+    Path directory = new PartitionFiles(Path.of("")).directory(partition);
     for (SegmentPosition segment : partition.checkpoint().segments()) {
       String name = PartitionFiles.name(SegmentPrefix.file(directory, segment));
       if (sizes.getOrDefault(name, -1L) != segment.positionBytes()) {

@@ -42,8 +42,11 @@ final class TierFiles {
     if (namespace != null) {
       for (Map.Entry<PartitionId, PartitionTier> tier : TierRows.read(rows).entrySet()) {
         for (RemoteSegment segment : tier.getValue().segments()) {
-          String key = TierKeys.segment(namespace, tier.getKey(), segment);
-          String name = DIRECTORY + key.substring(TierKeys.group(namespace).length());
+          String key = tier.getValue().key(segment);
+          String name =
+              DIRECTORY
+                  + tier.getValue().prefix().substring(TierKeys.group(namespace).length())
+                  + TierKeys.adoptedName(segment);
           remotes.add(new Remote(key, name, segment));
         }
       }

@@ -20,6 +20,7 @@ public final class CatchUp {
 
   private final AtomicLong completed = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
+  private final long bytesPerSecond;
   private final Pacer pacer;
   private final FatalHandler fatal;
   private final Supplier<DiskReserve.State> disk;
@@ -31,6 +32,7 @@ public final class CatchUp {
    * @param disk the free disk space; a copy must fit without using the reserve
    */
   public CatchUp(long bytesPerSecond, FatalHandler fatal, Supplier<DiskReserve.State> disk) {
+    this.bytesPerSecond = bytesPerSecond;
     this.fatal = fatal;
     this.disk = disk;
     this.pacer = new Pacer(bytesPerSecond, Duration.ofMillis(50));
@@ -40,6 +42,10 @@ public final class CatchUp {
   public void readFrom(RemoteCheckpoints others) {
     remote = others;
     connected.countDown();
+  }
+
+  public long bytesPerSecond() {
+    return bytesPerSecond;
   }
 
   public Totals totals() {

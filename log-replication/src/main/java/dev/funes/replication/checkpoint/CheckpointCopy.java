@@ -1,6 +1,5 @@
 package dev.funes.replication.checkpoint;
 
-import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
@@ -129,9 +128,8 @@ public final class CheckpointCopy {
     Path quarantined = Quarantine.newest(group, directory);
     PartitionFiles copied = new PartitionFiles(incoming.resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : manifest.partitions()) {
-      PartitionId id = new PartitionId(each.topicId(), each.partition());
-      List<SegmentCopy.LocalSource> sources = own(id, each.topicName(), quarantined);
-      Path target = copied.directory(id, each.topicName());
+      List<SegmentCopy.LocalSource> sources = own(each, quarantined);
+      Path target = copied.directory(each);
       for (SegmentPosition segment : each.checkpoint().segments()) {
         total += segment.positionBytes();
         missing += SegmentCopy.missingBytes(sources, target, segment);
@@ -146,19 +144,17 @@ public final class CheckpointCopy {
    *
    * @param quarantined the directory of a quarantined replica
    */
-  private List<SegmentCopy.LocalSource> own(
-      PartitionId id, String topicName, @Nullable Path quarantined) {
+  private List<SegmentCopy.LocalSource> own(ManifestPartition listed, @Nullable Path quarantined) {
     List<SegmentCopy.LocalSource> own = new ArrayList<>();
-    own.add(new SegmentCopy.LocalSource(partition(directory, id, topicName), false));
+    own.add(new SegmentCopy.LocalSource(partition(directory, listed), false));
     if (quarantined != null) {
-      own.add(new SegmentCopy.LocalSource(partition(quarantined, id, topicName), true));
+      own.add(new SegmentCopy.LocalSource(partition(quarantined, listed), true));
     }
     return own;
   }
 
-  private static Path partition(Path groupFiles, PartitionId id, String topicName) {
-    return new PartitionFiles(groupFiles.resolve(PartitionFiles.DIRECTORY))
-        .directory(id, topicName);
+  private static Path partition(Path groupFiles, ManifestPartition listed) {
+    return new PartitionFiles(groupFiles.resolve(PartitionFiles.DIRECTORY)).directory(listed);
   }
 
   private void copyState(CheckpointListing listing, Path target) throws IOException {
@@ -185,11 +181,10 @@ public final class CheckpointCopy {
     SegmentCopy copy = new SegmentCopy(remote, running, group, manifest.index(), System::nanoTime);
     Set<Path> partitions = new HashSet<>();
     for (ManifestPartition each : manifest.partitions()) {
-      PartitionId id = new PartitionId(each.topicId(), each.partition());
-      Path partition = copied.directory(id, each.topicName());
+      Path partition = copied.directory(each);
       partitions.add(partition);
       Files.createDirectories(partition);
-      List<SegmentCopy.LocalSource> own = own(id, each.topicName(), quarantined);
+      List<SegmentCopy.LocalSource> own = own(each, quarantined);
       Set<Path> segments = new HashSet<>();
       for (SegmentPosition segment : each.checkpoint().segments()) {
         copy.copy(own, partition, segment);

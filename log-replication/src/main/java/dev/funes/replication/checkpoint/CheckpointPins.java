@@ -1,6 +1,5 @@
 package dev.funes.replication.checkpoint;
 
-import dev.funes.cluster.PartitionId;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
 import dev.funes.log.checkpoint.Checkpoint;
@@ -163,8 +162,7 @@ final class CheckpointPins {
     }
     PartitionFiles partitions = new PartitionFiles(directory.resolve(PartitionFiles.DIRECTORY));
     for (ManifestPartition each : checkpoint.manifest().partitions()) {
-      Path partition =
-          partitions.directory(new PartitionId(each.topicId(), each.partition()), each.topicName());
+      Path partition = partitions.directory(each);
       for (SegmentPosition segment : each.checkpoint().segments()) {
         Path file = SegmentPrefix.file(partition, segment);
         files.put(PartitionFiles.name(file), new Source(file, segment.positionBytes()));

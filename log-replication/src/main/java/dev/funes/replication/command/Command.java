@@ -35,6 +35,7 @@ public sealed interface Command
           DropPartition,
           TrimBefore,
           CloseSlot,
+          MoveCommand,
           TierCommand.AddRemoteSegment,
           TierCommand.Offload {
     PartitionId partition();
@@ -85,9 +86,17 @@ public sealed interface Command
    * @param topicName locates the directory on a replica that has not applied {@link PutPartition}
    *     yet
    * @param header as stored in the segment, with base offset and leader epoch
+   * @param arrival also locates the directory; see {@link
+   *     dev.funes.log.checkpoint.ManifestPartition}
    */
-  record DirectAppend(PartitionId partition, String topicName, AppendPlace place, ByteBuffer header)
+  record DirectAppend(
+      PartitionId partition, String topicName, AppendPlace place, ByteBuffer header, long arrival)
       implements OfPartition {
+    /** An append to a partition that was created in this Raft group. */
+    public DirectAppend(
+        PartitionId partition, String topicName, AppendPlace place, ByteBuffer header) {
+      this(partition, topicName, place, header, 0);
+    }
 
     /** Returns a view of the header. It has no records to read. */
     public RecordBatch batch() {
@@ -183,8 +192,9 @@ public sealed interface Command
       implements OfSlots {}
 
   /**
-   * Ends a transaction in a partition, with a marker if it has records there. The outcome is always
-   * {@link Outcome.Done}, also for a repeated or late command and for an unknown partition.
+   * Ends a transaction in a partition, with a marker if it has records there. The outcome is {@link
+   * Outcome.Done}, also for a repeated or late command and for an unknown partition, unless it is
+   * {@link Outcome.Moving}.
    */
   record CloseSlot(PartitionId partition, TransactionEnd end) implements OfSlots, OfPartition {}
 

@@ -43,6 +43,7 @@ public final class CommandCodec {
   private static final byte APPEND_PARTS = 72;
   private static final byte APPEND_COPIES = 100;
   private static final byte APPEND_COPIED_PARTS = 101;
+  private static final byte DIRECT_APPEND_AFTER_MOVE = 119;
   private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommandCodec() {}
@@ -60,8 +61,9 @@ public final class CommandCodec {
               WireFormat.PARTITION_BYTES + Long.BYTES + agesBytes(ages) + batches.remaining();
           case AppendParts parts ->
               WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Integer.BYTES + agesBytes(parts.ages());
-          case DirectAppend(_, String name, _, _) ->
+          case DirectAppend(_, String name, _, _, long arrival) ->
               WireFormat.PARTITION_BYTES
+                  + (arrival == 0 ? 0 : Long.BYTES)
                   + WireFormat.stringBytes(name)
                   + PLACE_BYTES
                   + RecordBatch.HEADER_BYTES;
@@ -74,6 +76,7 @@ public final class CommandCodec {
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
           case ExpireProducers _ -> Long.BYTES;
+          case MoveCommand move -> MoveCommandCodec.sizeBytes(move);
           case TierCommand tier -> TierCommandCodec.sizeBytes(tier);
           case RowCommand rows -> RowCommandCodec.sizeBytes(rows);
           case RowsAfterAppends rows -> RowCommandCodec.sizeBytes(rows);
@@ -99,12 +102,21 @@ public final class CommandCodec {
             out.putLong(term).put(batch.duplicate());
             yield APPEND_IN_TERM;
           }
-          case DirectAppend(var partition, String name, AppendPlace place, ByteBuffer header) -> {
+          case DirectAppend(
+                  var partition,
+                  String name,
+                  AppendPlace place,
+                  ByteBuffer header,
+                  long arrival) -> {
             WireFormat.putPartition(out, partition);
             WireFormat.putString(out, name);
             out.putLong(place.segment()).putInt(place.position());
             out.put(header.duplicate());
-            yield DIRECT_APPEND;
+            if (arrival == 0) {
+              yield DIRECT_APPEND;
+            }
+            out.putLong(arrival);
+            yield DIRECT_APPEND_AFTER_MOVE;
           }
           case BatchPart(long batchId, int position, ByteBuffer bytes) -> {
             out.putLong(batchId).putInt(position).put(bytes.duplicate());
@@ -153,6 +165,7 @@ public final class CommandCodec {
           case RowCommand rows -> RowCommandCodec.encode(rows, out);
           case RowsAfterAppends rows -> RowCommandCodec.encode(rows, out);
           case TierCommand tier -> TierCommandCodec.encode(tier, out);
+          case MoveCommand move -> MoveCommandCodec.encode(move, out);
         };
     out.put(start, type).putInt(start + Byte.BYTES, out.position() - start - HEADER_BYTES);
   }
@@ -195,7 +208,7 @@ public final class CommandCodec {
             yield new AppendCopies(partition, WireFormat.readRest(body), expected, ages);
           }
           case APPEND_PARTS, APPEND_COPIED_PARTS -> decodeAppendParts(type, body);
-          case DIRECT_APPEND -> decodeDirect(body);
+          case DIRECT_APPEND, DIRECT_APPEND_AFTER_MOVE -> decodeDirect(type, body);
           case PUT_PARTITION ->
               new PutPartition(
                   WireFormat.readPartition(body),
@@ -217,6 +230,9 @@ public final class CommandCodec {
     }
     if (AppendSharedCodec.hasType(type)) {
       return AppendSharedCodec.decode(type, body);
+    }
+    if (MoveCommandCodec.hasType(type)) {
+      return MoveCommandCodec.decode(type, body);
     }
     if (TierCommandCodec.hasType(type)) {
       return TierCommandCodec.decode(type, body);
@@ -265,7 +281,7 @@ public final class CommandCodec {
     return append;
   }
 
-  private static DirectAppend decodeDirect(ByteBuffer body) {
+  private static DirectAppend decodeDirect(byte type, ByteBuffer body) {
     PartitionId partition = WireFormat.readPartition(body);
     String topicName = WireFormat.readString(body);
     // The name becomes a directory name, so always validate it.
@@ -278,7 +294,8 @@ public final class CommandCodec {
       WireFormat.requireRemaining(body, RecordBatch.HEADER_BYTES);
       ByteBuffer header = body.slice(body.position(), RecordBatch.HEADER_BYTES);
       body.position(body.position() + RecordBatch.HEADER_BYTES);
-      DirectAppend append = new DirectAppend(partition, topicName, place, header);
+      long arrival = type == DIRECT_APPEND ? 0 : WireFormat.readNonNegative(body);
+      DirectAppend append = new DirectAppend(partition, topicName, place, header, arrival);
       append.batch(); // Throws if the header is invalid.
       return append;
     } catch (IllegalArgumentException e) {

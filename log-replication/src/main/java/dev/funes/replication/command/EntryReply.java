@@ -51,6 +51,7 @@ public record EntryReply(List<Applied> outcomes) {
   private static final byte TRANSACTION = 40;
   private static final byte ROWS_CHANGED = 60;
   private static final byte EACH = 70;
+  private static final byte MOVING = 71;
 
   public EntryReply {
     outcomes = List.copyOf(outcomes);
@@ -93,6 +94,7 @@ public record EntryReply(List<Applied> outcomes) {
           case Done _,
               NoOpenSlot _,
               UnknownPartition _,
+              Outcome.Moving _,
               UnknownProducer _,
               UnknownMember _,
               UnknownGroup _,
@@ -111,6 +113,7 @@ public record EntryReply(List<Applied> outcomes) {
       case NoOpenSlot _ -> out.put(NO_OPEN_SLOT);
       case Outcome.Each(List<Applied> each) -> encodeList(each, out.put(EACH));
       case Done _ -> out.put(DONE);
+      case Outcome.Moving _ -> out.put(MOVING);
       case UnknownPartition _ -> out.put(UNKNOWN_PARTITION);
       case OutOfOrder(int expected, int sequence) ->
           out.put(OUT_OF_ORDER).putInt(expected).putInt(sequence);
@@ -166,6 +169,7 @@ public record EntryReply(List<Applied> outcomes) {
       case NO_OPEN_SLOT -> new NoOpenSlot();
       case EACH -> new Outcome.Each(decodeList(in));
       case DONE -> new Done();
+      case MOVING -> new Outcome.Moving();
       case UNKNOWN_PARTITION -> new UnknownPartition();
       case OUT_OF_ORDER -> new OutOfOrder(WireFormat.readInt(in), WireFormat.readInt(in));
       case FENCED -> {

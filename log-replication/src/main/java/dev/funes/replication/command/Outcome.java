@@ -15,6 +15,7 @@ public sealed interface Outcome {
           Each,
           Done,
           UnknownPartition,
+          Moving,
           OutOfOrder,
           Fenced,
           UnknownProducer,
@@ -49,6 +50,12 @@ public sealed interface Outcome {
 
   /** The Raft group has no such partition. */
   record UnknownPartition() implements Applied {}
+
+  /**
+   * Nothing was written: the partition is sealed, has moved away or has not arrived yet. Its
+   * proposer gets {@link NotLeader} instead, unless this is one of {@link Each}.
+   */
+  record Moving() implements Applied {}
 
   /** A batch of this producer is missing before this one. */
   record OutOfOrder(int expectedSequence, int sequence) implements Applied {}

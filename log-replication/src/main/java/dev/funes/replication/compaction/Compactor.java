@@ -3,6 +3,7 @@ package dev.funes.replication.compaction;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.PartitionMoves;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Pacer;
 import dev.funes.concurrent.TaskFailures;
@@ -172,6 +173,7 @@ public final class Compactor implements AutoCloseable {
     List<Planned> due = new ArrayList<>();
     Set<PartitionId> dueIds = new HashSet<>();
     long dirty = 0;
+    PartitionMoves moves = node.metadata().view().placement().moves();
     for (DataGroup group : groups.get()) {
       if (!group.leads()) {
         continue;
@@ -180,7 +182,8 @@ public final class Compactor implements AutoCloseable {
       for (Partition partition : group.groupState().partitions().all()) {
         Planned planned = plan(group, partition.id());
         dirty += planned == null ? 0 : planned.plan.dirtyBytes();
-        if (planned != null && planned.plan.isDue()) {
+        // A rewrite would make a move start its copy again.
+        if (planned != null && planned.plan.isDue() && !moves.isRunning(partition.id())) {
           dueIds.add(partition.id());
           due.add(planned);
         }

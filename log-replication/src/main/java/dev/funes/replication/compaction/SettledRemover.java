@@ -108,7 +108,10 @@ public final class SettledRemover {
     for (DataGroup group : groups) {
       for (Partition partition : group.groupState().partitions().all()) {
         Topic topic = node.metadata().view().topic(partition.id().topicId());
-        if (group.leads() && topic != null && isEligible(topic, partition.log())) {
+        if (group.leads()
+            && topic != null
+            && isEligible(topic, partition.log())
+            && !node.metadata().view().placement().moves().isRunning(partition.id())) {
           eligible.add(partition.id());
           pace.sleepMillis(0);
           passIfDue(queues, group, topic, partition);

@@ -12,6 +12,7 @@ import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.DataGroupState;
+import dev.funes.replication.apply.MoveStates;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.apply.PartitionSlots;
 import dev.funes.replication.command.AppendShared;
@@ -115,6 +116,13 @@ public final class DataGroup {
   /** Returns a partition's log, or null if this replica does not have the partition. */
   public @Nullable PartitionLog log(PartitionId partition) {
     return state.partitions().log(partition);
+  }
+
+  /**
+   * A partition that is {@link MoveStates#isClosed closed} may have records although it has no log.
+   */
+  public MoveStates moves() {
+    return state.moves();
   }
 
   /** Returns the committed offsets and producer state that this node has applied. */
@@ -243,6 +251,9 @@ public final class DataGroup {
           || (topic != null && !topic.hasPartition(partition.partition()))) {
         return new UnknownPartition();
       }
+      if (moves().isClosed(partition)) {
+        return new NotLeader(null, false);
+      }
       if (topic == null || !isViewSynced() || !view.placement().raftGroupOf(partition).equals(id)) {
         // The partition is committed, but newer than this view or the one that chose this group.
         return new Busy(EntryBatcher.BUSY_RETRY_MILLIS);
@@ -253,11 +264,12 @@ public final class DataGroup {
     }
   }
 
-  /** Creates or updates a partition from the newest view. Returns null if its topic is unknown. */
+  /** Creates or updates a partition from the newest view. Returns null unless it belongs here. */
   @Nullable CompletableFuture<Outcome> put(PartitionId partition) {
     synchronized (partitionChangeLock) {
-      Topic topic = views.get().topic(partition.topicId());
-      return topic == null
+      ClusterView view = views.get();
+      Topic topic = view.topic(partition.topicId());
+      return topic == null || !view.placement().raftGroupOf(partition).equals(id)
           ? null
           : propose(new PutPartition(partition, topic.name(), settingsOf(topic)));
     }

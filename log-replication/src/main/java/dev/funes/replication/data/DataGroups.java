@@ -4,7 +4,9 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.node.RaftNode;
@@ -56,6 +58,8 @@ public final class DataGroups {
 
   private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN;
 
+  private volatile Placement announced;
+
   private record Running(
       DataGroup group, PartitionReconciler reconciler, List<Scheduler.Task> repeated) {}
 
@@ -72,6 +76,7 @@ public final class DataGroups {
     this.config = config;
     this.raft = raft;
     this.views = views;
+    this.announced = views.get().placement();
     this.catalogs = catalogs;
     this.maintenance = maintenance;
     this.background = background;
@@ -180,8 +185,23 @@ public final class DataGroups {
     this.floor = floor;
   }
 
+  /** Runs on the apply thread of the metadata, for each new view. */
   public void topicsChanged() {
+    announceMoved(views.get());
     running.values().forEach(each -> each.reconciler.topicsChanged());
+  }
+
+  /** Readers of a partition that has switched must look for it again, also on a node without it. */
+  private void announceMoved(ClusterView view) {
+    Placement before = announced;
+    Placement now = view.placement();
+    announced = now;
+    for (long topicId : now.moves().epochs().keySet()) {
+      Topic topic = view.topic(topicId);
+      if (topic != null && before.moves().epoch(topicId) != now.moves().epoch(topicId)) {
+        topic.partitions().forEach(id -> partitionListeners.forEach(each -> each.accept(id)));
+      }
+    }
   }
 
   /** Stops the local replica of a Raft group, if it is running, and keeps its files. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,11 +83,12 @@ final class PartitionReconciler {
     view.partitionsOf(group.id())
         .filter(id -> !isUpToDate(view, id))
         .forEach(id -> addUnlessNull(proposed, group.put(id)));
-    for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
-      if (DataGroup.isDeleted(view, partition.id().topicId())) {
-        addUnlessNull(proposed, group.drop(partition.id()));
-      }
-    }
+    Stream.concat(
+            group.groupState().partitions().all().stream().map(LocalPartitions.Partition::id),
+            group.moves().all().keySet().stream())
+        .filter(id -> DataGroup.isDeleted(view, id.topicId()))
+        .distinct()
+        .forEach(id -> addUnlessNull(proposed, group.drop(id)));
     if (!proposed.isEmpty()) {
       LOG.debug("raft group {}: created or deleted {} partitions", group.id(), proposed.size());
     }

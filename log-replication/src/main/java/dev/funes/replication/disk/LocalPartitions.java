@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalPartitions implements AutoCloseable {
 
-  public record Partition(PartitionId id, String topicName, PartitionLog log) {}
+  /**
+   * A partition or its copy.
+   *
+   * @param arrival see {@link ManifestPartition}
+   */
+  public record Partition(PartitionId id, String topicName, PartitionLog log, long arrival) {}
 
   /** A partition with its settings and positions at the time of a checkpoint. */
   public record Captured(
@@ -45,7 +51,8 @@ public final class LocalPartitions implements AutoCloseable {
           partition.id.partition(),
           partition.topicName,
           settings,
-          checkpoint);
+          checkpoint,
+          partition.arrival);
     }
   }
 
@@ -59,6 +66,10 @@ public final class LocalPartitions implements AutoCloseable {
   private final OpenFiles openFiles;
   private final Consumer<PartitionId> listener;
   private final Map<PartitionId, Partition> live = new ConcurrentHashMap<>();
+
+  /** The copies of partitions that are moving here. Checkpoints have them, but lookups do not. */
+  private final Map<PartitionId, Partition> copies = new ConcurrentHashMap<>();
+
   private final ConcurrentLinkedQueue<Dropped> dropped = new ConcurrentLinkedQueue<>();
 
   /** Directories found at startup that neither the checkpoint nor a replayed entry has claimed. */
@@ -102,11 +113,8 @@ public final class LocalPartitions implements AutoCloseable {
         PartitionId id = new PartitionId(each.topicId(), each.partition());
         PartitionLog log =
             PartitionLog.restore(
-                partitions.files.directory(id, each.topicName()),
-                each.settings(),
-                each.checkpoint(),
-                openFiles);
-        partitions.live.put(id, new Partition(id, each.topicName(), log));
+                partitions.files.directory(each), each.settings(), each.checkpoint(), openFiles);
+        partitions.live.put(id, new Partition(id, each.topicName(), log, each.arrival()));
       }
       restored = true;
       return partitions;
@@ -144,13 +152,62 @@ public final class LocalPartitions implements AutoCloseable {
     unclaimed.remove(directory);
     PartitionLog log =
         PartitionLog.restore(directory, settings, PartitionCheckpoint.EMPTY, openFiles);
-    live.put(id, new Partition(id, topicName, log));
+    live.put(id, new Partition(id, topicName, log, 0));
     listener.accept(id);
   }
 
-  /** Drops a partition. Returns false if it does not exist. Apply thread only. */
+  public @Nullable Partition copy(PartitionId id) {
+    return copies.get(id);
+  }
+
+  /**
+   * Creates an empty copy that starts at an offset, and drops an earlier one. Apply thread only.
+   */
+  public Partition beginCopy(
+      PartitionId id, String topicName, LogSettings settings, long offset, long index)
+      throws IOException {
+    var _ = drop(id, index);
+    Path directory = files.directory(id, topicName, index);
+    unclaimed.remove(directory);
+    var empty = new PartitionCheckpoint(offset, offset, List.of());
+    Partition copy =
+        new Partition(
+            id, topicName, PartitionLog.restore(directory, settings, empty, openFiles), index);
+    copies.put(id, copy);
+    return copy;
+  }
+
+  /** Marks a restored partition as a copy, before any reader has seen it. */
+  public void markAsCopy(PartitionId id) {
+    Partition copy = live.remove(id);
+    if (copy != null) {
+      copies.put(id, copy);
+    }
+  }
+
+  /** Makes a copy the partition. Apply thread only. */
+  public void activate(Partition copy) {
+    live.put(copy.id, copy);
+    copies.remove(copy.id);
+  }
+
+  /** Tells the listener that a partition has begun or ceased to accept changes. */
+  public void announce(PartitionId id) {
+    listener.accept(id);
+  }
+
+  /** The partitions and copies. One that is being activated may occur twice. */
+  private List<Partition> stored() {
+    return Stream.concat(copies.values().stream(), live.values().stream()).toList();
+  }
+
+  private boolean isStored(Partition partition) {
+    return partition.equals(copies.get(partition.id)) || partition.equals(live.get(partition.id));
+  }
+
+  /** Drops a partition or its copy. Returns false if neither exists. Apply thread only. */
   public boolean drop(PartitionId id, long index) {
-    Partition partition = live.get(id);
+    Partition partition = live.containsKey(id) ? live.get(id) : copies.get(id);
     if (partition == null) {
       return false;
     }
@@ -158,6 +215,7 @@ public final class LocalPartitions implements AutoCloseable {
     dropped.add(new Dropped(partition, index));
     droppedBytes += partition.log.sizeBytes();
     live.remove(id);
+    copies.remove(id);
     listener.accept(id);
     return true;
   }
@@ -208,7 +266,7 @@ public final class LocalPartitions implements AutoCloseable {
     try {
       for (Iterator<Dropped> each = dropped.iterator(); each.hasNext(); ) {
         Dropped former = each.next();
-        if (former.partition.id.equals(id)) {
+        if (former.partition.id.equals(id) && former.partition.arrival == 0) {
           former.partition.log.force();
           former.partition.log.close();
           files.quarantine(id, former.partition.topicName, former.index);
@@ -230,7 +288,7 @@ public final class LocalPartitions implements AutoCloseable {
   /** Like {@link #capture}, but not for a checkpoint. Nothing may be applied meanwhile. */
   public List<Captured> positions() {
     List<Captured> captured = new ArrayList<>(live.size());
-    for (Partition partition : live.values()) {
+    for (Partition partition : stored()) {
       captured.add(new Captured(partition, partition.log.settings(), partition.log.checkpoint()));
     }
     captured.sort((a, b) -> a.partition.id.compareTo(b.partition.id));
@@ -267,7 +325,7 @@ public final class LocalPartitions implements AutoCloseable {
   }
 
   private boolean isQuarantined(Partition partition) {
-    if (partition.equals(live.get(partition.id))) {
+    if (isStored(partition)) {
       return false;
     }
     return dropped.stream().noneMatch(each -> each.partition.equals(partition));
@@ -278,7 +336,7 @@ public final class LocalPartitions implements AutoCloseable {
     filesLock.lock();
     try {
       for (Captured each : captured) {
-        if (each.partition.equals(live.get(each.partition.id))) {
+        if (isStored(each.partition)) {
           each.partition.log.deleteRetired(each.checkpoint);
         }
       }
@@ -305,7 +363,7 @@ public final class LocalPartitions implements AutoCloseable {
   public void release() {
     filesLock.lock();
     try {
-      live.values().forEach(partition -> partition.log.close());
+      stored().forEach(partition -> partition.log.close());
       dropped.forEach(former -> former.partition.log.close());
       dropped.clear();
       fileSystem.close();
@@ -318,9 +376,10 @@ public final class LocalPartitions implements AutoCloseable {
   public void close() {
     filesLock.lock();
     try {
-      live.values().forEach(partition -> partition.log.close());
+      stored().forEach(partition -> partition.log.close());
       dropped.forEach(former -> former.partition.log.close());
       live.clear();
+      copies.clear();
       dropped.clear();
       fileSystem.close();
     } finally {

@@ -12,9 +12,10 @@ import java.util.Set;
 
 /**
  * Manages the directories of a Raft group's partitions, which are named {@code
- * <topic>-<partition>.<topic id>}. The suffix {@code .dropped-<raft index>} quarantines the files
- * of a partition that was dropped at that index and created again while a checkpoint still needed
- * them.
+ * <topic>-<partition>.<topic id>}. A partition that came from another Raft group has the suffix
+ * {@code .moved-<arrival>}, so that one that returns does not share files with its earlier stay.
+ * The suffix {@code .dropped-<raft index>} quarantines the files of a partition that was dropped at
+ * that index and created again while a checkpoint still needed them.
  */
 public final class PartitionFiles {
 
@@ -31,10 +32,21 @@ public final class PartitionFiles {
     this.directory = directory;
   }
 
-  /** Returns a partition's directory. The topic id keeps truncated names unique. */
+  /** The directory of a partition that was created in this Raft group. */
   public Path directory(PartitionId id, String topicName) {
+    return directory(id, topicName, 0);
+  }
+
+  /** Returns a partition's directory. The topic id keeps truncated names unique. */
+  public Path directory(PartitionId id, String topicName, long arrival) {
     String name = topicName.substring(0, Math.min(topicName.length(), TOPIC_NAME_LENGTH_MAX));
-    return directory.resolve(name + "-" + id.partition() + "." + id.topicId());
+    return directory.resolve(
+        name
+            + "-"
+            + id.partition()
+            + "."
+            + id.topicId()
+            + (arrival == 0 ? "" : ".moved-" + arrival));
   }
 
   /** Returns the relative name by which nodes identify a segment file to each other. */
@@ -75,8 +87,11 @@ public final class PartitionFiles {
     return partition.equals(droppedIndex == null ? own : quarantine(own, droppedIndex));
   }
 
-  private Path directory(ManifestPartition listed) {
-    return directory(new PartitionId(listed.topicId(), listed.partition()), listed.topicName());
+  public Path directory(ManifestPartition listed) {
+    return directory(
+        new PartitionId(listed.topicId(), listed.partition()),
+        listed.topicName(),
+        listed.arrival());
   }
 
   /**

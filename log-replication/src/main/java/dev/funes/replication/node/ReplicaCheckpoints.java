@@ -25,6 +25,11 @@ public final class ReplicaCheckpoints {
     parts.catchUp().readFrom(others);
   }
 
+  /** The rate limit of copies. */
+  public long bytesPerSecond() {
+    return parts.catchUp().bytesPerSecond();
+  }
+
   /** Returns the progress of this node's copy of a checkpoint, or null if it is not copying one. */
   public @Nullable CopyProgress copying(RaftGroupId id) {
     return parts.copying(id);

@@ -8,6 +8,7 @@ import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.CompactionCommand.RewriteChunk;
+import dev.funes.replication.command.MoveCommand;
 import dev.funes.replication.command.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * A fair queue of the commands that wait for a Raft entry. Each pair of producer and partition has
  * a FIFO lane. Producers take {@link ProducerTurns turns}, and small appends go ahead of large
  * ones, so that a low-volume producer does not wait behind the backlog of others. The chunks of a
- * rewritten segment also have a lane. All other commands go first: they are few, and an append may
- * depend on an earlier command that creates its partition.
+ * rewritten segment or a moving partition also have a lane. All other commands go first: they are
+ * few, and an append may depend on an earlier command that creates its partition.
  *
  * <p>The parts of a large batch are in the lane of their producer. Only one lane at a time sends
  * parts, and the next batch starts in a later entry, so that a checkpoint can be taken between
@@ -35,7 +36,7 @@ final class CommandQueue {
 
   static final int SMALL_BYTES_MAX = 8 << 10;
 
-  /** The placeholder producer id of a rewrite's lane. */
+  /** The placeholder producer id of the lane of a rewrite or a move. */
   private static final long COMPACTOR = Long.MIN_VALUE;
 
   /** Writing a byte to a segment costs about this much less than also replicating it. */
@@ -151,6 +152,9 @@ final class CommandQueue {
       case AppendShared(_, List<AppendShared.Target> targets) ->
           new Source(targets.getFirst().partition(), targets.getFirst().producerId());
       case RewriteChunk chunk -> new Source(chunk.partition(), COMPACTOR);
+      case MoveCommand.CopyBatches copy -> new Source(copy.partition(), COMPACTOR);
+      case MoveCommand.CopyPart copy -> new Source(copy.partition(), COMPACTOR);
+      case MoveCommand.CopyRows copy -> new Source(copy.partition(), COMPACTOR);
       default -> null;
     };
   }

@@ -313,7 +313,12 @@ public final class DirectAppends implements ProposalSink {
     data.add(header);
     data.add(batch.duplicate().position(batch.position() + RecordBatch.HEADER_BYTES));
     Command direct =
-        new DirectAppend(append.partition(), end.partition.topicName(), end.place, header.slice());
+        new DirectAppend(
+            append.partition(),
+            end.partition.topicName(),
+            end.place,
+            header.slice(),
+            end.partition.arrival());
     advance(end, RecordBatch.headerAt(header, 0));
     return direct;
   }

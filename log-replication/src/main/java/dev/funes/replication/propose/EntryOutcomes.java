@@ -51,7 +51,8 @@ final class EntryOutcomes {
   /**
    * Converts the conflict of an append without an expected offset to {@link Busy}, so that the
    * producer retries. It means that {@link DirectAppends} predicted the wrong end offset because an
-   * earlier batch was rejected. A large batch is also retried if one of its parts was rejected.
+   * earlier batch was rejected. A large batch is also retried if one of its parts was rejected. A
+   * move looks like an election.
    */
   private static List<Outcome> markRetries(List<Pending> entry, List<Outcome.Applied> outcomes) {
     List<Outcome> results = new ArrayList<>(outcomes);
@@ -62,6 +63,8 @@ final class EntryOutcomes {
               && append.expectedOffset() == Command.Append.ANY_OFFSET;
       if (mispredicted || results.get(i).equals(Command.AppendParts.INCOMPLETE)) {
         results.set(i, new Busy(EntryBatcher.BUSY_RETRY_MILLIS));
+      } else if (results.get(i) instanceof Outcome.Moving) {
+        results.set(i, new Outcome.NotLeader(null, false));
       }
     }
     return results;

@@ -1,5 +1,6 @@
 package dev.funes.replication.remote;
 
+import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionTier;
 import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ObjectInfo;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Deletes the objects of one Raft group that no tier refers to, during one leadership. One thread
@@ -64,10 +66,14 @@ final class OrphanSweep {
    * @param version changes when a segment leaves a tier or an upload fails
    * @param inFlight the keys that this node may yet add to a tier
    * @param tiers reads the applied state
+   * @param moving the partitions whose objects another Raft group may refer to
    * @return the number of deleted objects
    */
   int runIfDue(
-      long version, Supplier<Set<String>> inFlight, Supplier<Collection<PartitionTier>> tiers)
+      long version,
+      Supplier<Set<String>> inFlight,
+      Supplier<Collection<PartitionTier>> tiers,
+      Supplier<Set<PartitionId>> moving)
       throws IOException {
     boolean isIdle = completed && version == sweptVersion && unreferenced.isEmpty();
     if (clock.millis() - sweptMillis
@@ -81,10 +87,20 @@ final class OrphanSweep {
       // be.
       List<ObjectInfo> objects = store.list(TierKeys.group(namespace));
       Set<String> keys = new HashSet<>(inFlight.get());
+      // Twice, because a partition can arrive or leave while the tiers are read.
+      Set<PartitionId> spared = new HashSet<>(moving.get());
       for (PartitionTier tier : tiers.get()) {
         tier.segments().forEach(segment -> keys.add(tier.key(segment)));
       }
-      int deleted = delete(objects, keys);
+      spared.addAll(moving.get());
+      Set<String> prefixes =
+          spared.stream().map(id -> TierKeys.partition(namespace, id)).collect(Collectors.toSet());
+      int deleted =
+          delete(
+              objects.stream()
+                  .filter(each -> !prefixes.contains(TierKeys.partitionOf(each.key())))
+                  .toList(),
+              keys);
       store.discardUnfinished(TierKeys.group(namespace), clock.millis() - UNFINISHED_MILLIS_MAX);
       sweptVersion = version;
       completed = true;

@@ -9,7 +9,9 @@ import dev.funes.store.StoreException;
 import dev.funes.store.StoredFile;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -46,7 +48,14 @@ final class TierAudit {
     // Before the listing, which may lack a later upload.
     var tiers = partitions.stream().map(each -> Map.entry(each, each.log().tier())).toList();
     Map<String, Long> sizes = new HashMap<>();
-    store.list(TierKeys.group(namespace)).forEach(each -> sizes.put(each.key(), each.sizeBytes()));
+    Set<String> prefixes = new HashSet<>(Set.of(TierKeys.group(namespace)));
+    tiers.stream()
+        .flatMap(each -> each.getValue().segments().stream())
+        .filter(RemoteSegment::isInherited)
+        .forEach(segment -> prefixes.add(TierKeys.partitionOf(segment.name())));
+    for (String prefix : prefixes) {
+      store.list(prefix).forEach(each -> sizes.put(each.key(), each.sizeBytes()));
+    }
     boolean isComplete = true;
     for (var each : tiers) {
       for (RemoteSegment segment : each.getValue().segments()) {

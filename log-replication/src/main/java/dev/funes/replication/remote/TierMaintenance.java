@@ -1,7 +1,9 @@
 package dev.funes.replication.remote;
 
+import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.PartitionTier;
+import dev.funes.replication.apply.MoveStates;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.tier.TierRows;
@@ -12,7 +14,9 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class TierMaintenance {
   private static final Logger LOG = LoggerFactory.getLogger(TierMaintenance.class);
 
-  private record Tasks(OrphanSweep sweep, TierAudit audit) {}
+  private record Tasks(OrphanSweep sweep, InheritedSweep inherited, TierAudit audit) {}
 
   private final ObjectStore store;
   private final SegmentUploader uploads;
@@ -71,6 +75,7 @@ final class TierMaintenance {
         current =
             new Tasks(
                 new OrphanSweep(store, ownership, namespace, term, delayMillis, clock),
+                new InheritedSweep(store, delayMillis, clock),
                 new TierAudit(store, namespace, uploads, unreadable));
         tasks.put(group.id(), current);
       }
@@ -79,7 +84,14 @@ final class TierMaintenance {
       // A backup may still copy the segments that the tiers have dropped.
       if (!group.groupState().checkpointer().isHeld()) {
         deletedObjects.add(
-            current.sweep().runIfDue(version(partitions), uploads::inFlight, () -> tiers(group)));
+            current
+                .sweep()
+                .runIfDue(
+                    version(partitions),
+                    uploads::inFlight,
+                    () -> tiers(group),
+                    () -> moving(group)));
+        deletedObjects.add(current.inherited().runIfDue(group));
       }
     } catch (StateClosedException e) {
       LOG.debug("the replica is being replaced or the node is shutting down", e);
@@ -96,6 +108,11 @@ final class TierMaintenance {
    */
   private static Collection<PartitionTier> tiers(DataGroup group) {
     return TierRows.read(group.state().rows()).values();
+  }
+
+  private static Set<PartitionId> moving(DataGroup group) {
+    MoveStates moves = group.moves();
+    return moves.all().keySet().stream().filter(moves::isClosed).collect(Collectors.toSet());
   }
 
   /** Changes when the first segment of a tier changes, and with each upload. */

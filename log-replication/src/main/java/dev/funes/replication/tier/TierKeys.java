@@ -3,6 +3,7 @@ package dev.funes.replication.tier;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.RemoteSegment;
+import java.math.BigInteger;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,10 +20,13 @@ public final class TierKeys {
   public static final String ROOT = "tier/";
 
   private static final Pattern OBJECT =
-      Pattern.compile("(.*/\\d{20}-(\\d{1,18})-[0-9a-f]{8})\\.[a-z]+");
+      Pattern.compile("(.*/(\\d{20})-(\\d{1,18})-[0-9a-f]{8})\\.[a-z]+");
 
-  /** The key of the segment that an object belongs to, and the Raft term of its upload. */
-  public record Upload(String key, long term) {}
+  /**
+   * The key and base offset of the segment that an object belongs to, and the Raft term of its
+   * upload.
+   */
+  public record Upload(String key, long baseOffset, long term) {}
 
   private TierKeys() {}
 
@@ -46,8 +50,17 @@ public final class TierKeys {
     return group(namespace) + id.topicId() + "-" + id.partition() + "/";
   }
 
-  public static String segment(String namespace, PartitionId id, RemoteSegment segment) {
-    return partition(namespace, id) + segment.name();
+  /** A segment's name in a restored Raft group, where the terms of other ones mean nothing. */
+  public static String adoptedName(RemoteSegment segment) {
+    String name = segment.name();
+    return segment.isInherited()
+        ? name.substring(name.lastIndexOf('/') + 1).replaceFirst("-\\d+-", "-0-")
+        : name;
+  }
+
+  /** The prefix that a key shares with the others of its partition and namespace. */
+  public static String partitionOf(String key) {
+    return key.substring(0, key.lastIndexOf('/') + 1);
   }
 
   public static String newName(long baseOffset, long term) {
@@ -59,7 +72,10 @@ public final class TierKeys {
   public static @Nullable Upload parse(String objectKey) {
     Matcher matcher = OBJECT.matcher(objectKey);
     return matcher.matches()
-        ? new Upload(matcher.group(1), Long.parseLong(matcher.group(2)))
+        ? new Upload(
+            matcher.group(1),
+            new BigInteger(matcher.group(2)).longValue(),
+            Long.parseLong(matcher.group(3)))
         : null;
   }
 }

@@ -47,8 +47,20 @@ public final class TierRows {
     rows.delete(StateTable.TIER, NAMESPACE);
   }
 
+  public static boolean hasTier(RowChanges rows, PartitionId id) {
+    return rows.get(StateTable.TIER, key(id)) != null;
+  }
+
   /** Returns the tiers that have segments. */
   public static Map<PartitionId, PartitionTier> read(RowReader rows) {
+    return read(rows, NAMESPACE);
+  }
+
+  public static PartitionTier read(RowReader rows, PartitionId id) {
+    return read(rows, key(id)).getOrDefault(id, PartitionTier.EMPTY);
+  }
+
+  private static Map<PartitionId, PartitionTier> read(RowReader rows, byte[] prefix) {
     Map<PartitionId, PartitionTier> tiers = new TreeMap<>();
     String namespace = namespace(rows);
     if (namespace == null) {
@@ -58,7 +70,7 @@ public final class TierRows {
     Map<PartitionId, List<RemoteSegment>> segments = new HashMap<>();
     rows.scan(
         StateTable.TIER,
-        NAMESPACE,
+        prefix,
         (key, value) -> {
           if (key.length >= PARTITION_BYTES) {
             ByteBuffer in = ByteBuffer.wrap(key);
@@ -85,10 +97,37 @@ public final class TierRows {
   /** Stores the last segment of a tier. */
   public static void addLast(RowChanges rows, PartitionId id, PartitionTier tier) {
     RemoteSegment segment = tier.segments().getLast();
+    rows.put(StateTable.TIER, key(id, segment.baseOffset()), encode(segment));
+    putStart(rows, id, tier);
+  }
+
+  /** Returns the value of one of a tier's rows as another Raft group stores it after a move. */
+  public static byte[] inherited(PartitionTier tier, byte[] key, byte[] value) {
+    if (key.length == PARTITION_BYTES) {
+      return value;
+    }
+    RemoteSegment segment = TierCommandCodec.readSegment(ByteBuffer.wrap(value));
+    return encode(segment.withName(tier.key(segment)));
+  }
+
+  /** For a restore, which copies all objects into the Raft group's own namespace. */
+  public static void adoptInherited(RowReader rows, RowChanges changes) {
+    read(rows)
+        .forEach(
+            (id, tier) ->
+                tier.segments().stream()
+                    .filter(RemoteSegment::isInherited)
+                    .map(segment -> segment.withName(TierKeys.adoptedName(segment)))
+                    .forEach(
+                        segment ->
+                            changes.put(
+                                StateTable.TIER, key(id, segment.baseOffset()), encode(segment))));
+  }
+
+  private static byte[] encode(RemoteSegment segment) {
     ByteBuffer value = ByteBuffer.allocate(TierCommandCodec.sizeBytes(segment));
     TierCommandCodec.putSegment(value, segment);
-    rows.put(StateTable.TIER, key(id, segment.baseOffset()), value.array());
-    putStart(rows, id, tier);
+    return value.array();
   }
 
   /** Deletes what precedes a tier, or everything if it is empty. */
