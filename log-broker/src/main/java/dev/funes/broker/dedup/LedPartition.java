@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The replica of a partition on this node, as deduplication uses it. Thread-safe. */
 interface LedPartition {
-  /** The Raft term in which this node leads and has applied all earlier terms; otherwise -1. */
+  /**
+   * The Raft term in which this node leads and has applied all earlier terms; otherwise, and during
+   * a move, -1.
+   */
   long term();
 
   /** Null until the replica of a new topic is created, and after it is deleted. */
@@ -31,7 +34,7 @@ interface LedPartition {
     @Override
     public long term() {
       DataGroup group = group();
-      return group == null ? -1 : group.readyTerm();
+      return group == null || group.moves().isClosed(id) ? -1 : group.readyTerm();
     }
 
     @Override

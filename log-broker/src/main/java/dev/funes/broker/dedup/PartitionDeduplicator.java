@@ -14,6 +14,7 @@ import dev.funes.state.ProducerState;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,7 @@ final class PartitionDeduplicator {
   // Only the current turn uses these.
   private final RecentIds ids;
   private long term = NO_TERM;
+  private @Nullable PartitionLog loadedLog;
   private long loadedOffset;
   private long termStartOffset;
 
@@ -103,8 +105,10 @@ final class PartitionDeduplicator {
     if (current == NO_TERM) {
       return failed(BrokerErrors.unavailable("this node is not the leader, or is not ready yet"));
     }
-    if (current != term) {
+    // A partition that has moved has another log, in a Raft group whose term may be the same.
+    if (current != term || !Objects.equals(log, loadedLog)) {
       forget();
+      loadedLog = log;
       termStartOffset = log == null ? 0 : log.endOffset();
       loadedOffset = log == null ? 0 : StoredIds.firstRecent(log, now);
       term = current;

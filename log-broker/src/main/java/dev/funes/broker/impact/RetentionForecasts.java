@@ -1,6 +1,7 @@
 package dev.funes.broker.impact;
 
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.PartitionId;
@@ -11,6 +12,7 @@ import dev.funes.proto.v1.ForecastRetentionRequest;
 import dev.funes.proto.v1.ForecastRetentionRequest.Query;
 import dev.funes.proto.v1.ForecastRetentionResponse;
 import dev.funes.proto.v1.TopicSettings;
+import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.RetentionFloor;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -103,13 +105,20 @@ record RetentionForecasts(Routing routing, RetentionFloor floor, InstantSource c
         .thenApply(
             _ ->
                 ForecastRetentionResponse.newBuilder()
-                    .addAllStartOffsets(request.getQueriesList().stream().map(this::start).toList())
+                    .addAllStartOffsets(
+                        request.getQueriesList().stream()
+                            .map(query -> start(group, query))
+                            .toList())
                     .build());
   }
 
-  private long start(Query query) {
+  private long start(RaftGroupId synced, Query query) {
     PartitionId partition = new PartitionId(query.getTopicId(), query.getPartition());
-    PartitionLog log = routing.replica().log(partition);
+    DataGroup group = routing.replica().dataGroup(synced);
+    PartitionLog log = group == null ? null : group.log(partition);
+    if (group != null && group.moves().isClosed(partition)) {
+      throw new BrokerException(BrokerErrors.PARTITION_MOVING);
+    }
     if (log == null) {
       return 0;
     }

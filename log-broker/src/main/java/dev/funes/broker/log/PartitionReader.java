@@ -176,8 +176,8 @@ final class PartitionReader {
     }
     IsolatedLog open = openLog();
     if (open == null) {
-      // Either the log does not exist yet and its creation will wake the reader, or its Raft group
-      // has moved.
+      // Either the log is not here yet and its creation or arrival will wake the reader, or it is
+      // on other nodes.
       return isHere() ? null : continueElsewhere(MOVED);
     }
     try {
@@ -195,9 +195,12 @@ final class PartitionReader {
         }
         return null; // If the log is closed, its replacement wakes the reader.
       }
-      return isHere()
-          ? fail(BrokerErrors.unknownTopic(range.topic())) // Deleted during the read.
-          : continueElsewhere(MOVED);
+      if (TopicResolver.isDeleted(replica.view(), id.topicId())) {
+        return fail(BrokerErrors.unknownTopic(range.topic()));
+      }
+      // A local replica wakes the reader when the partition has moved, or its topic is known to be
+      // deleted.
+      return isHere() ? null : continueElsewhere(MOVED);
     } catch (UncheckedIOException | InvalidBatchException e) {
       new LogScrub(open.log()).expireCheckMarks(); // The next read verifies the batches.
       replica.scrubber().suspect(id, open.log(), offset);
@@ -318,7 +321,7 @@ final class PartitionReader {
   }
 
   private @Nullable IsolatedLog openLog() {
-    if (isolated != null && isolated.log().isClosed() && !isolated.log().equals(replica.log(id))) {
+    if (isolated != null && !isolated.log().equals(replica.log(id))) {
       release();
     }
     if (isolated == null) {

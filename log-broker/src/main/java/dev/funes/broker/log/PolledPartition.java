@@ -37,6 +37,7 @@ final class PolledPartition {
   private final Runnable wake;
   private @Nullable PartitionReader reader;
   private @Nullable DataGroup group;
+  private @Nullable PartitionId partition;
 
   /** Set when the partition cannot be read. */
   private @Nullable FetchResult problem;
@@ -72,16 +73,21 @@ final class PolledPartition {
     }
     PartitionId id = topic.partition(range.partition());
     DataGroup found = replica.dataGroup(replica.placement().raftGroupOf(id));
-    if (found == null || !serves(found)) {
+    // After a barrier on another Raft group, this replica could still be behind.
+    if (found == null || !serves(found, id) || (group != null && !group.equals(found))) {
       return fail(NOT_LEADER);
     }
     group = found;
+    partition = id;
     reader = new PartitionReader(replica, range, id, poll.isolation(), wake, _ -> null);
     PartitionLog log = found.log(id); // Null until the first append.
     if (log == null
         ? range.offset() == 0
         : range.offset() >= log.logStartOffset() && range.offset() <= log.endOffset()) {
       return null;
+    }
+    if (!serves(found, id)) {
+      return fail(NOT_LEADER); // The log may have moved away meanwhile.
     }
     problem = reader.outOfRange();
     return found.id();
@@ -223,14 +229,17 @@ final class PolledPartition {
   }
 
   private @Nullable PartitionReader readable() {
-    if (problem == null && (group == null || !serves(group))) {
+    if (problem == null && (group == null || partition == null || !serves(group, partition))) {
       var _ = fail(NOT_LEADER);
     }
     return problem == null ? reader : null;
   }
 
   /** An isolated follower loses its leader, and must then send its clients elsewhere. */
-  private boolean serves(DataGroup local) {
+  private boolean serves(DataGroup local, PartitionId id) {
+    if (local.moves().isClosed(id) || !replica.placement().raftGroupOf(id).equals(local.id())) {
+      return false;
+    }
     if (local.leads() || !poll.fromFollower()) {
       return local.leads();
     }

@@ -6,6 +6,7 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.OffsetResult.Failed;
 import dev.funes.broker.OffsetResult.Found;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
@@ -33,28 +34,34 @@ final class LocalOffsets {
     this.replica = replica;
   }
 
-  /** Never fails: the other queries of a request still need their results. */
-  CompletableFuture<OffsetResult> lookUp(OffsetQuery query) {
-    return lookUp(query, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STORE_WAIT_MILLIS));
+  /**
+   * Never fails: the other queries of a request still need their results.
+   *
+   * @param synced the Raft group whose read barrier the caller has passed
+   */
+  CompletableFuture<OffsetResult> lookUp(OffsetQuery query, RaftGroupId synced) {
+    return lookUp(
+        query, synced, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STORE_WAIT_MILLIS));
   }
 
   /** Repeats the lookup whenever a download from the object store has ended. */
-  private CompletableFuture<OffsetResult> lookUp(OffsetQuery query, long deadlineNanos) {
+  private CompletableFuture<OffsetResult> lookUp(
+      OffsetQuery query, RaftGroupId synced, long deadlineNanos) {
     long leftNanos = deadlineNanos - System.nanoTime();
     try {
-      return CompletableFuture.completedFuture(attempt(query, leftNanos > 0));
+      return CompletableFuture.completedFuture(attempt(query, synced, leftNanos > 0));
     } catch (NotCachedException e) {
       return e.ready()
           .thenApply(_ -> true)
           .completeOnTimeout(false, leftNanos, TimeUnit.NANOSECONDS)
-          .thenComposeAsync(_ -> lookUp(query, deadlineNanos), executor)
+          .thenComposeAsync(_ -> lookUp(query, synced, deadlineNanos), executor)
           .exceptionally(failure -> new Failed(BrokerErrors.from(failure)));
     }
   }
 
-  private OffsetResult attempt(OffsetQuery query, boolean mayWait) {
+  private OffsetResult attempt(OffsetQuery query, RaftGroupId synced, boolean mayWait) {
     try {
-      return inPartition(query, mayWait);
+      return inPartition(query, synced, mayWait);
     } catch (NotCachedException e) {
       throw e;
     } catch (IllegalStateException | UncheckedIOException e) { // Closed meanwhile, or not readable.
@@ -66,7 +73,7 @@ final class LocalOffsets {
     }
   }
 
-  private OffsetResult inPartition(OffsetQuery query, boolean mayWait) {
+  private OffsetResult inPartition(OffsetQuery query, RaftGroupId synced, boolean mayWait) {
     Topic topic = replica.view().topic(query.topic());
     if (topic == null || !topic.hasPartition(query.partition())) {
       return new Failed(BrokerErrors.unknownTopic(query.topic()));
@@ -77,7 +84,13 @@ final class LocalOffsets {
       return new Failed(
           BrokerErrors.unavailable("this node no longer has a replica of the partition"));
     }
+    // In this order, because a partition is closed before its log is dropped, and opened after it
+    // arrives.
+    boolean wasClosed = group.moves().isClosed(id);
     PartitionLog log = group.log(id);
+    if (wasClosed || group.moves().isClosed(id) || !group.id().equals(synced)) {
+      return new Failed(BrokerErrors.PARTITION_MOVING);
+    }
     if (log == null) { // Nothing was ever written.
       return query.position() instanceof OffsetQuery.Unread
           ? new Found(0, OptionalLong.empty(), OptionalLong.of(0))

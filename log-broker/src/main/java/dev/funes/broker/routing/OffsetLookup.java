@@ -104,7 +104,7 @@ public final class OffsetLookup {
                         .map(
                             index ->
                                 local
-                                    .lookUp(queries.get(index))
+                                    .lookUp(queries.get(index), group)
                                     .thenAccept(result -> found[index] = result))
                         .toList()))
         .exceptionally(

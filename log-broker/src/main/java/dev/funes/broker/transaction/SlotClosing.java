@@ -8,6 +8,7 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
 import dev.funes.replication.command.Command;
@@ -68,14 +69,17 @@ final class SlotClosing {
     ClusterView view = replica.view();
     return participants.stream()
             .anyMatch(each -> each instanceof Participant.Partition(var id) && view.isNewer(id))
-        ? barriers
-            .view()
-            .thenCompose(current -> send(current.placement(), end, participants, wanted))
-        : send(view.placement(), end, participants, wanted);
+        ? barriers.view().thenCompose(_ -> send(end, participants, wanted, FIRST_RETRY_MILLIS))
+        : send(end, participants, wanted, FIRST_RETRY_MILLIS);
   }
 
+  /** Each retry looks the Raft groups up again, because a partition may have moved. */
   private CompletableFuture<Void> send(
-      Placement now, TransactionEnd end, List<Participant> participants, BooleanSupplier wanted) {
+      TransactionEnd end,
+      List<Participant> participants,
+      BooleanSupplier wanted,
+      long retryMillis) {
+    Placement now = replica.placement();
     List<CompletableFuture<?>> sent = new ArrayList<>();
     participants.stream()
         .collect(Collectors.groupingBy(participant -> participant.raftGroup(now)))
@@ -85,7 +89,7 @@ final class SlotClosing {
                 List<Participant> some =
                     all.subList(from, Math.min(all.size(), from + REQUEST_PARTICIPANTS_MAX));
                 CompletableFuture<Void> done = new CompletableFuture<>();
-                attempt(end, new Recipients(raftGroup, some), wanted, FIRST_RETRY_MILLIS, done);
+                attempt(end, new Recipients(raftGroup, some), wanted, retryMillis, done);
                 sent.add(done);
               }
             });
@@ -147,7 +151,12 @@ final class SlotClosing {
                         BrokerErrors.from(failure).message());
                     long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
                     CompletableFuture.delayedExecutor(retryMillis, TimeUnit.MILLISECONDS, executor)
-                        .execute(() -> attempt(end, to, wanted, next, done));
+                        .execute(
+                            () -> {
+                              var _ =
+                                  send(end, to.participants, wanted, next)
+                                      .whenComplete(Futures.into(done));
+                            });
                   }
                 });
   }
