@@ -133,6 +133,7 @@ final class CreditPump {
     if (stopped || suspensions > 0) {
       return;
     }
+    sources.removeIf(source -> source.link.isRetired() && source.call == null);
     List<Source> idle = new ArrayList<>();
     for (Source source : sources) {
       if (source.call == null && !source.blocked) {

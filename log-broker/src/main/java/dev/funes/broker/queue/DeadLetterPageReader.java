@@ -33,15 +33,16 @@ final class DeadLetterPageReader {
   }
 
   CompletableFuture<ListDeadLettersResponse> read(QueuePosition from) {
-    ReadDeadLettersRequest request =
+    ReadDeadLettersRequest.Builder request =
         ReadDeadLettersRequest.newBuilder()
-            .setParts(layout.partsOf(from.getPartition()))
             .setFrom(from)
             .setRecordsMax(recordsLeft)
-            .setBytesMax(bytesLeft)
-            .build();
+            .setBytesMax(bytesLeft);
     return retry
-        .idempotent(() -> leaders.deadLetters(request))
+        .idempotent(
+            () ->
+                leaders.deadLetters(
+                    request.setParts(layout.current().partsOf(from.getPartition())).build()))
         .thenComposeAsync(response -> add(from.getPartition(), response), retry.executor());
   }
 

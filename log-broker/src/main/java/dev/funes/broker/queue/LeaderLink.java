@@ -15,7 +15,6 @@ import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -36,24 +35,47 @@ final class LeaderLink {
   private final QueuePeerApi leaders;
   private final Executor executor;
 
-  /** The greatest lease id that has arrived from each partition. */
-  private final Map<Integer, Long> received = new HashMap<>();
+  /** The greatest lease id that has arrived from each partition. The session's links share it. */
+  private final Map<Integer, Long> received;
+
+  /** Completes when the links from before a move have no call in flight that may lease. */
+  private final CompletableFuture<?> predecessors;
+
+  private CompletableFuture<?> lastLease = CompletableFuture.completedFuture(null);
+  private boolean retired;
 
   private long epoch;
   private boolean attached;
   private @Nullable CompletableFuture<Void> attaching;
 
-  LeaderLink(SessionHolder holder, QueueParts parts, QueuePeerApi leaders, Executor executor) {
+  LeaderLink(
+      SessionHolder holder,
+      QueueParts parts,
+      QueuePeerApi leaders,
+      Executor executor,
+      Map<Integer, Long> received,
+      CompletableFuture<?> predecessors) {
     this.holder = holder;
     this.parts = parts;
     this.leaders = leaders;
     this.executor = executor;
     this.epoch = (long) holder.open().getAttempt() << Integer.SIZE;
-    received.putAll(holder.open().getReceivedMap());
+    this.received = received;
+    this.predecessors = predecessors;
   }
 
   boolean isAttached() {
     return attached;
+  }
+
+  boolean isRetired() {
+    return retired;
+  }
+
+  /** Ends leasing after a move. The result completes when the last leases have arrived. */
+  CompletableFuture<?> retire() {
+    retired = true;
+    return lastLease;
   }
 
   /** Attaches if necessary. No call that may lease must be in flight. */
@@ -62,7 +84,11 @@ final class LeaderLink {
       return CompletableFuture.completedFuture(null);
     }
     if (attaching == null || attaching.isDone()) {
-      attaching = send(next(Kind.ATTACH).putAllReceived(received)).thenRun(() -> attached = true);
+      CompletableFuture<Void> sent =
+          predecessors.isDone()
+              ? detach()
+              : predecessors.thenComposeAsync(_ -> retired ? moved() : detach(), executor);
+      attaching = sent.thenRun(() -> attached = true);
     }
     return attaching;
   }
@@ -83,18 +109,28 @@ final class LeaderLink {
 
   /** Makes a call that may lease. The link must be attached. */
   CompletableFuture<LeaseRecordsResponse> lease(LeaseRecordsRequest.Builder request) {
-    return handled(leaders.lease(ofHolder(request)), epoch)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure != null) {
-                attached = false;
-                return;
-              }
-              for (Delivery delivery : response.getDeliveriesList()) {
-                Receipt receipt = delivery.getReceipt();
-                received.merge(receipt.getPartition(), receipt.getLeaseId(), Math::max);
-              }
-            });
+    if (retired) {
+      return moved();
+    }
+    var leasing =
+        handled(leaders.lease(ofHolder(request)), epoch)
+            .whenComplete(
+                (response, failure) -> {
+                  if (failure != null) {
+                    attached = false;
+                    return;
+                  }
+                  for (Delivery delivery : response.getDeliveriesList()) {
+                    Receipt receipt = delivery.getReceipt();
+                    received.merge(receipt.getPartition(), receipt.getLeaseId(), Math::max);
+                  }
+                });
+    lastLease = Futures.ended(leasing);
+    return leasing;
+  }
+
+  private static <T> CompletableFuture<T> moved() {
+    return CompletableFuture.failedFuture(new BrokerException(BrokerErrors.PARTITION_MOVING));
   }
 
   /** Makes a call that leases nothing. Cancelling the result ends the wait. */

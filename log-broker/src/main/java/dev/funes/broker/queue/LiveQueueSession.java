@@ -19,8 +19,11 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.ReceiveRequest;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -46,6 +49,9 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
   /** By Raft group. That of partition 0 comes first, and decides on exclusive use. */
   private final SequencedMap<Integer, LeaderLink> links = new LinkedHashMap<>();
 
+  private final Map<Integer, Long> received;
+  private CompletableFuture<?> retiredLinks = CompletableFuture.completedFuture(null);
+  private boolean started;
   private volatile QueueLayout layout;
   private boolean subscribed;
   private boolean reportsFailure;
@@ -57,6 +63,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
   LiveQueueSession(
       Shared shared, QueueLayout layout, OpenConsumer open, QueueSink sink, FetchBudget budget) {
     this.open = open;
+    this.received = new HashMap<>(open.getReceivedMap());
     this.openedMillis = shared.clock().millis();
     this.layout = layout;
     this.sink = sink;
@@ -77,8 +84,14 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
     return serially(
             () -> {
               subscribed = subscribe;
-              LeaderLink first = link(layout.partsOf(0));
-              return retry.idempotent(() -> whileOpen(first::attach));
+              var _ = link(layout.partsOf(0));
+              return retry.idempotent(
+                  () ->
+                      whileOpen(
+                          () -> {
+                            adopt(layout);
+                            return link(layout.partsOf(0)).attach();
+                          }));
             })
         .handleAsync(
             (_, failure) -> {
@@ -90,6 +103,7 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
                 throw new BrokerException(error);
               }
               reportsFailure = true;
+              started = true;
               linkAll();
               return this;
             },
@@ -101,18 +115,38 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
     var _ = ended.thenRun(action);
   }
 
-  /** Adopts changed settings and added partitions. */
+  /** Adopts changed settings, and added or moved partitions. */
   void update(QueueLayout current) {
     executor.execute(
         () -> {
           boolean grown = current.partitionCount() > layout.partitionCount();
           if (grown || current.partitionCount() == layout.partitionCount()) {
-            layout = current;
+            adopt(current);
           }
           if (grown && reportsFailure) {
             linkAll();
           }
         });
+  }
+
+  /** After a move, the holder registers with all leaders again, as after an election. */
+  private void adopt(QueueLayout given) {
+    long linkedEpoch = layout.moveEpoch();
+    layout = given.current();
+    if (layout.moveEpoch() > linkedEpoch) {
+      retireLinks();
+      links.clear();
+      var _ = link(layout.partsOf(0));
+      if (started) {
+        linkAll();
+      }
+    }
+  }
+
+  private void retireLinks() {
+    List<CompletableFuture<?>> leasing = new ArrayList<>(List.of(retiredLinks));
+    links.values().forEach(link -> leasing.add(link.retire()));
+    retiredLinks = Futures.allEnded(leasing);
   }
 
   /** Passes each link and its renewal to the collector, on the session's executor. */
@@ -267,13 +301,27 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
       return CompletableFuture.completedFuture(null);
     }
     pump.stop();
+    retireLinks();
     return onEveryLink(link -> serially(() -> lastCall.apply(link)));
   }
 
   /** Never fails: on an unreachable leader, the holder times out. */
   private CompletableFuture<Void> onEveryLink(Function<LeaderLink, CompletableFuture<Void>> call) {
+    QueueLayout linked = layout;
+    Retry untilMoved = retry.until(linked::isOutdated);
     return Futures.allEnded(
-        links.values().stream().map(link -> retry.idempotent(() -> call.apply(link))).toList());
+            links.values().stream()
+                .map(link -> untilMoved.idempotent(() -> call.apply(link)))
+                .toList())
+        .thenCompose(
+            _ ->
+                linked.isOutdated()
+                    ? serially(
+                        () -> {
+                          adopt(layout);
+                          return onEveryLink(call);
+                        })
+                    : CompletableFuture.completedFuture(null));
   }
 
   private CompletableFuture<LeaseRecordsResponse> leaseOnce(LeaseRecordsRequest request) {
@@ -286,11 +334,18 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
     pump.pump();
   }
 
+  /** Throws a {@link BrokerException} if a partition has moved since the parts were chosen. */
   private LeaderLink link(QueueParts parts) {
+    if (parts.getMoveEpoch() > layout.moveEpoch()) {
+      adopt(layout);
+    }
+    if (parts.getMoveEpoch() != layout.moveEpoch()) {
+      throw new BrokerException(BrokerErrors.PARTITION_MOVING);
+    }
     return links.computeIfAbsent(
         parts.getRaftGroup(),
         _ -> {
-          LeaderLink link = new LeaderLink(this, parts, leaders, executor);
+          LeaderLink link = new LeaderLink(this, parts, leaders, executor, received, retiredLinks);
           pump.add(link);
           return link;
         });

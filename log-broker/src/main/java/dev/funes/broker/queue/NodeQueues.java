@@ -20,9 +20,11 @@ import dev.funes.proto.v1.QueueRecordState;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +80,17 @@ public final class NodeQueues implements AutoCloseable {
   public void start(Scheduler timer) {
     timer.every("abandon stale calls", LEADER_CHECK_MILLIS, routing.router()::abandonStaleCalls);
     timer.every("update queue sessions", LEADER_CHECK_MILLIS, this::updateSessions);
+    AtomicReference<Map<Long, Long>> epochs = new AtomicReference<>(Map.of());
+    routing
+        .replica()
+        .metadata()
+        .addListener(
+            view -> {
+              Map<Long, Long> now = view.placement().moves().epochs();
+              if (!epochs.getAndSet(now).equals(now)) {
+                var _ = timer.execute("update queue sessions", this::updateSessions);
+              }
+            });
     timer.every("renew queue sessions", NodeQueueSessions.RENEW_MILLIS, sessions::renew);
   }
 
@@ -90,25 +103,28 @@ public final class NodeQueues implements AutoCloseable {
   public CompletableFuture<List<DescribeQueueResponse>> describe(List<Queue> queues) {
     ClusterView view = routing.replica().view();
     return descriptions.describe(
-        queues.stream()
-            .map(queue -> QueueLayout.of(queue, view))
-            .filter(Objects::nonNull)
-            .toList());
+        queues.stream().map(queue -> layout(queue, view)).filter(Objects::nonNull).toList());
   }
 
   /** Asks the partition's leader for the state of a record. It checks no permissions. */
   public CompletableFuture<QueueRecordState> inspect(Queue queue, QueuePosition position) {
-    QueueLayout layout = QueueLayout.of(queue, routing.replica().view());
+    QueueLayout layout = layout(queue, routing.replica().view());
     if (layout == null) {
       return CompletableFuture.failedFuture(
           new BrokerException(BrokerErrors.unknownQueue(queue.getName())));
     }
-    InspectRecordRequest request =
-        InspectRecordRequest.newBuilder()
-            .setParts(layout.partsOf(position.getPartition()))
-            .setPosition(position)
-            .build();
-    return retry.idempotent(() -> leaders.inspect(request));
+    return retry.idempotent(
+        () ->
+            leaders.inspect(
+                InspectRecordRequest.newBuilder()
+                    .setParts(layout.current().partsOf(position.getPartition()))
+                    .setPosition(position)
+                    .build()));
+  }
+
+  /** Returns null if the view lacks the queue's topic. */
+  @Nullable QueueLayout layout(Queue queue, ClusterView view) {
+    return QueueLayout.of(queue, view, routing.replica()::placement);
   }
 
   /** The topic that a queue reads, as far as this node knows; null if there is no such queue. */
@@ -127,7 +143,7 @@ public final class NodeQueues implements AutoCloseable {
     pool.close();
   }
 
-  /** Applies changed settings, added partitions and deletions. */
+  /** Applies changed settings, added and moved partitions, and deletions. */
   private void updateSessions() {
     ClusterView view = routing.replica().view();
     for (LiveQueueSession session : sessions.all()) {
@@ -137,9 +153,10 @@ public final class NodeQueues implements AutoCloseable {
         session.fail(BrokerErrors.unknownQueue(opened.getName()));
         continue;
       }
-      QueueLayout layout = QueueLayout.of(current, view);
+      QueueLayout layout = layout(current, view);
       if (layout != null
           && (!current.equals(opened)
+              || session.layout().isOutdated()
               || layout.partitionCount() > session.layout().partitionCount())) {
         session.update(layout);
       }

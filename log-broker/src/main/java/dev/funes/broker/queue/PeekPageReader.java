@@ -27,15 +27,16 @@ final class PeekPageReader {
   }
 
   CompletableFuture<PeekQueueResponse> read(QueuePosition from) {
-    PeekPartitionRequest request =
+    PeekPartitionRequest.Builder request =
         PeekPartitionRequest.newBuilder()
-            .setParts(layout.partsOf(from.getPartition()))
             .setFrom(from)
             .setRecordsMax(recordsMax - page.getRecordsCount())
-            .setBytesMax(bytesLeft)
-            .build();
+            .setBytesMax(bytesLeft);
     return node.retry
-        .idempotent(() -> node.leaders.peek(request))
+        .idempotent(
+            () ->
+                node.leaders.peek(
+                    request.setParts(layout.current().partsOf(from.getPartition())).build()))
         .thenComposeAsync(part -> add(from.getPartition(), part), node.retry.executor());
   }
 

@@ -24,6 +24,7 @@ import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -44,21 +45,7 @@ final class QueueChanges {
   }
 
   CompletableFuture<RedriveResponse> redrive(QueueLayout layout, RedriveRequest request) {
-    Map<QueueParts, List<QueuePosition>> positions =
-        layout.split(request.getPositionsList(), QueuePosition::getPartition);
-    List<RedrivePartsRequest> calls =
-        (positions.isEmpty() ? layout.parts() : positions.keySet())
-            .stream()
-                .map(
-                    parts ->
-                        RedrivePartsRequest.newBuilder()
-                            .setParts(parts)
-                            .addAllPositions(positions.getOrDefault(parts, List.of()))
-                            .setDiscard(request.getDiscard())
-                            .setDiscardReason(request.getDiscardReason())
-                            .build())
-                .toList();
-    return changeAll(retry, calls, leaders::redrive)
+    return changeAll(retry, layout, current -> redrives(current, request), leaders::redrive)
         .thenApply(
             responses ->
                 RedriveResponse.newBuilder()
@@ -67,10 +54,27 @@ final class QueueChanges {
                     .build());
   }
 
+  private static List<RedrivePartsRequest> redrives(QueueLayout layout, RedriveRequest request) {
+    Map<QueueParts, List<QueuePosition>> positions =
+        layout.split(request.getPositionsList(), QueuePosition::getPartition);
+    return (positions.isEmpty() ? layout.parts() : positions.keySet())
+        .stream()
+            .map(
+                parts ->
+                    RedrivePartsRequest.newBuilder()
+                        .setParts(parts)
+                        .addAllPositions(positions.getOrDefault(parts, List.of()))
+                        .setDiscard(request.getDiscard())
+                        .setDiscardReason(request.getDiscardReason())
+                        .build())
+            .toList();
+  }
+
   CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout, PurgeQueueRequest request) {
     return changeAll(
             retry,
-            layout.parts(),
+            layout,
+            QueueLayout::parts,
             parts ->
                 leaders.purge(
                     PurgePartsRequest.newBuilder()
@@ -94,15 +98,17 @@ final class QueueChanges {
             targets ->
                 changeAll(
                     retry,
-                    layout.split(targets, QueuePosition::getPartition).entrySet().stream()
-                        .map(
-                            each ->
-                                RewindPartsRequest.newBuilder()
-                                    .setParts(each.getKey())
-                                    .addAllPositions(each.getValue())
-                                    .setSkip(request.getSkip())
-                                    .build())
-                        .toList(),
+                    layout,
+                    current ->
+                        current.split(targets, QueuePosition::getPartition).entrySet().stream()
+                            .map(
+                                each ->
+                                    RewindPartsRequest.newBuilder()
+                                        .setParts(each.getKey())
+                                        .addAllPositions(each.getValue())
+                                        .setSkip(request.getSkip())
+                                        .build())
+                            .toList(),
                     leaders::rewind))
         .thenApply(
             responses ->
@@ -110,18 +116,20 @@ final class QueueChanges {
                     .addAllPositions(
                         responses.stream()
                             .flatMap(response -> response.getPositionsList().stream())
+                            .distinct()
                             .sorted(Comparator.comparingInt(QueuePosition::getPartition))
                             .toList())
                     .build());
   }
 
   CompletableFuture<Void> report(QueueLayout layout, ForwardingReport report) {
-    var request =
-        ReportForwardingRequest.newBuilder()
-            .setParts(layout.partsOf(report.getPartition()))
-            .setReport(report)
-            .build();
-    return retry.nonIdempotent(() -> leaders.report(request)).thenAccept(_ -> {});
+    var request = ReportForwardingRequest.newBuilder().setReport(report);
+    return retry
+        .nonIdempotent(
+            () ->
+                leaders.report(
+                    request.setParts(layout.current().partsOf(report.getPartition())).build()))
+        .thenAccept(_ -> {});
   }
 
   private static List<OffsetQuery> queries(QueueLayout layout, RewindQueueRequest request) {
@@ -151,16 +159,40 @@ final class QueueChanges {
         .toList();
   }
 
-  /** Runs one change on each of several leaders. If only some succeed, the outcome is unknown. */
+  /**
+   * Runs one change on each of several leaders. If only some succeed, the outcome is unknown. If a
+   * partition moves meanwhile, all leaders get the change again, and both of their responses count.
+   */
   static <Q, R> CompletableFuture<List<R>> changeAll(
-      Retry retry, List<Q> requests, Function<Q, CompletableFuture<R>> change) {
-    List<CompletableFuture<R>> calls =
-        requests.stream().map(request -> retry.nonIdempotent(() -> change.apply(request))).toList();
+      Retry retry,
+      QueueLayout layout,
+      Function<QueueLayout, List<Q>> requests,
+      Function<Q, CompletableFuture<R>> change) {
+    return changeAll(retry, layout, requests, change, List.of());
+  }
+
+  private static <Q, R> CompletableFuture<List<R>> changeAll(
+      Retry retry,
+      QueueLayout layout,
+      Function<QueueLayout, List<Q>> requests,
+      Function<Q, CompletableFuture<R>> change,
+      List<CompletableFuture<R>> earlier) {
+    List<CompletableFuture<R>> calls = new ArrayList<>(earlier);
+    Retry untilMoved = retry.until(layout::isOutdated);
+    requests
+        .apply(layout)
+        .forEach(request -> calls.add(untilMoved.nonIdempotent(() -> change.apply(request))));
     return Futures.results(calls)
         .exceptionallyCompose(
             failure -> {
+              List<CompletableFuture<R>> made =
+                  calls.stream().filter(call -> !wasRejected(call)).toList();
+              if (layout.isOutdated()
+                  && made.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
+                return changeAll(retry, layout.current(), requests, change, made);
+              }
               BrokerError error = BrokerErrors.from(failure);
-              boolean partly = !calls.stream().allMatch(QueueChanges::wasRejected);
+              boolean partly = !made.isEmpty();
               return CompletableFuture.failedFuture(
                   new BrokerException(
                       partly && error.code() != ErrorCode.UNKNOWN_OUTCOME

@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ final class QueueDescriptions {
     Map<QueueParts, Parts> reports = new ConcurrentHashMap<>();
     Map<Integer, BrokerError> errors = new ConcurrentHashMap<>();
     List<CompletableFuture<?>> calls = new ArrayList<>();
+    BooleanSupplier moved = () -> queues.stream().anyMatch(QueueLayout::isOutdated);
     queues.stream()
         .flatMap(queue -> queue.parts().stream())
         .collect(Collectors.groupingBy(QueueParts::getRaftGroup))
@@ -60,6 +62,7 @@ final class QueueDescriptions {
               calls.add(
                   retry
                       .withMillisMax(RETRY_MILLIS_MAX)
+                      .until(moved)
                       .idempotent(() -> leaders.describe(request))
                       .whenComplete(
                           (response, failure) -> {
@@ -73,7 +76,12 @@ final class QueueDescriptions {
                           }));
             });
     return Futures.allEnded(calls)
-        .thenApply(_ -> queues.stream().map(queue -> merge(queue, reports, errors)).toList());
+        .thenCompose(
+            _ ->
+                !errors.isEmpty() && moved.getAsBoolean()
+                    ? describe(queues.stream().map(QueueLayout::current).toList())
+                    : CompletableFuture.completedFuture(
+                        queues.stream().map(queue -> merge(queue, reports, errors)).toList()));
   }
 
   CompletableFuture<QueueBacklog> backlog(QueueLayout layout, int partition) {

@@ -12,17 +12,39 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The Raft groups that store the partitions of a queue. */
-record QueueLayout(Queue queue, int partitionCount, Placement placement) {
+/**
+ * The Raft groups that store the partitions of a queue.
+ *
+ * @param latest gives this node's newest placement
+ */
+record QueueLayout(
+    Queue queue, int partitionCount, Placement placement, Supplier<Placement> latest) {
   /** Returns null if the view lacks the queue's topic. */
-  static @Nullable QueueLayout of(Queue queue, ClusterView view) {
+  static @Nullable QueueLayout of(Queue queue, ClusterView view, Supplier<Placement> latest) {
     Topic topic = view.topic(queue.getTopicId());
-    return topic == null ? null : new QueueLayout(queue, topic.partitionCount(), view.placement());
+    return topic == null
+        ? null
+        : new QueueLayout(queue, topic.partitionCount(), view.placement(), latest);
+  }
+
+  long moveEpoch() {
+    return placement.moves().epoch(queue.getTopicId());
+  }
+
+  /** True if a partition has moved since. The leaders reject the calls of such a layout. */
+  boolean isOutdated() {
+    return latest.get().moves().epoch(queue.getTopicId()) > moveEpoch();
+  }
+
+  /** This layout after the moves that this node knows of. */
+  QueueLayout current() {
+    return isOutdated() ? new QueueLayout(queue, partitionCount, latest.get(), latest) : this;
   }
 
   QueueParts partsOf(int partition) {
@@ -30,6 +52,7 @@ record QueueLayout(Queue queue, int partitionCount, Placement placement) {
         .setQueue(queue.getName())
         .setQueueId(queue.getQueueId())
         .setRaftGroup(raftGroup(partition))
+        .setMoveEpoch(moveEpoch())
         .build();
   }
 

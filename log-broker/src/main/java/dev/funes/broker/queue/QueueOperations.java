@@ -111,7 +111,7 @@ final class QueueOperations implements QueueApi {
                               request.getTopic().isEmpty()
                                   || queue.getTopic().equals(request.getTopic()))
                       .filter(queue -> !queue.getInternal() && rules.isVisible(queue))
-                      .map(queue -> QueueLayout.of(queue, view))
+                      .map(queue -> node.layout(queue, view))
                       .filter(Objects::nonNull)
                       .limit(max + 1L)
                       .toList();
@@ -363,7 +363,10 @@ final class QueueOperations implements QueueApi {
                   TopicResolver.partition(
                       topic, named.getMin() < 0 ? named.getMin() : named.getMax());
               return new QueueLayout(
-                  queue, topic.partitionCount(), node.routing.replica().placement());
+                  queue,
+                  topic.partitionCount(),
+                  node.routing.replica().placement(),
+                  node.routing.replica()::placement);
             });
   }
 

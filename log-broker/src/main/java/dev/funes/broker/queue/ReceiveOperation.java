@@ -27,12 +27,12 @@ final class ReceiveOperation {
 
   private static final long FAILURE_PAUSE_MILLIS = 100;
 
-  private final QueueLayout layout;
   private final ReceiveRequest request;
   private final Function<LeaseRecordsRequest, CompletableFuture<LeaseRecordsResponse>> lease;
   private final Retry retry;
   private final LeaseMemory memory;
-  private final List<QueueParts> parts;
+  private volatile QueueLayout layout;
+  private volatile List<QueueParts> parts;
 
   /**
    * @param lease makes one call to a leader; cancelling its result ends the wait
@@ -48,8 +48,23 @@ final class ReceiveOperation {
     this.request = request;
     this.lease = lease;
     this.retry = retry;
-    this.parts = new ArrayList<>(layout.parts(request.getPartitionsList()));
-    Collections.shuffle(parts); // So that one busy partition cannot starve the others.
+    this.parts = shuffledParts(layout, request);
+  }
+
+  /** In random order, so that one busy partition cannot starve the others. */
+  private static List<QueueParts> shuffledParts(QueueLayout layout, ReceiveRequest request) {
+    List<QueueParts> parts = new ArrayList<>(layout.parts(request.getPartitionsList()));
+    Collections.shuffle(parts);
+    return parts;
+  }
+
+  /** Asks all leaders, wherever the partitions are by now. Only a single leader gets the wait. */
+  private CompletableFuture<List<Delivery>> leaseFromAll(long waitMillis, int bytesMax) {
+    if (layout.isOutdated()) {
+      layout = layout.current();
+      parts = shuffledParts(layout, request);
+    }
+    return leaseFrom(0, parts.size() == 1 ? waitMillis : 0, bytesMax, new ArrayList<>(), null);
   }
 
   static int bytes(List<Delivery> deliveries) {
@@ -63,7 +78,7 @@ final class ReceiveOperation {
 
   /** Leases the records that are available now. */
   CompletableFuture<List<Delivery>> now(int bytesMax) {
-    return retry.idempotent(() -> leaseFrom(0, 0, bytesMax, new ArrayList<>(), null));
+    return retry.idempotent(() -> leaseFromAll(0, bytesMax));
   }
 
   /**
@@ -106,7 +121,7 @@ final class ReceiveOperation {
     boolean oneLeader = parts.size() == 1;
     long wait = oneLeader ? Math.min(millisUntil(deadline), LEASE_WAIT_MILLIS_MAX) : 0;
     return retry
-        .idempotent(() -> leaseFrom(0, wait, bytesMax, new ArrayList<>(), null))
+        .idempotent(() -> leaseFromAll(wait, bytesMax))
         .thenCompose(
             deliveries -> {
               if (!deliveries.isEmpty() || millisUntil(deadline) == 0 || caller.isDone()) {

@@ -32,6 +32,14 @@ final class SettlementSender {
 
   /** A leader that fails makes the results of its settlements UNKNOWN, and affects no others. */
   CompletableFuture<SettleResponse> settle(QueueLayout layout, List<Settlement> settlements) {
+    return settle(layout, settlements, false);
+  }
+
+  /**
+   * @param repeated true if an earlier attempt may have been applied
+   */
+  private CompletableFuture<SettleResponse> settle(
+      QueueLayout layout, List<Settlement> settlements, boolean repeated) {
     Result[] results = new Result[settlements.size()];
     Arrays.fill(results, Result.LEASE_LOST); // For receipts of a deleted queue with the same name.
     List<Integer> current =
@@ -46,7 +54,7 @@ final class SettlementSender {
         .forEach(
             (parts, indexes) ->
                 calls.add(
-                    send(parts, indexes.stream().map(settlements::get).toList())
+                    send(layout, parts, indexes.stream().map(settlements::get).toList(), repeated)
                         .thenAccept(
                             some -> {
                               for (int i = 0; i < indexes.size(); i++) {
@@ -72,24 +80,36 @@ final class SettlementSender {
                 .toList());
   }
 
-  private CompletableFuture<List<Result>> send(QueueParts parts, List<Settlement> settlements) {
+  private CompletableFuture<List<Result>> send(
+      QueueLayout layout, QueueParts parts, List<Settlement> settlements, boolean repeated) {
     SettlePartsRequest request =
         SettlePartsRequest.newBuilder().setParts(parts).addAllSettlements(settlements).build();
     return retry
+        .until(layout::isOutdated)
         .idempotentAttempts(
             maybeApplied ->
                 leaders
                     .settle(request)
                     .thenApply(SettleResponse::getResultsList)
                     .thenApply(
-                        results -> maybeApplied ? ofRepetition(settlements, results) : results))
-        .exceptionally(
+                        results ->
+                            maybeApplied || repeated
+                                ? ofRepetition(settlements, results)
+                                : results))
+        .exceptionallyCompose(
             failure -> {
               BrokerError error = BrokerErrors.from(failure);
               if (error.code() == ErrorCode.UNKNOWN_QUEUE) {
                 throw new BrokerException(error);
               }
-              return Collections.nCopies(settlements.size(), Result.UNKNOWN);
+              return layout.isOutdated()
+                  ? settle(
+                          layout.current(),
+                          settlements,
+                          repeated || error.code() == ErrorCode.UNKNOWN_OUTCOME)
+                      .thenApply(SettleResponse::getResultsList)
+                  : CompletableFuture.completedFuture(
+                      Collections.nCopies(settlements.size(), Result.UNKNOWN));
             });
   }
 

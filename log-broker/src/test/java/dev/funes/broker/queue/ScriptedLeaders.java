@@ -65,7 +65,7 @@ final class ScriptedLeaders implements QueuePeerApi {
   }
 
   static QueueLayout layout(int partitionCount) {
-    return new QueueLayout(QUEUE, partitionCount, PLACEMENT);
+    return new QueueLayout(QUEUE, partitionCount, PLACEMENT, () -> PLACEMENT);
   }
 
   static Receipt receipt(int partition, long leaseId) {

@@ -59,12 +59,16 @@ final class SettlementSenderTest {
 
     assertThat(
             BrokerErrors.from(
-                    QueueChanges.changeAll(retry, List.of(true, false), change).exceptionNow())
+                    QueueChanges.changeAll(
+                            retry, ScriptedLeaders.layout(2), _ -> List.of(true, false), change)
+                        .exceptionNow())
                 .code())
         .isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
     assertThat(
             BrokerErrors.from(
-                QueueChanges.changeAll(retry, List.of(false, false), change).exceptionNow()))
+                QueueChanges.changeAll(
+                        retry, ScriptedLeaders.layout(2), _ -> List.of(false, false), change)
+                    .exceptionNow()))
         .isEqualTo(full);
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.routing.IsolatedLog;
 import dev.funes.broker.routing.RecordCounts;
@@ -67,6 +68,12 @@ final class FigureReader {
             .setForwardingProblem(snapshot.forwardingProblem());
     PartitionId id = new PartitionId(topicId, snapshot.partition());
     PartitionLog log = group.log(id);
+    if (log == null && group.moves().isClosed(id)) {
+      return partition.setError(
+          dev.funes.proto.v1.Error.newBuilder()
+              .setCode(dev.funes.proto.v1.ErrorCode.UNAVAILABLE)
+              .setMessage(BrokerErrors.PARTITION_MOVING.message()));
+    }
     if (log != null) {
       IsolatedLog isolated =
           IsolatedLog.of(context.replica(), group, id, log, Isolation.READ_COMMITTED);

@@ -1,5 +1,7 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -27,6 +29,7 @@ final class LoadedQueueState {
   private final ChunkCache cache;
   private final NodeMemory.Share window;
   private final NodeMemory.Share deliveries;
+  private final long moveEpoch;
   private long version;
   private int partitionCount;
 
@@ -40,6 +43,7 @@ final class LoadedQueueState {
     ReplicaRows rows = new ReplicaRows(group.rows(), queue.getQueueId());
     this.version =
         rows.version(); // First, so that a change during the load makes the next step conflict.
+    this.moveEpoch = context.replica().placement().moves().epoch(queue.getTopicId());
     this.machine =
         new QueueStateMachine(
             queue,
@@ -58,6 +62,20 @@ final class LoadedQueueState {
 
   QueueStateMachine machine() {
     return machine;
+  }
+
+  /** Passes a call to the state machine, or fails it if the caller expects other partitions. */
+  void submit(QueueCall<?> call) {
+    if (call.mayRunIn(moveEpoch)) {
+      machine.submit(call);
+    } else {
+      call.fail(BrokerErrors.PARTITION_MOVING, false);
+    }
+  }
+
+  /** True if a partition of the topic has changed its Raft group since the load. */
+  boolean isOutdated(Queue queue) {
+    return context.replica().placement().moves().epoch(queue.getTopicId()) != moveEpoch;
   }
 
   long version() {
@@ -110,6 +128,9 @@ final class LoadedQueueState {
   private void addPartitions(Queue queue, long elapsedMillis) {
     ClusterView view = context.replica().view();
     Topic topic = view.topic(queue.getTopicId());
+    if (topic != null && view.placement().moves().epoch(topic.topicId()) != moveEpoch) {
+      throw new BrokerException(BrokerErrors.PARTITION_MOVING);
+    }
     for (; topic != null && partitionCount < topic.partitionCount(); partitionCount++) {
       PartitionId id = topic.partition(partitionCount);
       if (view.placement().raftGroupOf(id).equals(group.id())) {

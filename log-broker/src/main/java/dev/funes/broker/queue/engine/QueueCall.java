@@ -24,10 +24,13 @@ abstract class QueueCall<T> {
     READ
   }
 
+  private static final long ANY_EPOCH = -1;
+
   private final CompletableFuture<T> result = new CompletableFuture<>();
   private final Phase phase;
   private @Nullable T response;
   private boolean spansSteps;
+  private long moveEpoch = ANY_EPOCH;
 
   QueueCall(Phase phase) {
     this.phase = phase;
@@ -35,6 +38,16 @@ abstract class QueueCall<T> {
 
   final CompletableFuture<T> result() {
     return result;
+  }
+
+  /** Binds the call to the caller's placement of the partitions. Call it before the submission. */
+  final QueueCall<T> expectMoveEpoch(long epoch) {
+    moveEpoch = epoch;
+    return this;
+  }
+
+  final boolean mayRunIn(long epoch) {
+    return moveEpoch == ANY_EPOCH || moveEpoch == epoch;
   }
 
   final Phase phase() {

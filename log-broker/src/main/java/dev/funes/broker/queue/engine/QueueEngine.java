@@ -255,13 +255,16 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
         .thenCompose(
             runner ->
                 runner
-                    .submit(backlogOnly ? new BacklogCall() : new DescribeCall())
+                    .submit(
+                        (backlogOnly ? new BacklogCall() : new DescribeCall())
+                            .expectMoveEpoch(target.getMoveEpoch()))
                     .thenApplyAsync(
                         described -> {
                           DescribePartsResponse.Parts.Builder response =
                               described.consumers().toBuilder()
                                   .setConsumersIncomplete(
-                                      leadership.awaitsConsumers(runner.queue()));
+                                      leadership.awaitsConsumers(runner.queue())
+                                          || runner.awaitsConsumers());
                           for (QueuePartitionFigures snapshot : described.partitions()) {
                             QueuePartition.Builder partition = runner.figures().read(snapshot);
                             Optional.ofNullable(described.blockingKeys().get(snapshot.partition()))
@@ -284,7 +287,8 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
         find(target)
             .thenAccept(
                 queue -> {
-                  var _ = leadership.runner(queue).submit(call);
+                  var _ =
+                      leadership.runner(queue).submit(call.expectMoveEpoch(target.getMoveEpoch()));
                 })
             .exceptionally(
                 failure -> {

@@ -24,7 +24,7 @@ final class QueueLeadership {
   private static final long RETRY_MILLIS = 100;
 
   /** Every holder is renewed at least twice in this time. */
-  private static final long REGISTRATION_MILLIS = LeaseHolders.TIMEOUT_MILLIS / 2;
+  static final long REGISTRATION_MILLIS = LeaseHolders.TIMEOUT_MILLIS / 2;
 
   private final EngineContext context;
   private final DataGroup group;
@@ -103,8 +103,13 @@ final class QueueLeadership {
                 context.timer().executor("load queues"));
   }
 
-  /** Runs a step of the queue, if it has partitions in this Raft group. */
+  /** Runs a step of the queue, if it has or had partitions in this Raft group. */
   void refresh(Queue queue) {
+    QueueRunner known = find(queue.getQueueId());
+    if (known != null) {
+      known.wake();
+      return;
+    }
     ClusterView view = context.replica().view();
     Topic topic = view.topic(queue.getTopicId());
     if (topic != null

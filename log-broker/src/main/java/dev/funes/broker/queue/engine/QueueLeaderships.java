@@ -98,9 +98,12 @@ final class QueueLeaderships {
   }
 
   private void partitionChanged(PartitionId partition) {
-    QueueLeadership leadership = led.get(context.replica().placement().raftGroupOf(partition));
-    if (leadership != null) {
-      context.queues().ofTopic(partition.topicId()).forEach(leadership::refresh);
+    RaftGroupId group = context.replica().placement().raftGroupOf(partition);
+    for (QueueLeadership leadership : all()) {
+      if (leadership.group().id().equals(group)
+          || leadership.group().moves().of(partition) != null) {
+        context.queues().ofTopic(partition.topicId()).forEach(leadership::refresh);
+      }
     }
   }
 

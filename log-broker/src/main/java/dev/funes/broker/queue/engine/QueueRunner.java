@@ -2,11 +2,14 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Placement;
 import dev.funes.concurrent.FatalErrors;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.command.Outcome;
+import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.propose.EntryParticipant.Contribution;
 import dev.funes.state.StateClosedException;
 import java.nio.ByteBuffer;
@@ -41,6 +44,7 @@ final class QueueRunner {
   private volatile Queue queue;
   private volatile @Nullable Published published;
   private volatile int queuedCalls;
+  private volatile long movedElapsedMillis = Long.MIN_VALUE / 2;
 
   // Used only during a turn.
   private final DeadLetterNotices notices = new DeadLetterNotices();
@@ -98,6 +102,11 @@ final class QueueRunner {
       endTurn(QueueStep.NO_WAKE);
     } else if (!leadership.isReady()) {
       endTurn(QueueStep.NO_WAKE);
+    } else if (isMoving(current)) {
+      // A move is like a change of leadership. Its next step wakes the runner.
+      inbox.take().forEach(call -> call.fail(BrokerErrors.PARTITION_MOVING, false));
+      unload(BrokerErrors.PARTITION_MOVING);
+      endTurn(QueueStep.NO_WAKE);
     } else if (loaded == null && isRemovalPending()) {
       endTurn(QueuePartitionLog.REMOVAL_POLL_MILLIS);
     } else {
@@ -111,12 +120,40 @@ final class QueueRunner {
     return context.replica().compactor().settled().pending().containsTopic(queue.getTopicId());
   }
 
+  /**
+   * True while one of the queue's partitions in this Raft group is leaving or has yet to arrive.
+   */
+  private boolean isMoving(Queue current) {
+    Placement placement = context.replica().placement();
+    DataGroup group = leadership.group();
+    return group
+        .moves()
+        .anyClosed(current.getTopicId(), id -> placement.raftGroupOf(id).equals(group.id()));
+  }
+
+  /** True while consumers that were registered before a move may not have registered again. */
+  boolean awaitsConsumers() {
+    return context.elapsedMillis().getAsLong() - movedElapsedMillis
+        < QueueLeadership.REGISTRATION_MILLIS;
+  }
+
   private void step() {
+    if (loaded != null && loaded.isOutdated(queue)) {
+      unload(BrokerErrors.PARTITION_MOVING);
+    }
     if (loaded == null) {
       loaded = new LoadedQueueState(context, leadership.group(), queue, this::wake, participant);
+      // Again, because a seal that precedes the loaded version does not make the step conflict.
+      if (isMoving(queue)) {
+        throw new BrokerException(BrokerErrors.PARTITION_MOVING);
+      }
+      if (leadership.group().moves().hasTopic(queue.getTopicId())
+          || context.replica().placement().moves().epoch(queue.getTopicId()) > 0) {
+        movedElapsedMillis = context.elapsedMillis().getAsLong();
+      }
     }
     LoadedQueueState state = loaded;
-    inbox.take().forEach(state.machine()::submit);
+    inbox.take().forEach(state::submit);
     QueueStateMachine.Result result = state.step(queue, Map.of());
     if (result.changes().isEmpty()) {
       endTurn(respond(state, result.step(), state.version()));
@@ -139,6 +176,9 @@ final class QueueRunner {
     boolean unchanged =
         participant.awaitsRecords()
             && leadership.isCurrent()
+            && !isMoving(queue)
+            && state != null
+            && !state.isOutdated(queue)
             && queue.equals(context.queues().byId(queueId));
     List<QueueCall<?>> calls =
         state != null && unchanged ? inbox.takeIfShort(QueueParticipant.CALLS_MAX) : null;
@@ -147,7 +187,7 @@ final class QueueRunner {
       return null;
     }
     try {
-      calls.forEach(state.machine()::submit);
+      calls.forEach(state::submit);
       QueueStateMachine.Result result = state.step(queue, batches);
       // Even a step without rows needs the outcome, because it may have read the batches.
       var rows = StepWriter.command(queueId, state.version(), result.changes());
@@ -258,7 +298,10 @@ final class QueueRunner {
   }
 
   private void failed(Throwable e) {
-    if (!failing && isSoleWriter() && !(e instanceof StateClosedException)) {
+    boolean moves =
+        e instanceof BrokerException rejection
+            && rejection.error().equals(BrokerErrors.PARTITION_MOVING);
+    if (!failing && !moves && isSoleWriter() && !(e instanceof StateClosedException)) {
       LOG.error(
           "queue {} failed in Raft group {}, and will be loaded again",
           queue.getName(),

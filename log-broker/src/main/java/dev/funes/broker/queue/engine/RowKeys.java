@@ -54,6 +54,11 @@ final class RowKeys {
     return of(0, (byte) 0);
   }
 
+  /** A key that precedes all rows of the partition. */
+  static byte[] first(int partition) {
+    return of(partition, (byte) 0);
+  }
+
   static byte[] of(int partition, byte kind) {
     return prefix(partition, kind, 0).array();
   }
