@@ -26,6 +26,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Cluster health, membership and placement. The {@code .proto} files describe the messages. */
 public interface ClusterApi {
+  /** Only nodes may make these calls. */
+  MovePeerApi movePeers();
+
   CompletableFuture<DescribeClusterResponse> describe(
       RequestContext context, DescribeClusterRequest request);
 

@@ -1,6 +1,7 @@
 package dev.funes.broker.access;
 
 import dev.funes.broker.ClusterApi;
+import dev.funes.broker.MovePeerApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
@@ -41,6 +42,11 @@ final class AuthorizedCluster implements ClusterApi {
   AuthorizedCluster(ClusterApi cluster, AccessGuard guard) {
     this.cluster = cluster;
     this.guard = guard;
+  }
+
+  @Override
+  public MovePeerApi movePeers() {
+    return cluster.movePeers();
   }
 
   @Override

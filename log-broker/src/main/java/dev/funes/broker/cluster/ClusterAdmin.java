@@ -4,8 +4,10 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.MovePeerApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.move.PartitionMover;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.Routing;
@@ -57,13 +59,16 @@ public final class ClusterAdmin implements ClusterApi {
   private final ScrubStarts scrubs;
   private final PeerClient nodePeers;
   private final LeaderRouter router;
+  private final PartitionMover mover;
 
   public ClusterAdmin(
       Routing routing,
       PeerClient peers,
       String version,
       List<ListenerAddress> listeners,
-      SecurityStatus security) {
+      SecurityStatus security,
+      PartitionMover mover) {
+    this.mover = mover;
     this.replica = routing.replica();
     this.features = routing.features();
     this.node = new NodeStatus(replica, version, listeners, features::initialLevel, security);
@@ -85,6 +90,11 @@ public final class ClusterAdmin implements ClusterApi {
         timer,
         new NodeRegistration(replica, dataId, changes, router, nodePeers, fatal),
         new PlacementDriver(replica, cluster));
+  }
+
+  @Override
+  public MovePeerApi movePeers() {
+    return mover;
   }
 
   @Override

@@ -35,6 +35,7 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.move.PartitionMover;
 import dev.funes.broker.policy.PolicyOperations;
 import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
@@ -107,6 +108,7 @@ public final class BrokerParts {
   final NodeSockets sockets;
   final ConnectionApi connections;
   final Backups backups;
+  final PartitionMover mover;
   final NodeReports reports;
   final SecurityApi securityAdmin;
   final NodeMetrics metrics;
@@ -266,8 +268,9 @@ public final class BrokerParts {
     this.sockets = new NodeSockets(replica.self(), registry, clock);
     this.connections = access.protect(new ClusterConnections(replica, sockets, peers));
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
+    this.mover = new PartitionMover(routing, network.newClient());
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
-    this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus);
+    this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus, mover);
     this.monitored =
         new MonitoredNode(
             registry,
@@ -313,6 +316,7 @@ public final class BrokerParts {
     activity.start();
     transactions.start();
     queueEngine.start();
+    mover.start();
     queues.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
@@ -324,6 +328,7 @@ public final class BrokerParts {
   }
 
   void close() {
+    mover.close();
     queueEngine.close();
     queues.close();
     transactions.close();

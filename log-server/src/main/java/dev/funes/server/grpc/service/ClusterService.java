@@ -5,9 +5,13 @@ import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
 import dev.funes.proto.v1.AddRaftGroupsRequest;
 import dev.funes.proto.v1.AddRaftGroupsResponse;
+import dev.funes.proto.v1.ApplyMoveStepRequest;
+import dev.funes.proto.v1.ApplyMoveStepResponse;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.BalanceResponse;
 import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.DecideMoveRequest;
+import dev.funes.proto.v1.DecideMoveResponse;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DrainNodeRequest;
@@ -18,6 +22,8 @@ import dev.funes.proto.v1.RemoveNodeRequest;
 import dev.funes.proto.v1.RemoveNodeResponse;
 import dev.funes.proto.v1.ReplaceNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeResponse;
+import dev.funes.proto.v1.ReportMoveRequest;
+import dev.funes.proto.v1.ReportMoveResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
 import dev.funes.proto.v1.UpgradeClusterRequest;
@@ -25,6 +31,7 @@ import dev.funes.proto.v1.UpgradeClusterResponse;
 import dev.funes.server.grpc.transport.GrpcCaller;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 
 /** Adapts the cluster service to {@link ClusterApi}. */
 final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
@@ -68,6 +75,24 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
       RegisterNodeRequest request, StreamObserver<RegisterNodeResponse> responses) {
     unary.call(
         responses, request.getForwarded(), context -> cluster.registerNode(context, request));
+  }
+
+  @Override
+  public void applyMoveStep(
+      ApplyMoveStepRequest request, StreamObserver<ApplyMoveStepResponse> responses) {
+    unary.respond(responses, () -> cluster.movePeers().applyHere(request));
+  }
+
+  @Override
+  public void decideMove(DecideMoveRequest request, StreamObserver<DecideMoveResponse> responses) {
+    unary.respond(responses, () -> cluster.movePeers().decideHere(request));
+  }
+
+  @Override
+  public void reportMove(ReportMoveRequest request, StreamObserver<ReportMoveResponse> responses) {
+    unary.respond(
+        responses,
+        () -> CompletableFuture.completedFuture(cluster.movePeers().reportHere(request)));
   }
 
   @Override

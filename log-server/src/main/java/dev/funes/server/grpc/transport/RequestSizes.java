@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
 import dev.funes.proto.v1.SharedAppendPeerServiceGrpc;
 import dev.funes.record.RecordBatch;
@@ -22,8 +23,10 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
 
   private static final int ANONYMOUS_BYTES_MAX = 1 << 10;
   private static final int REFLECTION_BYTES_MAX = 4 << 10;
-  private static final Set<String> UNSPLIT_APPENDS =
+  private static final Set<String> LARGE_PEER_CALLS =
       Set.of(
+          ClusterServiceGrpc.getApplyMoveStepMethod().getFullMethodName(),
+          ClusterServiceGrpc.getDecideMoveMethod().getFullMethodName(),
           DeduplicationPeerServiceGrpc.getAppendOnceMethod().getFullMethodName(),
           SharedAppendPeerServiceGrpc.getAppendSharedMethod().getFullMethodName());
   private static final ServerStreamTracer UNLIMITED = new ServerStreamTracer() {};
@@ -43,7 +46,7 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
     if (method.startsWith(ServerReflectionGrpc.SERVICE_NAME)) {
       return new Limited("a reflection request", REFLECTION_BYTES_MAX);
     }
-    return UNSPLIT_APPENDS.contains(method) ? UNLIMITED : new Limited("a request", bytesMax);
+    return LARGE_PEER_CALLS.contains(method) ? UNLIMITED : new Limited("a request", bytesMax);
   }
 
   /** Throws where gRPC enforces its own limit, so the call ends in the same way. */

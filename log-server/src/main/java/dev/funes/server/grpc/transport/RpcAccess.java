@@ -206,7 +206,12 @@ public enum RpcAccess {
                   "CopyShareGroup"),
               CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),
-              NODES.to(ClusterServiceGrpc.SERVICE_NAME, "RegisterNode"),
+              NODES.to(
+                  ClusterServiceGrpc.SERVICE_NAME,
+                  "RegisterNode",
+                  "ApplyMoveStep",
+                  "DecideMove",
+                  "ReportMove"),
               NODES.to(AddressServiceGrpc.SERVICE_NAME, "AdvertisedAddress"),
               NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),

@@ -1,0 +1,194 @@
+package dev.funes.broker.move;
+
+import dev.funes.broker.routing.OutcomeMapping;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.PartitionMove;
+import dev.funes.concurrent.Pacer;
+import dev.funes.log.PartitionLog;
+import dev.funes.replication.apply.CompactionProgress;
+import dev.funes.replication.apply.MoveState;
+import dev.funes.replication.command.MoveCommand.Activate;
+import dev.funes.replication.command.MoveCommand.BeginCopy;
+import dev.funes.replication.command.MoveCommand.EndCopy;
+import dev.funes.replication.command.MoveCommand.Seal;
+import dev.funes.replication.command.MoveCommand.Unseal;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.disk.LocalPartitions;
+import dev.funes.replication.metadata.MoveMetadataCommand;
+import dev.funes.replication.node.Replica;
+import dev.funes.replication.tier.TierKeys;
+import dev.funes.replication.tier.TierRows;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One attempt of the source's leader to copy a partition, seal it and switch it. Any failure ends
+ * the attempt, and the next one keeps the batches that were copied. One thread runs it, and blocks.
+ */
+final class MoveAttempt {
+  /** The source is sealed after a pass has sent no more rows than this, or after the last pass. */
+  private static final long SETTLED_ROW_BYTES = 512 << 10;
+
+  private static final int PASSES_MAX = 5;
+
+  private final Replica replica;
+  private final MoveCalls calls;
+  private final DataGroup source;
+  private final int leadership;
+  private final PartitionMove previous;
+  private final PartitionId id;
+  private final long attempt;
+  private final MoveProgress progress;
+  private final CopyTarget target;
+
+  /**
+   * @param leadership the source's number, read before the barrier that returned the view
+   */
+  MoveAttempt(
+      Replica replica,
+      MoveCalls calls,
+      Pacer pacer,
+      ClusterView view,
+      PartitionMove move,
+      DataGroup source,
+      int leadership,
+      MoveProgress progress) {
+    this.replica = replica;
+    this.calls = calls;
+    this.source = source;
+    this.leadership = leadership;
+    this.previous = move;
+    this.id = move.partition();
+    this.attempt = view.version() + 1;
+    this.progress = progress;
+    long rate =
+        move.bytesPerSecond() > 0 ? move.bytesPerSecond() : replica.checkpoints().bytesPerSecond();
+    this.target =
+        new CopyTarget(
+            calls,
+            move.with(PartitionMove.Phase.COPYING, attempt),
+            pacer,
+            rate,
+            this::requireCurrent);
+  }
+
+  /** Returns how long the partition accepted no writes. */
+  Duration run() throws InterruptedException {
+    var _ =
+        MoveCalls.await(
+            calls.decide(new MoveMetadataCommand.BeginAttempt(id, previous.attempt(), attempt)));
+    calls.apply(source.id(), new Unseal(id, attempt - 1));
+    LocalPartitions.Partition partition = source.groupState().partitions().partition(id);
+    if (partition == null) {
+      throw MoveCalls.failure("the partition has not been created yet");
+    }
+    PartitionLog log = partition.log();
+    long swaps = swaps();
+    var begin =
+        new BeginCopy(
+            id,
+            attempt,
+            partition.topicName(),
+            log.settings(),
+            log.firstSegmentOffset(),
+            swaps,
+            rows().deleted());
+    BatchCopy batches =
+        new BatchCopy(log, target, replica.scrubber(), progress, target.send(begin, 0));
+    RowCopy rows = new RowCopy(source.state().rows(), target);
+    long rowBytes = Long.MAX_VALUE;
+    for (int pass = 0; pass < PASSES_MAX && rowBytes > SETTLED_ROW_BYTES; pass++) {
+      batches.catchUp();
+      rowBytes = rows.pass(rows().copied(), (_, value) -> value);
+    }
+    batches.catchUp();
+    requireNoRewrite(swaps);
+
+    long sealedNanos = System.nanoTime();
+    copyRest(log, swaps, batches, rows);
+    // From here on, only a later attempt or a cancellation can show that the seal may be lifted.
+    var _ = MoveCalls.await(calls.decide(new MoveMetadataCommand.Switch(id, attempt)));
+    calls.apply(previous.to(), new Activate(id, attempt));
+    return Duration.ofNanos(System.nanoTime() - sealedNanos);
+  }
+
+  private void copyRest(PartitionLog log, long swaps, BatchCopy batches, RowCopy rows)
+      throws InterruptedException {
+    target.hurry();
+    try {
+      PartitionRows all = seal();
+      requireNoRewrite(swaps);
+      batches.catchUp();
+      var _ = rows.pass(all.copied(), (_, value) -> value);
+      // Not earlier: a backup of the target would need objects that the source may delete.
+      var _ =
+          rows.pass(
+              List.of(all.tier()), (key, value) -> TierRows.inherited(log.tier(), key, value));
+      var _ = target.send(end(log), 0);
+    } catch (RuntimeException e) {
+      // This attempt will never switch. If the proposal fails, the next attempt lifts the seal.
+      var _ = source.propose(new Unseal(id, attempt));
+      throw e;
+    }
+  }
+
+  /** A queue that appears after the last seal finds the partition closed, and writes no rows. */
+  private PartitionRows seal() {
+    PartitionRows sealed;
+    do {
+      sealed = rows();
+      propose(new Seal(id, attempt, sealed.queues()));
+    } while (!Set.copyOf(sealed.queues()).containsAll(rows().queues()));
+    return sealed;
+  }
+
+  /** Returns once this replica has applied the command, so its state is final. */
+  private void propose(Seal seal) {
+    OutcomeMapping.requireDone(
+        replica.placement(), "the partition", MoveCalls.await(source.propose(seal)));
+    requireCurrent();
+  }
+
+  private EndCopy end(PartitionLog log) {
+    MoveState state = source.moves().of(id);
+    Set<String> former = new TreeSet<>(state == null ? List.of() : state.formerNamespaces());
+    String own = TierRows.namespace(source.state().rows());
+    if (own != null) {
+      former.add(own);
+    }
+    String namespace =
+        former.isEmpty()
+            ? ""
+            : TierKeys.newNamespace(replica.placement().clusterId(), previous.to());
+    return new EndCopy(
+        id, attempt, log.localStartOffset(), log.endOffset(), namespace, List.copyOf(former));
+  }
+
+  private PartitionRows rows() {
+    return PartitionRows.of(id, replica.metadata().catalog());
+  }
+
+  private long swaps() {
+    return CompactionProgress.read(source.state(), id).swaps();
+  }
+
+  private void requireNoRewrite(long swaps) {
+    if (swaps() != swaps) {
+      throw MoveCalls.failure("a segment was rewritten during the copy");
+    }
+  }
+
+  /** Another leader in between could have known queues that this node does not. */
+  private void requireCurrent() {
+    if (!source.leads() || source.leadership() != leadership) {
+      throw MoveCalls.failure("this node no longer leads Raft group " + source.id());
+    }
+    PartitionMove move = replica.placement().moves().running();
+    if (move == null || !move.partition().equals(id) || move.attempt() > attempt) {
+      throw MoveCalls.failure("the move was cancelled or taken over");
+    }
+  }
+}

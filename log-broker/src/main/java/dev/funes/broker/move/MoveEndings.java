@@ -1,0 +1,89 @@
+package dev.funes.broker.move;
+
+import dev.funes.broker.BrokerException;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.PartitionMove;
+import dev.funes.cluster.PartitionMove.Phase;
+import dev.funes.replication.command.MoveCommand.Activate;
+import dev.funes.replication.command.MoveCommand.Remove;
+import dev.funes.replication.command.MoveCommand.Unseal;
+import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.metadata.MoveMetadataCommand;
+import dev.funes.replication.node.Replica;
+import dev.funes.state.RowRange;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the moves that have switched or were cancelled, for the Raft groups that this node
+ * leads. Every step can be repeated. One thread runs it, and blocks.
+ */
+final class MoveEndings {
+  private static final Logger LOG = LoggerFactory.getLogger(MoveEndings.class);
+
+  private final Replica replica;
+  private final MoveCalls calls;
+
+  MoveEndings(Replica replica, MoveCalls calls) {
+    this.replica = replica;
+    this.calls = calls;
+  }
+
+  /** Returns false if a step has failed. */
+  boolean run() {
+    List<PartitionMove> decided =
+        replica.placement().moves().all().stream().filter(PartitionMove::isDecided).toList();
+    boolean succeeded = true;
+    // Writers wait for the activations, so those go first.
+    for (PartitionMove move : decided) {
+      succeeded &= tried(move, this::activateHere);
+    }
+    for (PartitionMove move : decided) {
+      succeeded &= tried(move, this::finish);
+    }
+    return succeeded;
+  }
+
+  /** The target needs nothing more from the source, which may have no leader. */
+  private void activateHere(PartitionMove move) {
+    DataGroup target = replica.dataGroup(move.to());
+    if (move.phase() == Phase.SWITCHED
+        && target != null
+        && target.leads()
+        && target.moves().isClosed(move.partition())) {
+      calls.apply(move.to(), new Activate(move.partition(), move.attempt()));
+    }
+  }
+
+  private void finish(PartitionMove move) {
+    DataGroup source = replica.dataGroup(move.from());
+    if (source == null || !source.leads()) {
+      return;
+    }
+    PartitionId id = move.partition();
+    boolean switched = move.phase() == Phase.SWITCHED;
+    if (switched) {
+      calls.apply(move.to(), new Activate(id, move.attempt()));
+    } else {
+      calls.apply(move.from(), new Unseal(id, move.attempt()));
+    }
+    // After a barrier, the catalog has every queue that has rows of the partition.
+    if (move.equals(calls.view().placement().moves().of(id))) {
+      List<RowRange> queueRows = PartitionRows.of(id, replica.metadata().catalog()).deleted();
+      calls.apply(switched ? move.from() : move.to(), new Remove(id, move.attempt(), queueRows));
+      var _ = MoveCalls.await(calls.decide(new MoveMetadataCommand.Finish(id, move.attempt())));
+    }
+  }
+
+  private static boolean tried(PartitionMove move, Consumer<PartitionMove> step) {
+    try {
+      step.accept(move);
+      return true;
+    } catch (BrokerException e) {
+      LOG.debug("{} cannot end yet: {}", move, e.error().message());
+      return false;
+    }
+  }
+}
