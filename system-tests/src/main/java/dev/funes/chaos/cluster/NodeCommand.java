@@ -14,6 +14,8 @@ public final class NodeCommand {
   // Small: three of them and the load share a machine.
   private static final String JVM_FLAGS = "-Xmx320m -XX:MaxDirectMemorySize=256m";
 
+  static final String JAVA_OPTS = "FUNES_JAVA_OPTS";
+
   private NodeCommand() {}
 
   static Process start(
@@ -41,8 +43,13 @@ public final class NodeCommand {
     options
         .environment()
         .forEach((key, value) -> environment.put(key, value.replace("{home}", home(log))));
-    String inherited = System.getenv().getOrDefault("FUNES_JAVA_OPTS", "");
-    environment.put("FUNES_JAVA_OPTS", JVM_FLAGS + classPath(options) + " " + inherited);
+    environment.put(
+        JAVA_OPTS,
+        String.join(
+            " ",
+            JVM_FLAGS + classPath(options),
+            options.environment().getOrDefault(JAVA_OPTS, ""),
+            System.getenv().getOrDefault(JAVA_OPTS, "")));
     return builder
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))

@@ -110,7 +110,12 @@ final class ScenarioLoads {
 
   /** The share of their full rates at which so many workloads fit on two CPU cores. */
   static double rateShare(Set<OptionalWorkload> extras) {
-    return extras.size() > 3 ? 0.4 : 1;
+    return fillsTheMachine(extras) ? 0.4 : 1;
+  }
+
+  /** Whether so many workloads leave no CPU time to spare on two cores. */
+  static boolean fillsTheMachine(Set<OptionalWorkload> extras) {
+    return extras.size() > 3;
   }
 
   /** Reduces the rates and the Kafka clients, to leave CPU time for further workloads. */

@@ -8,6 +8,7 @@ import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.MachineCapabilities;
 import dev.funes.chaos.cluster.SecuritySetup;
 import dev.funes.chaos.cluster.Shell;
+import dev.funes.chaos.cluster.StartupCache;
 import dev.funes.chaos.fault.MembershipListener;
 import dev.funes.chaos.fault.ScaleOut;
 import dev.funes.chaos.history.History;
@@ -100,11 +101,15 @@ final class ScenarioRun {
 
     Path work = plan.directory().resolve("cluster");
     options = extras.configure(options, work);
+    if (ScenarioLoads.fillsTheMachine(plan.extras())) {
+      options = StartupCache.provide(options, work, journal);
+    }
     try (NemesisLog nemesis = NemesisLog.open(history, clock);
         ChaosCluster cluster = ChaosCluster.open(work, runId, options, machine, journal)) {
       inject(cluster, info, nemesis);
     } finally {
       extras.close();
+      StartupCache.delete(work);
     }
   }
 
