@@ -28,7 +28,8 @@ public interface Listener {
   String name();
 
   /**
-   * Opens the listener's port. Returns empty if the node is not configured to run this listener.
+   * Prepares the listener, and adds its port to the context's {@link PendingPorts}. Returns empty
+   * if the node is not configured to run this listener.
    *
    * @throws IOException if the port cannot be bound
    */

@@ -51,7 +51,7 @@ public final class ProtocolServer implements Listener.Running {
     CloseLog log = new CloseLog(protocol, node.clock());
     ConnectionAcceptor acceptor =
         new ConnectionAcceptor(node.broker(), address.listener(), log, this::serve);
-    port = ServerPort.open(protocol, address, acceptor::accept);
+    port = ServerPort.open(protocol, node, address, acceptor::accept);
     turnChecks =
         node.timer()
             .every(

@@ -1,6 +1,8 @@
 package dev.funes.listener;
 
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.PendingPorts;
 import dev.funes.cluster.HostPort;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -44,14 +46,17 @@ public final class ServerPort implements AutoCloseable {
   }
 
   /**
-   * Listens on every bind address.
+   * Listens on every bind address, as soon as the node opens its {@link PendingPorts}.
    *
    * @param protocol its name in messages, such as {@code Kafka}
    * @param acceptor receives each new channel on its event loop
    * @throws IOException if an address cannot be bound
    */
   public static ServerPort open(
-      String protocol, ListenerAddress address, Consumer<SocketChannel> acceptor)
+      String protocol,
+      ListenerContext node,
+      ListenerAddress address,
+      Consumer<SocketChannel> acceptor)
       throws IOException {
     ServerPort port = new ServerPort(address.listener());
     ServerBootstrap bootstrap =
@@ -71,11 +76,17 @@ public final class ServerPort implements AutoCloseable {
                     acceptor.accept(channel);
                   }
                 });
+    node.component(PendingPorts.class).add(() -> port.bind(protocol, bootstrap, address));
+    return port;
+  }
+
+  private void bind(String protocol, ServerBootstrap bootstrap, ListenerAddress address)
+      throws IOException {
     for (String host : address.bindHosts()) {
       ChannelFuture bound = bootstrap.bind(host, address.port()).awaitUninterruptibly();
-      port.channels.add(bound.channel());
+      channels.add(bound.channel());
       if (!bound.isSuccess()) {
-        port.close();
+        close();
         throw new IOException(
             "cannot listen for %s clients on %s: %s"
                 .formatted(
@@ -83,7 +94,6 @@ public final class ServerPort implements AutoCloseable {
             bound.cause());
       }
     }
-    return port;
   }
 
   /** Closes the port and all its connections. */

@@ -29,6 +29,7 @@ import dev.funes.broker.MirrorApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.NodeService;
 import dev.funes.broker.OffsetApi;
+import dev.funes.broker.PendingPorts;
 import dev.funes.broker.PolicyApi;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
@@ -75,8 +76,8 @@ public final class LocalBroker implements Broker, AutoCloseable {
   }
 
   /**
-   * Starts every listener on the class path, and then the background tasks. The caller closes the
-   * broker if this fails.
+   * Starts every listener on the class path and the background tasks, and then opens the ports. The
+   * caller closes the broker if this fails.
    *
    * @param components see {@link ListenerContext#component}
    * @param dataId the id of this node's data directory
@@ -87,9 +88,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
     parts.replica.monitor().markStarting(true);
     parts.openAuditLog();
     parts.backups.startTasks(parts.threads.timer());
+    PendingPorts ports = new PendingPorts();
     ListenerContext context =
         new ListenerContext(
                 this, parts.threads.requests(), parts.threads.timer(), parts.clock, components)
+            .with(ports)
             .with(new GroupRetention(parts.replica.consumerGroups().limits().offsetsMillis()));
     for (NodeService service : NodeService.installed()) {
       services.add(service.start(context, parts.replica.self()));
@@ -103,12 +106,14 @@ public final class LocalBroker implements Broker, AutoCloseable {
           "no listener was found: the class path lacks META-INF/services/"
               + Listener.class.getName());
     }
-    parts.replica.monitor().markStarting(false);
+
     parts.startTasks(dataId, fatal);
     if (!context.component(QueueRetention.class).keepsConsumed()) {
       services.add(
           new ConsumedRecordTrimmer(parts.replica, parts.catalog, parts.queueEngine, parts.clock));
     }
+    ports.openAll();
+    parts.replica.monitor().markStarting(false);
   }
 
   @Override

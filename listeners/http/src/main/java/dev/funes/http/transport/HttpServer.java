@@ -83,7 +83,7 @@ public final class HttpServer implements Listener.Running {
         };
     ConnectionAcceptor acceptor =
         new ConnectionAcceptor(node.broker(), address.listener(), transport.log(), protocol);
-    return new HttpServer(transport, ServerPort.open(PROTOCOL, address, acceptor::accept));
+    return new HttpServer(transport, ServerPort.open(PROTOCOL, node, address, acceptor::accept));
   }
 
   /** Ends the event streams, and rejects new requests. */

@@ -57,6 +57,7 @@ public final class KafkaServer implements Listener.Running {
             client -> serve(node, address.listener(), transport, client));
     return ServerPort.open(
         PROTOCOL,
+        node,
         address,
         channel -> {
           channel.config().setMessageSizeEstimator(KafkaResponseEncoder.SIZES);

@@ -5,6 +5,7 @@ import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.PendingPorts;
 import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.replication.node.Replica;
@@ -131,7 +132,8 @@ public final class GrpcListener implements Listener {
     if (security != null && !security.tls().mode().acceptsPlaintext()) {
       builder.intercept(SecurePort.rejectPlaintext());
     }
-    Server server = builder.build().start();
+    Server server = builder.build();
+    context.component(PendingPorts.class).add(server::start);
     health.start(context.timer());
     advertised.start(context.timer());
     return Optional.of(
