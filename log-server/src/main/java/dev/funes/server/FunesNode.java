@@ -106,6 +106,8 @@ public final class FunesNode implements AutoCloseable {
         DataDirectory.makePrivate(config.raftData());
         reloader.start(security.tls(), securityStatus);
       }
+      // A new cluster has no writers yet, and a single node has no other candidate.
+      boolean holdsElections = !identity.isFounding() && config.placement().nodes().size() > 1;
       replica =
           Replica.start(
               new ReplicaConfig(
@@ -121,7 +123,8 @@ public final class FunesNode implements AutoCloseable {
                   .withEntriesPort(config.entriesPort())
                   .withBindHost(config.raftBindHost())
                   .withTls(tls),
-              fatal);
+              fatal,
+              holdsElections);
       if (config.objectStore() != null) {
         replica.useObjectStore(config.objectStore().open(), config.tierLimits());
       }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ApplyBacklogs {
 
   /** A backlog of this size is applied in a fraction of a second. */
-  private static final long ENTRIES_MAX = 256;
+  static final long ENTRIES_MAX = 256;
 
   private volatile @Nullable AppliedIndexes others;
 

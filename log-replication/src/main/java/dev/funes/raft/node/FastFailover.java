@@ -33,6 +33,9 @@ final class FastFailover {
   /** A response normally takes a few milliseconds. Slower replicas are ignored. */
   private static final int RESPONSE_MILLIS_MAX = 200;
 
+  /** How many turns a replica with a long apply backlog leaves to those with an equal log. */
+  private static final int BACKLOG_TURNS = 4;
+
   private final RaftGroupId id;
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -47,7 +50,8 @@ final class FastFailover {
   /**
    * Returns true if this replica should start an election now. It must wait while a responding
    * replica has a more recent log, because that replica would deny its vote. After a lost election
-   * no other can be triggered, and the group has to wait for the election timeout.
+   * no other can be triggered, and the group has to wait for the election timeout. With a long
+   * apply backlog it goes last, because a leader serves nothing until it has applied its log.
    *
    * @param others the replicas other than this one and the lost leader, in order of precedence
    * @param before how many of them take precedence over this replica if their logs are equal
@@ -57,12 +61,15 @@ final class FastFailover {
     if (own == null) {
       return false;
     }
+    long backlog =
+        division.getRaftLog().getLastCommittedIndex() - division.getInfo().getLastAppliedIndex();
+    int preceding = backlog > ApplyBacklogs.ENTRIES_MAX ? before + BACKLOG_TURNS : before;
     List<CompletableFuture<@Nullable TermIndex>> responses =
         others.stream().map(node -> lastEntry(node, own)).toList();
     for (int i = 0; i < responses.size(); i++) {
       TermIndex theirs = responses.get(i).join();
       int comparison = theirs == null ? -1 : theirs.compareTo(own);
-      if (comparison > 0 || (comparison == 0 && i < before)) {
+      if (comparison > 0 || (comparison == 0 && i < preceding)) {
         return false;
       }
     }
@@ -118,6 +125,9 @@ final class FastFailover {
     StateMachineAdapter adapter = (StateMachineAdapter) division.getStateMachine();
     adapter.appendLock().lock();
     try {
+      if (adapter.candidacy().isStarting()) {
+        return false;
+      }
       if (RatisIds.isListener(division, server.getId())) {
         return false; // Ratis closes a candidate that is not a voter.
       }

@@ -15,6 +15,7 @@ import dev.funes.raft.StageTimes;
 import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.entries.EntryListener;
 import dev.funes.raft.ratis.AppliedMark;
+import dev.funes.raft.ratis.Candidacy;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.RatisSettings;
 import dev.funes.raft.ratis.StateMachineAdapter;
@@ -65,6 +66,7 @@ public final class RaftNode implements AutoCloseable {
   private final NodeLinks links;
   private final LeaderLoss leaderLoss;
   private final EntryListener entries;
+  private volatile boolean starting;
 
   private RaftNode(
       RaftServer server,
@@ -176,9 +178,11 @@ public final class RaftNode implements AutoCloseable {
       throws IOException {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
+    Candidacy candidacy =
+        new Candidacy(() -> starting, settings.electionMillisMax(), System::nanoTime);
     StateMachineAdapter adapter =
         new StateMachineAdapter(
-            id, state, applied, settings.segmentBytes(), times, fatal, () -> left(id));
+            id, state, applied, settings.segmentBytes(), times, candidacy, fatal, () -> left(id));
     org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
     boolean begun = false;
     try {
@@ -276,6 +280,11 @@ public final class RaftNode implements AutoCloseable {
     } finally {
       close(id, adapter);
     }
+  }
+
+  /** While this is set, the replicas follow a leader but take no part in elections. */
+  public void markStarting(boolean isStarting) {
+    starting = isStarting;
   }
 
   public StageTimes stageTimes() {

@@ -19,6 +19,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
@@ -67,6 +68,9 @@ final class EntryIntake implements InvocationHandler {
         return receive(request);
       }
       if (arguments[0] instanceof StartLeaderElectionRequestProto request) {
+        if (adapter(division(request.getServerRequest())).candidacy().isStarting()) {
+          throw new ServerNotReadyException("the node is starting");
+        }
         return withAppendLock(
             request.getServerRequest(), () -> server.startLeaderElection(request));
       }
@@ -92,8 +96,13 @@ final class EntryIntake implements InvocationHandler {
    * was down must keep running instead, and learn its new role from the log.
    */
   private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
-    RequestVoteReplyProto reply = server.requestVote(request);
     RaftRpcRequestProto header = request.getServerRequest();
+    Candidacy candidacy = adapter(division(header)).candidacy();
+    candidacy.requireVoter();
+    RequestVoteReplyProto reply = server.requestVote(request);
+    if (!reply.getServerReply().getSuccess()) {
+      candidacy.voteDenied();
+    }
     return reply.getShouldShutdown()
             && RatisIds.isListener(division(header), RaftPeerId.valueOf(header.getRequestorId()))
         ? reply.toBuilder().setShouldShutdown(false).build()

@@ -63,6 +63,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final FatalHandler fatal;
   private final Runnable onLeft;
   private final StageTimes times;
+  private final Candidacy candidacy;
   private final AppliedMark applied;
   private final AppliedEntries entries = new AppliedEntries();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -91,6 +92,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
       AppliedMark applied,
       int fileBytesMax,
       StageTimes times,
+      Candidacy candidacy,
       FatalHandler fatal,
       Runnable onLeft) {
     this.group = group;
@@ -99,6 +101,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     this.fatal = fatal;
     this.onLeft = onLeft;
     this.times = times;
+    this.candidacy = candidacy;
     this.snapshotInstall = new SnapshotInstall(group);
     this.data =
         new DataBesideLog(
@@ -125,6 +128,19 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   public AppendGate appendGate() {
     return appendGate;
+  }
+
+  public Candidacy candidacy() {
+    return candidacy;
+  }
+
+  /** The election timer starts no election while this is STARTING. */
+  @Override
+  public LifeCycle.State getLifeCycleState() {
+    LifeCycle.State current = super.getLifeCycleState();
+    return current == LifeCycle.State.RUNNING && !candidacy.mayStand()
+        ? LifeCycle.State.STARTING
+        : current;
   }
 
   CatchUpWindow catchUpWindow() {

@@ -90,7 +90,20 @@ public final class Replica implements AutoCloseable {
   /** Like {@link #start(ReplicaConfig, FatalHandler)}, with custom Raft settings. */
   public static Replica start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
       throws IOException {
-    Replica replica = new Replica(config, ReplicaParts.start(config, settings, fatal), fatal);
+    return start(config, settings, fatal, /* holdsElections= */ false);
+  }
+
+  /**
+   * Starts the replicas of a node that has yet to open its ports.
+   *
+   * @param holdsElections true to stay out of elections until {@link ReplicaMonitor#markStarting}
+   *     reports the end of the start
+   */
+  public static Replica start(
+      ReplicaConfig config, RaftSettings settings, FatalHandler fatal, boolean holdsElections)
+      throws IOException {
+    Replica replica =
+        new Replica(config, ReplicaParts.start(config, settings, fatal, holdsElections), fatal);
     replica.compactor.start();
     return replica;
   }

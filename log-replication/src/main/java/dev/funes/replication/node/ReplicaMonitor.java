@@ -29,9 +29,12 @@ public final class ReplicaMonitor {
     return parts.catchUp().totals();
   }
 
-  /** Set while the node opens its ports. Until all are open, only some protocols can reach it. */
+  /** Set until the node has opened its ports. Clearing it lets the replicas join elections. */
   public void markStarting(boolean isStarting) {
     starting = isStarting;
+    if (!isStarting) {
+      parts.raft().markStarting(false);
+    }
   }
 
   public boolean isStarting() {

@@ -76,7 +76,8 @@ final class ReplicaParts {
     this.stalls = new StallWatch(self, raft, placements, this::copying, recovery);
   }
 
-  static ReplicaParts start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
+  static ReplicaParts start(
+      ReplicaConfig config, RaftSettings settings, FatalHandler fatal, boolean holdsElections)
       throws IOException {
     String name = config.self().toString();
     ExecutorService background =
@@ -86,7 +87,8 @@ final class ReplicaParts {
     DiskWatch disk = DiskWatch.of(config, settings.directory());
     boolean started = false;
     try {
-      ReplicaStart start = ReplicaStart.run(config, settings, fatal, maintenance, background, disk);
+      ReplicaStart start =
+          ReplicaStart.run(config, settings, fatal, maintenance, background, disk, holdsElections);
       ReplicaParts parts =
           new ReplicaParts(config.self(), fatal, start, maintenance, background, disk);
       disk.begin(

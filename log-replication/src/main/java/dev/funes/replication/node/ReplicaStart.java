@@ -58,7 +58,8 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
       FatalHandler fatal,
       Scheduler maintenance,
       ExecutorService background,
-      DiskWatch disk)
+      DiskWatch disk,
+      boolean holdsElections)
       throws IOException {
     AtomicReference<@Nullable ReplicaStart> started = new AtomicReference<>();
     AtomicReference<Placement> placement = new AtomicReference<>(config.placement());
@@ -77,6 +78,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
                 known.membership.removedByLeader(id);
               }
             });
+    raft.markStarting(holdsElections);
     boolean succeeded = false;
     try {
       ReplicaStart start =

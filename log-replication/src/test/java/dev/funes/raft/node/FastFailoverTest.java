@@ -9,6 +9,7 @@ import dev.funes.cluster.RaftGroupId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,6 +63,36 @@ class FastFailoverTest {
       connect(cluster, one, other);
       assertThat(isTurn(cluster, one, other, 0)).isTrue();
       assertThat(isTurn(cluster, other, one, 1)).isFalse();
+    }
+  }
+
+  @Test
+  void aReplicaWithALongApplyBacklogGoesLast() throws Exception {
+    CountDownLatch applies = new CountDownLatch(1);
+    try (TestCluster cluster = start()) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+      NodeId behind = others.getFirst();
+      NodeId other = others.getLast();
+      cluster.state(behind, GROUP).holdApplies(applies);
+      try {
+        for (int i = 0; i < 2 * ApplyBacklogs.ENTRIES_MAX; i++) {
+          cluster.commit(GROUP, leader, "entry " + i);
+        }
+        long last = cluster.node(leader).status(GROUP).lastIndex();
+        await()
+            .atMost(PATIENCE)
+            .until(
+                () ->
+                    others.stream()
+                        .allMatch(id -> cluster.node(id).status(GROUP).lastIndex() == last));
+        connect(cluster, behind, other);
+
+        assertThat(isTurn(cluster, behind, other, 0)).isFalse();
+        assertThat(isTurn(cluster, behind, other, -4)).as("four turns later").isTrue();
+      } finally {
+        applies.countDown();
+      }
     }
   }
 

@@ -94,6 +94,11 @@ public final class TestCluster implements AutoCloseable {
   }
 
   public RaftNode startNode(NodeId id) throws IOException {
+    return startNode(id, /* starting= */ false);
+  }
+
+  /** See {@link RaftNode#markStarting}. */
+  RaftNode startNode(NodeId id, boolean starting) throws IOException {
     Path home = directory.resolve("node-" + id);
     Files.createDirectories(home);
     RaftSettings settings =
@@ -109,6 +114,7 @@ public final class TestCluster implements AutoCloseable {
             () -> placement,
             (message, cause) -> fatals.add(message),
             group -> left.add("node " + id + ", raft group " + group));
+    node.markStarting(starting);
     boolean started = false;
     try {
       for (RaftGroupId group : placement.raftGroupsOf(id)) {

@@ -58,6 +58,7 @@ class ReceivedEntriesTest {
             new AppliedMark(directory),
             RaftSettings.SEGMENT_BYTES_MIN,
             new StageTimes(),
+            new Candidacy(() -> false, 1_000, System::nanoTime),
             (_, _) -> {},
             () -> {})) {
       for (LogEntryProto each : received.getEntriesList()) {
