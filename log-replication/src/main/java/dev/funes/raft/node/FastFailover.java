@@ -30,8 +30,11 @@ import org.slf4j.LoggerFactory;
 final class FastFailover {
   private static final Logger LOG = LoggerFactory.getLogger(FastFailover.class);
 
-  /** A response normally takes a few milliseconds. Slower replicas are ignored. */
-  private static final int RESPONSE_MILLIS_MAX = 200;
+  /**
+   * A response normally takes a few milliseconds. A slower replica is assumed to have an equal log:
+   * if two busy replicas ignored each other, both would stand and split the vote.
+   */
+  private static final int RESPONSE_MILLIS_MAX = 500;
 
   /** How many turns a replica with a long apply backlog leaves to those with an equal log. */
   private static final int BACKLOG_TURNS = 4;
@@ -76,7 +79,10 @@ final class FastFailover {
     return true;
   }
 
-  /** Returns the last log entry of another replica, or null if it does not report one in time. */
+  /**
+   * Returns the last log entry of another replica, null if the request fails, or {@code own} if the
+   * response is late.
+   */
   private CompletableFuture<@Nullable TermIndex> lastEntry(NodeId of, TermIndex own) {
     // Every vote response includes the last entry. A pre-vote has no effect on the replica except
     // that it resets the election timer.
@@ -102,7 +108,7 @@ final class FastFailover {
                 response.complete(null);
               }
             });
-    return response.completeOnTimeout(null, RESPONSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    return response.completeOnTimeout(own, RESPONSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   /**

@@ -96,6 +96,24 @@ class FastFailoverTest {
     }
   }
 
+  @Test
+  void aReplicaThatIsSlowToRespondKeepsItsPlaceInTheOrder() throws Exception {
+    try (TestCluster cluster = start()) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      cluster.commit(GROUP, leader, "the logs are not empty");
+      List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+      NodeId slow = others.getFirst();
+      NodeId other = others.getLast();
+      await().atMost(PATIENCE).until(() -> !cluster.state(other, GROUP).applied().isEmpty());
+
+      // A replica responds to a vote request under this lock.
+      synchronized (cluster.division(slow, GROUP)) {
+        assertThat(isTurn(cluster, other, slow, 1)).isFalse();
+        assertThat(isTurn(cluster, other, slow, 0)).as("one turn later").isTrue();
+      }
+    }
+  }
+
   private TestCluster start() throws IOException {
     return TestCluster.start(
         directory, 3, 1, all -> all.withElectionMillis(SILENCE_MILLIS, SILENCE_MILLIS + 1));
