@@ -29,6 +29,8 @@ public interface ClusterApi {
   /** Only nodes may make these calls. */
   MovePeerApi movePeers();
 
+  PartitionMoveApi partitionMoves();
+
   CompletableFuture<DescribeClusterResponse> describe(
       RequestContext context, DescribeClusterRequest request);
 

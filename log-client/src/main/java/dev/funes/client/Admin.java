@@ -25,6 +25,7 @@ public final class Admin implements AutoCloseable {
   private final OffsetCalls offsets;
   private final GroupCalls groups;
   private final ClusterCalls cluster;
+  private final PartitionMoveAdmin partitionMoves;
   private final MirrorAdmin mirrors;
   private final SecurityAdmin security;
   private final ActivityAdmin activity;
@@ -47,6 +48,7 @@ public final class Admin implements AutoCloseable {
     this.positions = new PositionCalls(calls, topics, config.isolation());
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
+    this.partitionMoves = new PartitionMoveAdmin(calls);
     this.mirrors =
         new MirrorAdmin(
             calls,
@@ -684,6 +686,11 @@ public final class Admin implements AutoCloseable {
   /** Returns the calls for users, access rules and quotas. They use this client's connections. */
   public SecurityAdmin security() {
     return security;
+  }
+
+  /** Moves partitions between Raft groups. */
+  public PartitionMoveAdmin partitionMoves() {
+    return partitionMoves;
   }
 
   /** Returns the operations on mirrored topics. */

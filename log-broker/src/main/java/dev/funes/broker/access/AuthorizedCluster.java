@@ -2,6 +2,7 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.MovePeerApi;
+import dev.funes.broker.PartitionMoveApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.AddNodeRequest;
 import dev.funes.proto.v1.AddNodeResponse;
@@ -47,6 +48,11 @@ final class AuthorizedCluster implements ClusterApi {
   @Override
   public MovePeerApi movePeers() {
     return cluster.movePeers();
+  }
+
+  @Override
+  public PartitionMoveApi partitionMoves() {
+    return new AuthorizedPartitionMoves(cluster.partitionMoves(), guard);
   }
 
   @Override

@@ -37,6 +37,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
   private final Authorizer authorizer;
   private final QueueLookup queues;
   private final OwnSamples own;
+  private final SampledLoads loads;
   private final ActivitySampler sampler;
   private final RoundHistory history = new RoundHistory();
   private final Scheduler thread = new Scheduler("funes-activity");
@@ -48,7 +49,9 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
       Traffic traffic,
       Authorizer authorizer,
       QueueLookup queues,
-      QueueEngine engine) {
+      QueueEngine engine,
+      SampledLoads loads) {
+    this.loads = loads;
     this.routing = node.routing();
     this.executor = node.executor();
     this.authorizer = authorizer;
@@ -158,7 +161,7 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
     }
     long startNanos = System.nanoTime();
     try {
-      ActivityRound round = sampler.sample();
+      ActivityRound round = loads.record(sampler::sample, this::view);
       history.add(round, view(), clientQueues());
       latest = round;
     } finally {

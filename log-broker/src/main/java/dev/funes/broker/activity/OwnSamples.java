@@ -170,8 +170,12 @@ final class OwnSamples {
       TopicSample.Builder topic =
           topics.computeIfAbsent(id.topicId(), _ -> TopicSample.newBuilder());
       topic.addPartitions(id.partition()).addStartOffsets(start).addEndOffsets(end);
-      topic.setSizeBytes(topic.getSizeBytes() + log.sizeBytes());
-      topic.setRemoteBytes(topic.getRemoteBytes() + log.remoteBytes());
+      long bytes = log.sizeBytes();
+      long remoteBytes = log.remoteBytes();
+      topic.addPartitionBytes(bytes).setSizeBytes(topic.getSizeBytes() + bytes);
+      topic
+          .addPartitionRemoteBytes(remoteBytes)
+          .setRemoteBytes(topic.getRemoteBytes() + remoteBytes);
       long records = RecordCounts.stored(log, start, end);
       if (records < end - start || group.hasMarkers(id)) {
         topic.putSparse(

@@ -1,5 +1,7 @@
 package dev.funes.broker.activity;
 
+import dev.funes.broker.activity.PartitionTable.Row;
+import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.GroupSample;
@@ -7,6 +9,7 @@ import dev.funes.proto.v1.GroupsSample;
 import dev.funes.proto.v1.PartitionsSample;
 import dev.funes.proto.v1.QueuesSample;
 import dev.funes.proto.v1.SampleNodeRequest;
+import dev.funes.proto.v1.TopicSample;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,10 +28,12 @@ final class RaftGroupReports {
   private final Map<Integer, Held<PartitionsSample>> partitions = new HashMap<>();
   private final Map<Integer, Held<GroupsSample>> groups = new HashMap<>();
   private final Map<Integer, Held<QueuesSample>> queues = new HashMap<>();
+  private final Map<PartitionId, Held<Row>> departed = new HashMap<>();
   private int round;
 
   void nextRound() {
     round++;
+    departed.values().removeIf(held -> !isValid(held));
   }
 
   void offer(PartitionsSample sample) {
@@ -40,7 +45,29 @@ final class RaftGroupReports {
             || !isValid(held)
             || held.sample.getAppliedIndex() < sample.getAppliedIndex())) {
       partitions.put(sample.getRaftGroup(), new Held<>(sample, round));
+      if (held != null) {
+        keepDeparted(held.sample, sample);
+      }
     }
+  }
+
+  /** The source of a move can drop a partition before the target reports it. */
+  private void keepDeparted(PartitionsSample before, PartitionsSample now) {
+    before
+        .getTopicsMap()
+        .forEach(
+            (topicId, topic) -> {
+              TopicSample current =
+                  now.getTopicsOrDefault(topicId, TopicSample.getDefaultInstance());
+              if (!topic.getPartitionsList().equals(current.getPartitionsList())) {
+                for (int i = 0; i < topic.getPartitionsCount(); i++) {
+                  PartitionId id = new PartitionId(topicId, topic.getPartitions(i));
+                  if (Row.in(now, id) == null) {
+                    departed.put(id, new Held<>(Row.of(topic, i), round));
+                  }
+                }
+              }
+            });
   }
 
   void offer(GroupsSample sample) {
@@ -76,7 +103,9 @@ final class RaftGroupReports {
             valid.put(id, held.sample);
           }
         });
-    return new PartitionTable(placement, valid);
+    Map<PartitionId, Row> rows = new HashMap<>();
+    departed.forEach((id, held) -> rows.put(id, held.sample));
+    return new PartitionTable(placement, valid, rows);
   }
 
   QueueTable queues() {

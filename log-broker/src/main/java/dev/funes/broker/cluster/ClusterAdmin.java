@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.MovePeerApi;
+import dev.funes.broker.PartitionMoveApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.move.PartitionMover;
@@ -60,6 +61,7 @@ public final class ClusterAdmin implements ClusterApi {
   private final PeerClient nodePeers;
   private final LeaderRouter router;
   private final PartitionMover mover;
+  private final PartitionMoveApi partitionMoves;
 
   public ClusterAdmin(
       Routing routing,
@@ -67,7 +69,9 @@ public final class ClusterAdmin implements ClusterApi {
       String version,
       List<ListenerAddress> listeners,
       SecurityStatus security,
-      PartitionMover mover) {
+      PartitionMover mover,
+      PartitionMoveApi partitionMoves) {
+    this.partitionMoves = partitionMoves;
     this.mover = mover;
     this.replica = routing.replica();
     this.features = routing.features();
@@ -95,6 +99,11 @@ public final class ClusterAdmin implements ClusterApi {
   @Override
   public MovePeerApi movePeers() {
     return mover;
+  }
+
+  @Override
+  public PartitionMoveApi partitionMoves() {
+    return partitionMoves;
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.funes.broker.TopicApi;
 import dev.funes.broker.access.AccessControl;
 import dev.funes.broker.activity.ClusterActivity;
 import dev.funes.broker.activity.QueueMeters;
+import dev.funes.broker.activity.SampledLoads;
 import dev.funes.broker.audit.FileAuditLog;
 import dev.funes.broker.authentication.NodeAuthenticator;
 import dev.funes.broker.backup.Backups;
@@ -35,6 +36,7 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.move.PartitionMoveOperations;
 import dev.funes.broker.move.PartitionMover;
 import dev.funes.broker.policy.PolicyOperations;
 import dev.funes.broker.queue.NodeQueues;
@@ -270,7 +272,16 @@ public final class BrokerParts {
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
     this.mover = new PartitionMover(routing, network.newClient());
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
-    this.cluster = new ClusterAdmin(routing, peers, version(), addresses, securityStatus, mover);
+    SampledLoads loads = new SampledLoads(threads.requests());
+    this.cluster =
+        new ClusterAdmin(
+            routing,
+            peers,
+            version(),
+            addresses,
+            securityStatus,
+            mover,
+            new PartitionMoveOperations(routing, mover, loads, queueDefinitions.lookup()));
     this.monitored =
         new MonitoredNode(
             registry,
@@ -288,7 +299,7 @@ public final class BrokerParts {
         new NodeMetrics(monitored, () -> queueMeters.update(queueEngine.figures(), replica.view()));
     this.activity =
         new ClusterActivity(
-            monitored, traffic, access.authorizer(), queueDefinitions.lookup(), queueEngine);
+            monitored, traffic, access.authorizer(), queueDefinitions.lookup(), queueEngine, loads);
   }
 
   AuditLog audit() {

@@ -86,7 +86,7 @@ final class TopicProgressTest {
   void lagIsUnknownWithoutTheEndOffset() {
     commit(true, 4);
 
-    progress.measure(new PartitionTable(Samples.PLACEMENT, Map.of()), 1);
+    progress.measure(new PartitionTable(Samples.PLACEMENT, Map.of(), Map.of()), 1);
 
     assertThat(progress.sample(1).hasLagRecords()).isFalse();
   }
@@ -160,7 +160,7 @@ final class TopicProgressTest {
 
   private LagSample sample(PartitionsSample partitions) {
     round++;
-    PartitionTable table = new PartitionTable(Samples.PLACEMENT, Map.of(1, partitions));
+    PartitionTable table = new PartitionTable(Samples.PLACEMENT, Map.of(1, partitions), Map.of());
     List<PartitionLag> wanted = progress.measure(table, round);
     timestamps.lookUp(Samples.VIEW, wanted.isEmpty() ? List.of() : List.of(wanted));
     return progress.sample(round);

@@ -7,8 +7,12 @@ import dev.funes.proto.v1.AddRaftGroupsRequest;
 import dev.funes.proto.v1.AddRaftGroupsResponse;
 import dev.funes.proto.v1.ApplyMoveStepRequest;
 import dev.funes.proto.v1.ApplyMoveStepResponse;
+import dev.funes.proto.v1.BalancePartitionsRequest;
+import dev.funes.proto.v1.BalancePartitionsResponse;
 import dev.funes.proto.v1.BalanceRequest;
 import dev.funes.proto.v1.BalanceResponse;
+import dev.funes.proto.v1.CancelPartitionMovesRequest;
+import dev.funes.proto.v1.CancelPartitionMovesResponse;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DecideMoveRequest;
 import dev.funes.proto.v1.DecideMoveResponse;
@@ -16,6 +20,8 @@ import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DrainNodeRequest;
 import dev.funes.proto.v1.DrainNodeResponse;
+import dev.funes.proto.v1.ListPartitionMovesRequest;
+import dev.funes.proto.v1.ListPartitionMovesResponse;
 import dev.funes.proto.v1.RegisterNodeRequest;
 import dev.funes.proto.v1.RegisterNodeResponse;
 import dev.funes.proto.v1.RemoveNodeRequest;
@@ -24,6 +30,8 @@ import dev.funes.proto.v1.ReplaceNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeResponse;
 import dev.funes.proto.v1.ReportMoveRequest;
 import dev.funes.proto.v1.ReportMoveResponse;
+import dev.funes.proto.v1.StartPartitionMovesRequest;
+import dev.funes.proto.v1.StartPartitionMovesResponse;
 import dev.funes.proto.v1.TransferLeaderRequest;
 import dev.funes.proto.v1.TransferLeaderResponse;
 import dev.funes.proto.v1.UpgradeClusterRequest;
@@ -105,6 +113,30 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
       AddRaftGroupsRequest request, StreamObserver<AddRaftGroupsResponse> responses) {
     unary.call(
         responses, request.getForwarded(), context -> cluster.addRaftGroups(context, request));
+  }
+
+  @Override
+  public void startPartitionMoves(
+      StartPartitionMovesRequest request, StreamObserver<StartPartitionMovesResponse> responses) {
+    unary.call(responses, false, context -> cluster.partitionMoves().start(context, request));
+  }
+
+  @Override
+  public void listPartitionMoves(
+      ListPartitionMovesRequest request, StreamObserver<ListPartitionMovesResponse> responses) {
+    unary.call(responses, false, context -> cluster.partitionMoves().list(context));
+  }
+
+  @Override
+  public void cancelPartitionMoves(
+      CancelPartitionMovesRequest request, StreamObserver<CancelPartitionMovesResponse> responses) {
+    unary.call(responses, false, context -> cluster.partitionMoves().cancel(context, request));
+  }
+
+  @Override
+  public void balancePartitions(
+      BalancePartitionsRequest request, StreamObserver<BalancePartitionsResponse> responses) {
+    unary.call(responses, false, context -> cluster.partitionMoves().balance(context, request));
   }
 
   @Override

@@ -100,6 +100,10 @@ public enum RpcAccess {
                   "ReplaceNode",
                   "Balance",
                   "AddRaftGroups",
+                  "StartPartitionMoves",
+                  "ListPartitionMoves",
+                  "CancelPartitionMoves",
+                  "BalancePartitions",
                   "TransferLeader",
                   "UpgradeCluster"),
               CLIENTS.to(
