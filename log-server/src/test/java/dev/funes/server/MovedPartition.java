@@ -15,19 +15,24 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Moves one partition of a cluster in this process, through the metadata of its nodes. */
-record MovedPartition(FunesCluster cluster, PartitionId id) {
+record MovedPartition(Supplier<List<FunesNode>> nodes, PartitionId id) {
   static final Duration WAIT_MAX = Duration.ofSeconds(90);
 
   static MovedPartition of(FunesCluster cluster, String topic, int partition) {
+    return of(cluster::nodes, topic, partition);
+  }
+
+  static MovedPartition of(Supplier<List<FunesNode>> nodes, String topic, int partition) {
     return new MovedPartition(
-        cluster,
-        cluster.nodes().getFirst().replica().syncedView().join().topic(topic).partition(partition));
+        nodes,
+        nodes.get().getFirst().replica().syncedView().join().topic(topic).partition(partition));
   }
 
   Placement placement() {
-    return cluster.nodes().stream()
+    return nodes.get().stream()
         .map(node -> node.replica().view())
         .max(Comparator.comparingLong(ClusterView::version))
         .orElseThrow()
@@ -86,7 +91,7 @@ record MovedPartition(FunesCluster cluster, PartitionId id) {
         .pollDelay(Duration.ZERO)
         .until(
             () ->
-                cluster.nodes().stream()
+                nodes.get().stream()
                     .filter(
                         node ->
                             node.replica().dataGroup(group) != null
@@ -107,7 +112,7 @@ record MovedPartition(FunesCluster cluster, PartitionId id) {
         .pollDelay(Duration.ZERO)
         .until(
             () ->
-                cluster.nodes().stream()
+                nodes.get().stream()
                     .anyMatch(
                         node ->
                             node.replica().metadata().changeMoves(command).join()

@@ -1,5 +1,6 @@
 package dev.funes.broker.move;
 
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
@@ -153,6 +154,11 @@ final class MoveAttempt {
   }
 
   private EndCopy end(PartitionLog log) {
+    long term = source.readyTerm();
+    if (term < 0) {
+      throw deposed();
+    }
+    int leaderEpoch = Math.toIntExact(term + source.moves().epochShift(id));
     MoveState state = source.moves().of(id);
     Set<String> former = new TreeSet<>(state == null ? List.of() : state.formerNamespaces());
     String own = TierRows.namespace(source.state().rows());
@@ -164,7 +170,13 @@ final class MoveAttempt {
             ? ""
             : TierKeys.newNamespace(replica.placement().clusterId(), previous.to());
     return new EndCopy(
-        id, attempt, log.localStartOffset(), log.endOffset(), namespace, List.copyOf(former));
+        id,
+        attempt,
+        log.localStartOffset(),
+        log.endOffset(),
+        leaderEpoch,
+        namespace,
+        List.copyOf(former));
   }
 
   private PartitionRows rows() {
@@ -181,10 +193,14 @@ final class MoveAttempt {
     }
   }
 
+  private BrokerException deposed() {
+    return MoveCalls.failure("this node no longer leads Raft group " + source.id());
+  }
+
   /** Another leader in between could have known queues that this node does not. */
   private void requireCurrent() {
     if (!source.leads() || source.leadership() != leadership) {
-      throw MoveCalls.failure("this node no longer leads Raft group " + source.id());
+      throw deposed();
     }
     PartitionMove move = replica.placement().moves().running();
     if (move == null || !move.partition().equals(id) || move.attempt() > attempt) {

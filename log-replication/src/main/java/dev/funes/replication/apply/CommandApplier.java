@@ -68,7 +68,7 @@ final class CommandApplier implements AutoCloseable {
   private final BatchAssembly copiedParts;
   private final MoveApplier moves;
 
-  private int leaderEpoch;
+  private int term;
   private long index;
   private long timeMillis;
 
@@ -120,7 +120,7 @@ final class CommandApplier implements AutoCloseable {
    * @param data the direct batches, which are stored outside the entry
    */
   EntryReply apply(long term, long index, DataEntry entry, DirectData data) throws IOException {
-    this.leaderEpoch = Math.toIntExact(term);
+    this.term = Math.toIntExact(term);
     this.index = index;
     this.timeMillis = entry.timeMillis();
     changes.begin(index);
@@ -139,7 +139,7 @@ final class CommandApplier implements AutoCloseable {
   private Applied apply(Command command, DirectData data, List<Applied> earlier)
       throws IOException {
     return switch (command) {
-      case MoveCommand move -> moves.apply(move, index);
+      case MoveCommand move -> moves.apply(move, term, index);
       case Command other when isOfClosedPartition(other) -> new Outcome.Moving();
       case Append append -> append(append);
       case AppendCopies copies -> append(copies);
@@ -156,7 +156,7 @@ final class CommandApplier implements AutoCloseable {
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
       case ExpireProducers(long beforeMillis) -> expire(beforeMillis);
       case OpenSlot open -> slots.open(open, timeMillis);
-      case CloseSlot close -> slots.close(close, leaderEpoch, timeMillis);
+      case CloseSlot close -> slots.close(close, leaderEpoch(close.partition()), timeMillis);
       case ExpireSlots(long beforeMillis) -> slots.expire(beforeMillis, moveStates::isClosed);
       case RowCommand rows -> OwnedRows.apply(rows, index, changes.now().rows());
       case RowsAfterAppends(var appends, var rows) ->
@@ -165,7 +165,7 @@ final class CommandApplier implements AutoCloseable {
               : RowsAfterAppends.MISPREDICTED;
       case GroupCommand ofGroup -> groups.apply(ofGroup, timeMillis);
       case CompactionCommand rewrite -> compaction.apply(rewrite);
-      case TierCommand tier -> tiers.apply(tier, leaderEpoch);
+      case TierCommand tier -> tiers.apply(tier, term);
       case TransactionCommand transaction -> transactions.apply(transaction, timeMillis);
     };
   }
@@ -185,6 +185,10 @@ final class CommandApplier implements AutoCloseable {
           default -> null;
         };
     return id != null && moveStates.isClosed(id);
+  }
+
+  private int leaderEpoch(PartitionId id) {
+    return term + moveStates.epochShift(id);
   }
 
   /** Returns null if the partition accepts no appends; see {@link #rejection}. */
@@ -234,13 +238,13 @@ final class CommandApplier implements AutoCloseable {
         || batches.stream().anyMatch(batch -> batch.lastOffsetDelta() < 0)) {
       return new Invalid("expected one well-formed batch for each append time");
     }
-    log.appendCopies(batches, copies.ages(), leaderEpoch, timeMillis);
+    log.appendCopies(batches, copies.ages(), leaderEpoch(copies.partition()), timeMillis);
     return new Appended(copies.expectedOffset(), false);
   }
 
   private Applied append(AppendInTerm append) throws IOException {
     PartitionLog log = partitions.log(append.partition());
-    return log != null && append.term() != leaderEpoch
+    return log != null && append.term() != term
         ? new Conflict(log.endOffset())
         : append(new Append(append.partition(), append.batch()));
   }
@@ -268,7 +272,8 @@ final class CommandApplier implements AutoCloseable {
         () ->
             append.expectedOffset() >= 0 && append.expectedOffset() != log.endOffset()
                 ? new Conflict(log.endOffset())
-                : new Appended(log.append(bytes, leaderEpoch, timeMillis), false));
+                : new Appended(
+                    log.append(bytes, leaderEpoch(append.partition()), timeMillis), false));
   }
 
   private Applied append(DirectAppend append, DirectData data) throws IOException {
@@ -292,7 +297,7 @@ final class CommandApplier implements AutoCloseable {
         header,
         () -> {
           long endOffset = log.endOffset();
-          if (header.leaderEpoch() != leaderEpoch
+          if (append.term() != term
               || header.baseOffset() != endOffset
               || append.arrival() != partition.arrival()) {
             return new Conflict(endOffset);

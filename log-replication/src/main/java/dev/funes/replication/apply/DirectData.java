@@ -184,7 +184,7 @@ public final class DirectData implements EntryData {
    * by now, so these are never written, and apply always rejects them.
    */
   private static boolean isOfAnotherTerm(List<DirectAppend> appends, long term) {
-    return appends.stream().allMatch(each -> each.batch().leaderEpoch() != term);
+    return appends.stream().allMatch(each -> each.term() != term);
   }
 
   private boolean isTaken(DirectAppend append) {

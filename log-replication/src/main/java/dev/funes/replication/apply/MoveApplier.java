@@ -63,7 +63,7 @@ final class MoveApplier {
         .forEach(partitions::markAsCopy);
   }
 
-  Applied apply(MoveCommand command, long index) throws IOException {
+  Applied apply(MoveCommand command, int term, long index) throws IOException {
     PartitionId id = command.partition();
     MoveState state = state(id);
     Partition copy = command.attempt() == state.attempt() ? partitions.copy(id) : null;
@@ -77,7 +77,7 @@ final class MoveApplier {
       case CopyBatches batches ->
           copy == null ? OUTDATED : copies.append(copy.log(), batches, index);
       case CopyRows rows -> copy == null ? OUTDATED : copies.replace(rows, index);
-      case EndCopy end -> copy == null ? OUTDATED : end(end, state, copy.log());
+      case EndCopy end -> copy == null ? OUTDATED : end(end, state, copy.log(), term);
     };
   }
 
@@ -85,7 +85,7 @@ final class MoveApplier {
     MoveState state = states.of(id);
     return state != null
         ? state
-        : new MoveState(partitions.log(id) == null ? Role.GONE : Role.OPEN, 0, 0, List.of());
+        : new MoveState(partitions.log(id) == null ? Role.GONE : Role.OPEN, 0, 0);
   }
 
   private Applied seal(Seal seal, MoveState state, long index) throws IOException {
@@ -121,7 +121,7 @@ final class MoveApplier {
       return new Invalid("the partition is not sealed for this attempt");
     }
     // First, so that no reader takes the missing log for an empty one.
-    states.put(rows(), id, new MoveState(Role.GONE, remove.attempt(), 0, List.of()));
+    states.put(rows(), id, new MoveState(Role.GONE, remove.attempt(), 0));
     if (partitions.drop(id, index)) {
       deleteRows(id, remove.queueRows());
     }
@@ -141,7 +141,7 @@ final class MoveApplier {
       return OUTDATED;
     }
     lastBeginIndex = index;
-    states.put(rows(), id, new MoveState(Role.COPY, begin.attempt(), begin.swaps(), List.of()));
+    states.put(rows(), id, new MoveState(Role.COPY, begin.attempt(), begin.swaps()));
     Partition copy = partitions.copy(id);
     if (copy != null) {
       deleteRows(id, begin.queueRows());
@@ -158,7 +158,8 @@ final class MoveApplier {
     return new Outcome.Appended(copy.log().endOffset(), false);
   }
 
-  private Applied end(EndCopy end, MoveState state, PartitionLog copy) throws IOException {
+  private Applied end(EndCopy end, MoveState state, PartitionLog copy, int term)
+      throws IOException {
     if (copy.endOffset() != end.endOffset()) {
       return new Outcome.Conflict(copy.endOffset());
     }
@@ -166,7 +167,8 @@ final class MoveApplier {
     if (!end.namespace().isEmpty()) {
       tiers.useNamespace(end.namespace());
     }
-    states.put(rows(), end.partition(), state.withNamespaces(end.formerNamespaces()));
+    int epochShift = Math.max(0, end.leaderEpoch() - term);
+    states.put(rows(), end.partition(), state.withInherited(epochShift, end.formerNamespaces()));
     return new Done();
   }
 

@@ -10,9 +10,12 @@ import java.util.List;
  * StateTable#MOVES}.
  *
  * @param swaps of the source's partition, which a copy must match
+ * @param epochShift is added to the Raft term to give the leader epoch of a new batch. Epochs must
+ *     not decrease at a move, or librdkafka takes its position for an old one and commits nothing
  * @param formerNamespaces of the tiers of the Raft groups that had the partition before
  */
-public record MoveState(Role role, long attempt, long swaps, List<String> formerNamespaces) {
+public record MoveState(
+    Role role, long attempt, long swaps, int epochShift, List<String> formerNamespaces) {
   private static final byte LAYOUT = 1;
 
   /** The order of the constants is a stored format. */
@@ -31,19 +34,24 @@ public record MoveState(Role role, long attempt, long swaps, List<String> former
     formerNamespaces = List.copyOf(formerNamespaces);
   }
 
-  MoveState with(Role next, long nextAttempt) {
-    return new MoveState(next, nextAttempt, swaps, formerNamespaces);
+  /** A partition that has inherited nothing. */
+  MoveState(Role role, long attempt, long swaps) {
+    this(role, attempt, swaps, 0, List.of());
   }
 
-  MoveState withNamespaces(List<String> namespaces) {
-    return new MoveState(role, attempt, swaps, namespaces);
+  MoveState with(Role next, long nextAttempt) {
+    return new MoveState(next, nextAttempt, swaps, epochShift, formerNamespaces);
+  }
+
+  MoveState withInherited(int shift, List<String> namespaces) {
+    return new MoveState(role, attempt, swaps, shift, namespaces);
   }
 
   @SuppressWarnings("EnumOrdinal") // MoveApplierTest pins the order of the roles.
   byte[] encode() {
     int names = formerNamespaces.stream().mapToInt(WireFormat::stringBytes).sum();
-    ByteBuffer out = ByteBuffer.allocate(2 * Byte.BYTES + 2 * Long.BYTES + names);
-    out.put(LAYOUT).put((byte) role.ordinal()).putLong(attempt).putLong(swaps);
+    ByteBuffer out = ByteBuffer.allocate(2 * Byte.BYTES + 2 * Long.BYTES + Integer.BYTES + names);
+    out.put(LAYOUT).put((byte) role.ordinal()).putLong(attempt).putLong(swaps).putInt(epochShift);
     formerNamespaces.forEach(each -> WireFormat.putString(out, each));
     return out.array();
   }
@@ -56,10 +64,11 @@ public record MoveState(Role role, long attempt, long swaps, List<String> former
     Role role = Role.values()[in.get()];
     long attempt = in.getLong();
     long swaps = in.getLong();
+    int epochShift = in.getInt();
     List<String> namespaces = new ArrayList<>();
     while (in.hasRemaining()) {
       namespaces.add(WireFormat.readString(in));
     }
-    return new MoveState(role, attempt, swaps, namespaces);
+    return new MoveState(role, attempt, swaps, epochShift, namespaces);
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +33,26 @@ public final class MoveStates {
   }
 
   /** For a restore: the former namespaces belong to the cluster of the backup. */
-  public static void forgetNamespaces(RowReader rows, RowChanges changes) {
+  public static void replaceNamespaces(
+      RowReader rows, RowChanges changes, Function<PartitionId, List<String>> namespaces) {
     MoveStates stored = new MoveStates(rows);
-    stored.all().forEach((id, state) -> stored.put(changes, id, state.withNamespaces(List.of())));
+    stored
+        .all()
+        .forEach(
+            (id, state) ->
+                stored.put(
+                    changes, id, state.withInherited(state.epochShift(), namespaces.apply(id))));
   }
 
   /** Returns null if the partition has not been part of a move here. */
   public @Nullable MoveState of(PartitionId id) {
     return states.get(id);
+  }
+
+  /** See {@link MoveState#epochShift}. */
+  public int epochShift(PartitionId id) {
+    MoveState state = states.get(id);
+    return state == null ? 0 : state.epochShift();
   }
 
   /** A live view. */

@@ -31,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +42,15 @@ import org.jspecify.annotations.Nullable;
 record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory) {
   private static final int EPOCH_UNKNOWN = -1;
 
-  /** Returns the term and index of the checkpoint. */
+  /**
+   * Returns the term and index of the checkpoint.
+   *
+   * @param formerNamespaces gives those in which a partition has objects of another Raft group
+   */
   TermIndexed run(
       @Nullable ObjectStore tier,
       String namespace,
+      Function<PartitionId, List<String>> formerNamespaces,
       Map<PartitionId, Long> endOffsets,
       LongConsumer progress)
       throws IOException {
@@ -67,7 +73,7 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
     Path checkpoint = store.prepare(manifest.index());
     try (KeyedState state =
         KeyedState.restore(staged.resolve(Checkpointer.STATE), staged.resolve("adjusted"))) {
-      adjust(state, namespace, endOffsets);
+      adjust(state, namespace, formerNamespaces, endOffsets);
       state.checkpoint(checkpoint.resolve(Checkpointer.STATE));
     }
     Files.createFile(checkpoint.resolve(CheckpointSwitch.COPIED));
@@ -77,7 +83,11 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
     return new TermIndexed(manifest.term(), manifest.index());
   }
 
-  private void adjust(KeyedState state, String namespace, Map<PartitionId, Long> endOffsets)
+  private void adjust(
+      KeyedState state,
+      String namespace,
+      Function<PartitionId, List<String>> formerNamespaces,
+      Map<PartitionId, Long> endOffsets)
       throws IOException {
     try (StateChanges changes = state.changes()) {
       // In the source's namespace, each cluster would delete the other's objects as orphans.
@@ -87,7 +97,7 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
         TierRows.clearNamespace(changes.rows());
       }
       TierRows.adoptInherited(state.rows(), changes.rows());
-      MoveStates.forgetNamespaces(state.rows(), changes.rows());
+      MoveStates.replaceNamespaces(state.rows(), changes.rows(), formerNamespaces);
       // A backup shows one instant, but a client may have committed an offset beyond the end.
       for (String group : state.groups()) {
         for (GroupOffset each : state.offsets(group)) {

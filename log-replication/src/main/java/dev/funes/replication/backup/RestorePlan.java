@@ -6,6 +6,7 @@ import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.TopicName;
@@ -189,11 +190,25 @@ public final class RestorePlan {
       writeRaftLog(
           target,
           group,
-          restore.run(target.tier, name() + "-" + group.value(), endOffsets, progress));
+          restore.run(target.tier, namespace(group), this::formerNamespaces, endOffsets, progress));
     }
     metadata.write(layout.groupFiles(RaftGroupId.METADATA));
     writeRaftLog(target, RaftGroupId.METADATA, metadata.at());
     DirectoryOperations.fsyncDirectory(layout.groupFiles(RaftGroupId.METADATA).getParent());
+  }
+
+  private String namespace(RaftGroupId group) {
+    return name() + "-" + group.value();
+  }
+
+  /**
+   * The source of a move that has switched is restored with objects that only its target deletes.
+   */
+  private List<String> formerNamespaces(PartitionId id) {
+    PartitionMove move = placement().moves().of(id);
+    return move != null && move.phase() == PartitionMove.Phase.SWITCHED
+        ? List.of(namespace(move.from()))
+        : List.of();
   }
 
   private void writeRaftLog(Target target, RaftGroupId group, TermIndexed at) throws IOException {

@@ -80,7 +80,7 @@ public sealed interface Command
   /**
    * Appends a batch that was already written to the partition's segment. The entry holds only its
    * header. It succeeds only if the header's base offset is the partition's end offset and its
-   * leader epoch is the entry's term. If the log ends at another file position, the batch is copied
+   * {@link #term} is the entry's. If the log ends at another file position, the batch is copied
    * there.
    *
    * @param topicName locates the directory on a replica that has not applied {@link PutPartition}
@@ -88,14 +88,25 @@ public sealed interface Command
    * @param header as stored in the segment, with base offset and leader epoch
    * @param arrival also locates the directory; see {@link
    *     dev.funes.log.checkpoint.ManifestPartition}
+   * @param epochShift see {@link dev.funes.replication.apply.MoveState}
    */
   record DirectAppend(
-      PartitionId partition, String topicName, AppendPlace place, ByteBuffer header, long arrival)
+      PartitionId partition,
+      String topicName,
+      AppendPlace place,
+      ByteBuffer header,
+      long arrival,
+      int epochShift)
       implements OfPartition {
     /** An append to a partition that was created in this Raft group. */
     public DirectAppend(
         PartitionId partition, String topicName, AppendPlace place, ByteBuffer header) {
-      this(partition, topicName, place, header, 0);
+      this(partition, topicName, place, header, 0, 0);
+    }
+
+    /** The Raft term in which the place was chosen. */
+    public int term() {
+      return batch().leaderEpoch() - epochShift;
     }
 
     /** Returns a view of the header. It has no records to read. */

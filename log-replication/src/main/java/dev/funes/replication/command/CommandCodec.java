@@ -61,9 +61,9 @@ public final class CommandCodec {
               WireFormat.PARTITION_BYTES + Long.BYTES + agesBytes(ages) + batches.remaining();
           case AppendParts parts ->
               WireFormat.PARTITION_BYTES + 3 * Long.BYTES + Integer.BYTES + agesBytes(parts.ages());
-          case DirectAppend(_, String name, _, _, long arrival) ->
+          case DirectAppend(_, String name, _, _, long arrival, _) ->
               WireFormat.PARTITION_BYTES
-                  + (arrival == 0 ? 0 : Long.BYTES)
+                  + (arrival == 0 ? 0 : Long.BYTES + Integer.BYTES)
                   + WireFormat.stringBytes(name)
                   + PLACE_BYTES
                   + RecordBatch.HEADER_BYTES;
@@ -107,7 +107,8 @@ public final class CommandCodec {
                   String name,
                   AppendPlace place,
                   ByteBuffer header,
-                  long arrival) -> {
+                  long arrival,
+                  int epochShift) -> {
             WireFormat.putPartition(out, partition);
             WireFormat.putString(out, name);
             out.putLong(place.segment()).putInt(place.position());
@@ -115,7 +116,7 @@ public final class CommandCodec {
             if (arrival == 0) {
               yield DIRECT_APPEND;
             }
-            out.putLong(arrival);
+            out.putLong(arrival).putInt(epochShift);
             yield DIRECT_APPEND_AFTER_MOVE;
           }
           case BatchPart(long batchId, int position, ByteBuffer bytes) -> {
@@ -295,7 +296,9 @@ public final class CommandCodec {
       ByteBuffer header = body.slice(body.position(), RecordBatch.HEADER_BYTES);
       body.position(body.position() + RecordBatch.HEADER_BYTES);
       long arrival = type == DIRECT_APPEND ? 0 : WireFormat.readNonNegative(body);
-      DirectAppend append = new DirectAppend(partition, topicName, place, header, arrival);
+      int epochShift = type == DIRECT_APPEND ? 0 : WireFormat.readInt(body);
+      DirectAppend append =
+          new DirectAppend(partition, topicName, place, header, arrival, epochShift);
       append.batch(); // Throws if the header is invalid.
       return append;
     } catch (IllegalArgumentException e) {

@@ -81,6 +81,7 @@ public sealed interface MoveCommand extends Command.OfPartition {
   /**
    * Completes the copy, if it ends at this offset.
    *
+   * @param leaderEpoch no batch of the partition has had a greater one
    * @param namespace of the target's tier, unless it has one; empty if the partition needs none
    * @param formerNamespaces may hold objects of the partition
    */
@@ -89,6 +90,7 @@ public sealed interface MoveCommand extends Command.OfPartition {
       long attempt,
       long localStartOffset,
       long endOffset,
+      int leaderEpoch,
       String namespace,
       List<String> formerNamespaces)
       implements MoveCommand {}

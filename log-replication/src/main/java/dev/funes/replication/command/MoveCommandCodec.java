@@ -69,6 +69,7 @@ final class MoveCommandCodec {
           case CopyRows copy -> listBytes(copy.pages(), MoveCommandCodec::pageBytes);
           case EndCopy end ->
               2 * Long.BYTES
+                  + Integer.BYTES
                   + WireFormat.stringBytes(end.namespace())
                   + listBytes(end.formerNamespaces(), WireFormat::stringBytes);
         };
@@ -113,7 +114,8 @@ final class MoveCommandCodec {
       }
       case EndCopy end -> {
         WireFormat.putString(
-            out.putLong(end.localStartOffset()).putLong(end.endOffset()), end.namespace());
+            out.putLong(end.localStartOffset()).putLong(end.endOffset()).putInt(end.leaderEpoch()),
+            end.namespace());
         putList(out, end.formerNamespaces(), each -> WireFormat.putString(out, each));
         yield END_COPY;
       }
@@ -156,6 +158,7 @@ final class MoveCommandCodec {
               attempt,
               WireFormat.readLong(in),
               WireFormat.readLong(in),
+              WireFormat.readInt(in),
               WireFormat.readString(in),
               readList(in, () -> WireFormat.readString(in)));
       case ACTIVATE -> new Activate(id, attempt);

@@ -80,6 +80,7 @@ public final class DataGroup {
                 partition -> state.partitions().partition(partition),
                 close -> state.slots().writesMarker(close),
                 () -> raft.leaderTerm(id),
+                partition -> state.moves().epochShift(partition),
                 (command, data) -> raft.submit(id, command, data),
                 config.limits().directAppendBytes()),
             config.clock(),

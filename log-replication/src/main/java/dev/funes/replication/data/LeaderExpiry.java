@@ -5,6 +5,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.StoredGroup;
 import dev.funes.log.PartitionLog;
@@ -93,7 +94,8 @@ final class LeaderExpiry {
     for (LocalPartitions.Partition partition : group.groupState().partitions().all()) {
       PartitionLog log = partition.log();
       // A mirror follows its source's log start, because its sizes and append times differ.
-      if (catalogs.get().get(CatalogKind.MIRROR, partition.topicName()) != null) {
+      if (catalogs.get().get(CatalogKind.MIRROR, partition.topicName()) != null
+          || awaitsSettings(partition)) {
         continue;
       }
       long start = log.retentionStart(clock.millis());
@@ -104,6 +106,16 @@ final class LeaderExpiry {
         propose(new TrimBefore(partition.id(), start));
       }
     }
+  }
+
+  /** A partition arrives with the settings from the start of its move, which may keep less. */
+  private boolean awaitsSettings(LocalPartitions.Partition partition) {
+    ClusterView view = views.get();
+    Topic topic = view.topic(partition.id().topicId());
+    return partition.arrival() != 0
+        && (topic == null
+            || !view.placement().raftGroupOf(partition.id()).equals(group.id())
+            || !partition.log().settings().equals(group.settingsOf(topic)));
   }
 
   /**

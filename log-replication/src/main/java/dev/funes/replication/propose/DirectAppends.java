@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,7 @@ public final class DirectAppends implements ProposalSink {
   private final Function<PartitionId, @Nullable Partition> partitions;
   private final Predicate<CloseSlot> writesMarker;
   private final LongSupplier leaderTerm;
+  private final ToIntFunction<PartitionId> epochShifts;
   private final RaftLog log;
   private final int bytesMin;
 
@@ -83,17 +85,20 @@ public final class DirectAppends implements ProposalSink {
    * @param writesMarker true if the command's slot has records now. If a repeated command writes no
    *     marker after all, the direct batches behind it are rejected
    * @param leaderTerm see {@link dev.funes.raft.node.RaftNode#leaderTerm}
+   * @param epochShifts see {@link dev.funes.replication.apply.MoveState}
    * @param bytesMin see {@link dev.funes.replication.ReplicaLimits#directAppendBytes}
    */
   public DirectAppends(
       Function<PartitionId, @Nullable Partition> partitions,
       Predicate<CloseSlot> writesMarker,
       LongSupplier leaderTerm,
+      ToIntFunction<PartitionId> epochShifts,
       RaftLog log,
       int bytesMin) {
     this.partitions = partitions;
     this.writesMarker = writesMarker;
     this.leaderTerm = leaderTerm;
+    this.epochShifts = epochShifts;
     this.log = log;
     this.bytesMin = bytesMin;
   }
@@ -308,8 +313,9 @@ public final class DirectAppends implements ProposalSink {
     if (end.place.position() + batch.remaining() > end.partition.log().settings().segmentBytes()) {
       end.place = new AppendPlace(end.offset, 0); // An entry may hold more than a segment does.
     }
+    int epochShift = end.partition.arrival() == 0 ? 0 : epochShifts.applyAsInt(append.partition());
     ByteBuffer header =
-        RecordBatch.headerAt(batch, batch.position()).stampedHeader(end.offset, term);
+        RecordBatch.headerAt(batch, batch.position()).stampedHeader(end.offset, term + epochShift);
     data.add(header);
     data.add(batch.duplicate().position(batch.position() + RecordBatch.HEADER_BYTES));
     Command direct =
@@ -318,7 +324,8 @@ public final class DirectAppends implements ProposalSink {
             end.partition.topicName(),
             end.place,
             header.slice(),
-            end.partition.arrival());
+            end.partition.arrival(),
+            epochShift);
     advance(end, RecordBatch.headerAt(header, 0));
     return direct;
   }

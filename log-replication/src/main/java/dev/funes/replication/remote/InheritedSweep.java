@@ -7,6 +7,7 @@ import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
+import java.io.IOException;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.Map;
  */
 final class InheritedSweep {
   private final ObjectStore store;
+  private final StoreOwnership ownership;
   private final long delayMillis;
   private final InstantSource clock;
 
@@ -31,14 +33,16 @@ final class InheritedSweep {
 
   private long sweptMillis = Long.MIN_VALUE / 2;
 
-  InheritedSweep(ObjectStore store, long delayMillis, InstantSource clock) {
+  InheritedSweep(
+      ObjectStore store, StoreOwnership ownership, long delayMillis, InstantSource clock) {
     this.store = store;
+    this.ownership = ownership;
     this.delayMillis = delayMillis;
     this.clock = clock;
   }
 
   /** Deletes what was already unneeded in the previous sweep. Returns the number of objects. */
-  int runIfDue(DataGroup group) throws StoreException {
+  int runIfDue(DataGroup group) throws IOException {
     if (clock.millis() - sweptMillis < delayMillis) {
       return 0;
     }
@@ -54,6 +58,7 @@ final class InheritedSweep {
         String prefix = TierKeys.partition(namespace, each.getKey());
         Long before = firstOffsets.put(prefix, first);
         if (before != null && before > oldestObjects.getOrDefault(prefix, -1L)) {
+          ownership.claim(namespace);
           deleted += deleteBefore(prefix, before);
         }
       }

@@ -75,7 +75,7 @@ final class TierMaintenance {
         current =
             new Tasks(
                 new OrphanSweep(store, ownership, namespace, term, delayMillis, clock),
-                new InheritedSweep(store, delayMillis, clock),
+                new InheritedSweep(store, ownership, delayMillis, clock),
                 new TierAudit(store, namespace, uploads, unreadable));
         tasks.put(group.id(), current);
       }
@@ -87,7 +87,7 @@ final class TierMaintenance {
             current
                 .sweep()
                 .runIfDue(
-                    version(partitions),
+                    version(partitions) + moving(group).hashCode(),
                     uploads::inFlight,
                     () -> tiers(group),
                     () -> moving(group)));

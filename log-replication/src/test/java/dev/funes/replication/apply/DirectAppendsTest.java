@@ -98,6 +98,7 @@ class DirectAppendsTest {
             id -> leader.state.partitions().partition(id),
             close -> leader.state.slots().writesMarker(close),
             () -> term,
+            id -> leader.state.moves().epochShift(id),
             this::enterLog,
             1);
   }

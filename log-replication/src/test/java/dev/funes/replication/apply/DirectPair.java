@@ -40,6 +40,7 @@ final class DirectPair implements AutoCloseable {
             id -> leader.state.partitions().partition(id),
             close -> leader.state.slots().writesMarker(close),
             () -> TERM,
+            id -> leader.state.moves().epochShift(id),
             this::append,
             directBytesMin);
   }

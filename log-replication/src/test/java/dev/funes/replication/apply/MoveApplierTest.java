@@ -6,8 +6,10 @@ import static dev.funes.replication.command.TestCommands.stamped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentInfo;
 import dev.funes.log.SegmentOrigin;
+import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.DataEntry;
@@ -174,6 +176,9 @@ class MoveApplierTest {
       assertThat(apply(command)).isNotInstanceOfAny(Invalid.class, Moving.class);
     }
     assertThat(StateHarness.values(harness.log(ID))).containsExactly("0", "1", "2", "3", "4");
+    assertThat(((PartitionLog.Fetch.Batches) harness.log(ID).fetch(4, 1)).bytes())
+        .as("the leader epoch continues, although the term is lower")
+        .matches(bytes -> RecordBatch.at(bytes, 0).leaderEpoch() == 9);
     assertThat(harness.log(ID).segments())
         .extracting(SegmentInfo::baseOffset)
         .containsExactly(0L, 2L, 4L);
@@ -202,8 +207,8 @@ class MoveApplierTest {
   void theStoredStateKeepsItsFormat() {
     assertThat(
             HexFormat.of()
-                .formatHex(new MoveState(MoveState.Role.COPY, 5, 1, List.of("a")).encode()))
-        .isEqualTo("0102" + "0000000000000005" + "0000000000000001" + "000161");
+                .formatHex(new MoveState(MoveState.Role.COPY, 5, 1, 6, List.of("a")).encode()))
+        .isEqualTo("0102" + "0000000000000005" + "0000000000000001" + "00000006" + "000161");
     assertThat(MoveState.Role.values())
         .extracting(Enum::name)
         .containsExactly("OPEN", "SEALED", "COPY", "GONE");
@@ -241,7 +246,7 @@ class MoveApplierTest {
   }
 
   private static EndCopy end(long attempt, long endOffset) {
-    return new EndCopy(ID, attempt, 0, endOffset, "", List.of());
+    return new EndCopy(ID, attempt, 0, endOffset, 9, "", List.of());
   }
 
   private Outcome apply(Command command) throws IOException {
