@@ -40,6 +40,10 @@ final class AvailabilityCheck implements Check {
     long millis() {
       return TimeUnit.NANOSECONDS.toMillis(toNanos - fromNanos);
     }
+
+    boolean overlaps(Op.Fault fault) {
+      return fromNanos < fault.endedNanos() && toNanos > fault.invokedNanos();
+    }
   }
 
   @Override
@@ -162,6 +166,10 @@ final class AvailabilityCheck implements Check {
 
   private static void evaluate(
       Gap gap, String prefix, List<Op.Fault> faults, History history, Verdict.Builder verdict) {
+    if (faults.stream()
+        .anyMatch(fault -> fault.name().equals("balance-partitions") && gap.overlaps(fault))) {
+      verdict.most(prefix + "longest gap while partitions were balanced, ms", gap.millis());
+    }
     CheckLimits limits = history.info().limits();
     long recoveryNanos = TimeUnit.MILLISECONDS.toNanos(limits.recoveryMillis());
     FaultImpact impact = FaultImpact.NONE;
@@ -233,7 +241,7 @@ final class AvailabilityCheck implements Check {
       }
       long longest = 0;
       for (Gap gap : gaps) {
-        if (gap.fromNanos() < fault.endedNanos() && gap.toNanos() > fault.invokedNanos()) {
+        if (gap.overlaps(fault)) {
           longest = Math.max(longest, gap.millis());
         }
       }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -56,7 +57,18 @@ public enum KnownBad {
       "C1",
       List.of(
           new ClassPatch(
-              "log-core-", "dev/funes/io/ConcurrentFsync", "drain", KnownBad::skipFsync)));
+              "log-core-", "dev/funes/io/ConcurrentFsync", "drain", KnownBad::skipFsync))),
+
+  /** The source of a move acknowledges writes after the end of the copy, and then deletes them. */
+  NO_SEAL(
+      "a moving partition accepts writes although it is sealed",
+      "C1",
+      List.of(
+          new ClassPatch(
+              "log-replication-",
+              "dev/funes/replication/apply/MoveStates",
+              "isClosed",
+              KnownBad::takeSealedForOpen)));
 
   private static final long FSYNC_DELAY_MILLIS = 400;
 
@@ -132,6 +144,18 @@ public enum KnownBad {
       return;
     }
     builder.with(element);
+  }
+
+  /** Each call of role() returns OPEN instead of SEALED. */
+  private static void takeSealedForOpen(CodeBuilder builder, CodeElement element) {
+    builder.with(element);
+    if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("role")) {
+      ClassDesc role = invoke.typeSymbol().returnType();
+      builder
+          .dup()
+          .getstatic(role, "SEALED", role)
+          .ifThen(Opcode.IF_ACMPEQ, block -> block.pop().getstatic(role, "OPEN", role));
+    }
   }
 
   /** The body becomes {@code return new Check.Next()}. */

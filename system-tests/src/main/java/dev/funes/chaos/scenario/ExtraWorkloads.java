@@ -1,6 +1,7 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.cluster.ChaosCluster;
+import dev.funes.chaos.cluster.ClusterJournal;
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.NodeNetwork;
 import dev.funes.chaos.cluster.StoreDirectory;
@@ -8,6 +9,7 @@ import dev.funes.chaos.workload.ExtraWorkload;
 import dev.funes.chaos.workload.KeyedLoad;
 import dev.funes.chaos.workload.KeyedWorkload;
 import dev.funes.chaos.workload.MessageWorkload;
+import dev.funes.chaos.workload.MoveWorkload;
 import dev.funes.chaos.workload.OptionalWorkload;
 import dev.funes.chaos.workload.QueueWorkload;
 import dev.funes.chaos.workload.StoreWorkload;
@@ -72,6 +74,13 @@ final class ExtraWorkloads implements AutoCloseable {
     if (store != null) {
       started.add(StoreWorkload.start(load, cluster, store, chosen));
     }
+  }
+
+  /**
+   * Call it after {@link #start}. The moves come first, so that they end before the others settle.
+   */
+  void addMoves(Workload load, ChaosCluster cluster, ClusterJournal journal) {
+    started.addFirst(new MoveWorkload(load, cluster, journal));
   }
 
   void forEach(Consumer<ExtraWorkload> action) {

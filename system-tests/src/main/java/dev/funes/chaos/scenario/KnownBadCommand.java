@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "known-bad",
     description = {
       "Make deliberately broken builds and require the checks to catch them.",
-      "Builds: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync."
+      "Builds: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync, no-seal."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 every build was caught, 1 a build was not caught."})

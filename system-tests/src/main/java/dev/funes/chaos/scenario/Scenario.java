@@ -1,6 +1,7 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.cluster.ClusterOptions;
+import dev.funes.chaos.fault.AddNodes;
 import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.ReplaceNode;
 import dev.funes.chaos.fault.ResizeFault;
@@ -20,6 +21,7 @@ import java.util.function.UnaryOperator;
  * @param holdMillisMax the maximum time for which a fault is held
  * @param gapMillisMax the maximum random delay between recovery and the next fault
  * @param options adjusts the cluster's options
+ * @param movesPartitions whether the partitions of all topics move throughout the run
  */
 public record Scenario(
     String name,
@@ -31,9 +33,37 @@ public record Scenario(
     long gapMillisMax,
     CheckLimits limits,
     WorkloadSettings load,
-    UnaryOperator<ClusterOptions> options) {
+    UnaryOperator<ClusterOptions> options,
+    boolean movesPartitions) {
+
   public Scenario {
     faults = List.copyOf(faults);
+  }
+
+  /** A scenario without continual moves. */
+  Scenario(
+      String name,
+      String text,
+      List<Fault> faults,
+      boolean inOrder,
+      int faultCount,
+      long holdMillisMax,
+      long gapMillisMax,
+      CheckLimits limits,
+      WorkloadSettings load,
+      UnaryOperator<ClusterOptions> options) {
+    this(
+        name,
+        text,
+        faults,
+        inOrder,
+        faultCount,
+        holdMillisMax,
+        gapMillisMax,
+        limits,
+        load,
+        options,
+        false);
   }
 
   /** Whether a fault adds or removes nodes. */
@@ -43,6 +73,7 @@ public record Scenario(
             fault ->
                 fault instanceof ResizeFault
                     || fault instanceof ReplaceNode
+                    || fault instanceof AddNodes
                     || fault instanceof ScaleOut);
   }
 
@@ -57,7 +88,8 @@ public record Scenario(
         gapMillisMax,
         limits,
         load,
-        base -> options.apply(base).with(ClusterOptions.Feature.SECURITY));
+        base -> options.apply(base).with(ClusterOptions.Feature.SECURITY),
+        movesPartitions);
   }
 
   Scenario withLoad(WorkloadSettings other) {
@@ -71,6 +103,7 @@ public record Scenario(
         gapMillisMax,
         limits,
         other,
-        options);
+        options,
+        movesPartitions);
   }
 }

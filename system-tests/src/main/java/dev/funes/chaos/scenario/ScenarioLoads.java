@@ -69,6 +69,20 @@ final class ScenarioLoads {
           TopicPlan.of("chaos-a", 6, MIB),
           bulkTopic(32));
 
+  /** Small partitions, so that each moves many times. */
+  static final WorkloadSettings MOVING =
+      fewClients(
+              400,
+              LIGHT_BULK,
+              TopicPlan.of("chaos-a", 3, MIB),
+              TopicPlan.of(BULK_TOPIC, 2, MIB).keeping(4 * MIB))
+          .withKafka(LIGHT_KAFKA);
+
+  /** For six nodes on one machine, with a topic that can have all of them as leaders. */
+  static final WorkloadSettings WIDE =
+      fewClients(300, SMALL.bulk(), TopicPlan.of("chaos-a", 12, MIB), bulkTopic(32))
+          .withKafka(new KafkaLoad(1, 50, List.of(KafkaLoad.Protocol.CONSUMER)));
+
   /** For CI, where the cluster and the harness share two CPU cores. */
   static final WorkloadSettings LIGHT =
       fewClients(400, LIGHT_BULK, TopicPlan.of("chaos-a", 3, MIB), bulkTopic(32))

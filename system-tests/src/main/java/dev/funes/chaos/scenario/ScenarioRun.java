@@ -132,6 +132,9 @@ final class ScenarioRun {
                 history,
                 clock)) {
       extras.start(load, cluster);
+      if (plan.scenario().movesPartitions()) {
+        extras.addMoves(load, cluster, journal);
+      }
       awaitAcknowledged(load, FIRST_ACKNOWLEDGED);
       extras.forEach(ExtraWorkload::awaitStarted);
       sampling.start(extras.topics());
@@ -165,7 +168,7 @@ final class ScenarioRun {
       exits.check();
       journal.say(load.acknowledged() + " records acknowledged, " + faults.injected() + " faults");
     }
-    if (!plan.extras().isEmpty()) {
+    if (!plan.extras().isEmpty() || plan.scenario().movesPartitions()) {
       journal.say("waiting for the extra workloads to finish");
       extras.forEach(ExtraWorkload::settle);
     }

@@ -47,7 +47,7 @@ final class Scenarios {
   private static final CheckLimits LIMITS = CheckLimits.DEFAULTS;
 
   /** For two cores shared with a build: checks that writes resume, not how quickly. */
-  private static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
+  static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
 
@@ -228,6 +228,8 @@ final class Scenarios {
             List.of(new ResizeFault("resize", false), new ResizeFault("resize-with-kills", true))));
     add(all, scaleOut("scale-out", 12));
     add(all, scaleOut("scale-out-small", 7));
+    add(all, MoveScenarios.moves());
+    add(all, MoveScenarios.spread());
     add(
         all,
         scenario(
@@ -289,11 +291,15 @@ final class Scenarios {
 
   /** The faults that a known-bad build does not survive. */
   static Scenario knownBad(KnownBad bad) {
-    List<Fault> faults =
-        switch (bad) {
-          case UNSAFE_FLUSH, NO_DIRECTORY_FORCE, NO_DIRECT_FSYNC -> List.of(POWER_ALL, POWER_ALL);
-          case NO_DEDUPLICATION -> List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL);
-        };
+    return switch (bad) {
+      case UNSAFE_FLUSH, NO_DIRECTORY_FORCE, NO_DIRECT_FSYNC ->
+          knownBad(bad, List.of(POWER_ALL, POWER_ALL));
+      case NO_DEDUPLICATION -> knownBad(bad, List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL));
+      case NO_SEAL -> MoveScenarios.withoutSeal();
+    };
+  }
+
+  private static Scenario knownBad(KnownBad bad, List<Fault> faults) {
     boolean bulkOnly = bad == KnownBad.NO_DIRECT_FSYNC;
     return new Scenario(
         bad.command(),
@@ -322,7 +328,7 @@ final class Scenarios {
   }
 
   /** Sizes the disks for dozens of faults. The load retains about a megabyte a second. */
-  private static ClusterOptions withLargeDisks(ClusterOptions options) {
+  static ClusterOptions withLargeDisks(ClusterOptions options) {
     return options.withDiskMib(4_096);
   }
 

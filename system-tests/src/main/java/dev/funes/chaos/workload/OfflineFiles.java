@@ -13,15 +13,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Runs {@code funes verify} on a stopped node's files. */
 final class OfflineFiles {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A partition's folder: topic, partition, and the id of the topic. */
-  private static final Pattern FOLDER = Pattern.compile("(.+)-(\\d{1,9})\\.\\d+");
+  /** A partition's folder: topic, partition, the id of the topic, and a suffix after a move. */
+  private static final Pattern FOLDER = Pattern.compile("(.+)-(\\d{1,9})\\.\\d+(?:\\.moved-\\d+)?");
 
   private OfflineFiles() {}
+
+  /** Returns null unless this is the name of a partition's directory. */
+  static @Nullable TopicPartition partitionOf(String folder) {
+    Matcher name = FOLDER.matcher(folder);
+    return name.matches()
+        ? new TopicPartition(name.group(1), Integer.parseInt(name.group(2)))
+        : null;
+  }
 
   static void verify(
       Path funes,
@@ -65,11 +74,10 @@ final class OfflineFiles {
       if (!partition.path("whole").asBoolean()) {
         problems.add(partition.path("directory").asText() + ": " + partition.path("problems"));
       }
-      Matcher name = FOLDER.matcher(partition.path("partition").asText());
-      if (!name.matches()) {
+      TopicPartition found = partitionOf(partition.path("partition").asText());
+      if (found == null) {
         continue;
       }
-      TopicPartition found = new TopicPartition(name.group(1), Integer.parseInt(name.group(2)));
       Integer part = numbers.get(found);
       if (part != null) {
         log.replica(replica(node, part, partition));

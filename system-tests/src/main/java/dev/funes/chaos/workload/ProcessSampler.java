@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** Samples a node's resource usage from outside its process. Needs Linux. */
 public final class ProcessSampler {
   private static final Pattern HEAP = Pattern.compile("committed (\\d+)K, used (\\d+)K");
-  private static final Pattern TOPIC = Pattern.compile("/partitions/([^/]+)-\\d+\\.\\d+/");
+  private static final Pattern TOPIC =
+      Pattern.compile("/partitions/([^/]+)-\\d+\\.\\d+(?:\\.moved-\\d+)?/");
   private static final long UNKNOWN = -1;
 
   private ProcessSampler() {}
