@@ -41,6 +41,11 @@ enum Action {
       "topic=TOPIC,TOPIC,TOPIC,TOPIC,TOPIC,EXCHANGE,EXCHANGE,funes.inbox.1 change=partitions,compact,no-compact,json-schema,no-schema,size-limit,no-size-limit,short-retention,long-retention"),
   TRIM(1, "topic=TOPIC"),
   RECREATE(3, "queue=QUEUE via=native,amqp,sqs,if-empty,if-empty,topic"),
+
+  /** Moves every partition of a topic to another Raft group. Later steps may overlap the moves. */
+  MOVE(
+      6,
+      "topic=TOPIC,TOPIC,TOPIC,TOPIC,EXCHANGE,exchange.dlx,funes.inbox.1 by=1,2 then=wait,continue,continue,cancel"),
   RECREATE_EXCHANGE(1, ""),
   RESTART(1, "by=kill,kill,stop"),
   /** Gives retention and compaction time to run. No check depends on it. */
@@ -90,6 +95,7 @@ enum Action {
       case TRIM -> run.changes.trim(step.get("topic"));
       case RECREATE -> run.changes.recreate(run.queue(step), step.get("via"));
       case RECREATE_EXCHANGE -> run.changes.recreateExchange();
+      case MOVE -> run.moving.move(step.get("topic"), step.number("by"), step.get("then"));
       case RESTART -> run.restart(step.get("by").equals("kill"));
       case PAUSE -> {
         Thread.sleep(step.number("millis"));

@@ -16,6 +16,7 @@ final class Run implements AutoCloseable {
   final Consuming consuming;
   final Changes changes;
   final Mirroring mirroring;
+  final Moving moving;
   private final FunesCluster cluster;
   private final Clients clients;
 
@@ -27,6 +28,7 @@ final class Run implements AutoCloseable {
     consuming = new Consuming(clients, model);
     changes = new Changes(this, clients, model);
     mirroring = new Mirroring(this, clients, model);
+    moving = new Moving(clients, model);
   }
 
   void start() throws Exception {
@@ -86,6 +88,7 @@ final class Run implements AutoCloseable {
     }
     subscribers.verify();
     mirroring.checkRecords();
+    moving.awaitEnd();
     return "";
   }
 
