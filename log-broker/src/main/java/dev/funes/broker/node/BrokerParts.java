@@ -36,6 +36,7 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.move.MoveMeters;
 import dev.funes.broker.move.PartitionMoveOperations;
 import dev.funes.broker.move.PartitionMover;
 import dev.funes.broker.policy.PolicyOperations;
@@ -271,6 +272,7 @@ public final class BrokerParts {
     this.connections = access.protect(new ClusterConnections(replica, sockets, peers));
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
     this.mover = new PartitionMover(routing, network.newClient());
+    MoveMeters.register(registry, replica, mover);
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());
     SampledLoads loads = new SampledLoads(threads.requests());
     this.cluster =
