@@ -45,6 +45,7 @@ public final class AdminRoutes {
             new ConnectionRoutes(broker).routes(),
             new BackupRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),
+            new PartitionMoveRoutes(broker).routes(),
             new ExplanationRoutes(broker).routes(),
             OpenApiRoutes.of())
         .flatMap(List::stream)

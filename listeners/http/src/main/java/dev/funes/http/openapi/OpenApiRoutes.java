@@ -34,6 +34,7 @@ public final class OpenApiRoutes {
           "subjects.yaml",
           "registry.yaml",
           "cluster.yaml",
+          "partition-moves.yaml",
           "access.yaml",
           "connections.yaml",
           "backups.yaml",
