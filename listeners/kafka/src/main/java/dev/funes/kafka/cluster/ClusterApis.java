@@ -5,6 +5,7 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.TopicAutoCreation;
 import dev.funes.kafka.api.KafkaApi;
 import java.util.List;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
@@ -43,6 +44,12 @@ public final class ClusterApis {
             5,
             DescribeLogDirsRequestData.class,
             new LogDirsHandler(broker)::handle),
+        KafkaApi.of(
+            ApiKeys.ALTER_PARTITION_REASSIGNMENTS,
+            0,
+            1,
+            AlterPartitionReassignmentsRequestData.class,
+            new AlterReassignmentsHandler(broker)::handle),
         KafkaApi.of(
             ApiKeys.LIST_PARTITION_REASSIGNMENTS,
             0,

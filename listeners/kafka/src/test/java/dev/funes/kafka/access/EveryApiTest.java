@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AlterClientQuotasRequestData;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
+import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
@@ -526,6 +527,7 @@ final class EveryApiTest {
     return List.of(
         api(new InitProducerIdRequestData().setTransactionalId(null), "IDEMPOTENT_WRITE" + on),
         api(new DescribeLogDirsRequestData().setTopics(null), "DESCRIBE" + on),
+        api(new AlterPartitionReassignmentsRequestData(), "ALTER" + on),
         api(new ListPartitionReassignmentsRequestData(), "DESCRIBE" + on),
         api(describeAcls, "DESCRIBE" + on),
         api(new CreateAclsRequestData().setCreations(List.of(create)), "ALTER" + on),

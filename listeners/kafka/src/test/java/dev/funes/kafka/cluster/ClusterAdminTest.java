@@ -14,17 +14,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeClusterResult;
 import org.apache.kafka.clients.admin.LogDirDescription;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterAll;
@@ -154,6 +157,28 @@ class ClusterAdminTest {
                 .reassignments()
                 .get())
         .isEmpty();
+  }
+
+  @Test
+  void aReassignmentIsRejectedWithTheCommandsThatMovePartitions() {
+    var results =
+        admin
+            .alterPartitionReassignments(
+                Map.of(
+                    new TopicPartition("orders", 0),
+                    Optional.of(new NewPartitionReassignment(List.of(2, 3, 4))),
+                    new TopicPartition("orders", 1),
+                    Optional.empty()))
+            .values();
+
+    assertThat(results.values())
+        .hasSize(2)
+        .allSatisfy(
+            result ->
+                assertThatThrownBy(result::get)
+                    .hasCauseInstanceOf(InvalidReplicaAssignmentException.class)
+                    .hasMessageContainingAll(
+                        "funes topic move", "funes cluster balance --partitions"));
   }
 
   @Test
