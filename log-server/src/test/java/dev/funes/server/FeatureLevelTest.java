@@ -348,6 +348,32 @@ class FeatureLevelTest {
   }
 
   @Test
+  void partitionMovesWaitForLevel12() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        upgradeTo(channel, 11);
+      } finally {
+        channel.shutdownNow();
+      }
+      admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
+      var moves = admin.partitionMoves();
+      var targets = Map.of(new TopicPartition("orders", 0), 1);
+      String message =
+          "moving partitions requires feature level 12, but the cluster is at level 11";
+      assertThatThrownBy(() -> moves.start(targets, 0)).hasMessageContaining(message);
+      assertThatThrownBy(() -> moves.balance(false, 0)).hasMessageContaining(message);
+      assertThat(moves.list()).isEmpty();
+      assertThat(moves.cancelAll()).isEmpty();
+
+      admin.upgradeCluster(false);
+
+      assertThat(moves.balance(false, 0)).isEmpty();
+    }
+  }
+
+  @Test
   void theCatalogIsEmptyUntilLevel4() throws Exception {
     try (DevCluster cluster = start(1, 1);
         Admin admin = admin()) {
