@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     name = "add-raft-groups",
     description = {
       "Add data Raft groups to the cluster.",
-      "Only new partitions use them, and they cannot be removed. 'funes cluster balance' adds them by itself until each node can lead one."
+      "Only new and moved partitions use them, and they cannot be removed. 'funes cluster balance' adds them by itself until each node can lead one."
     },
     footer = {
       "%nExamples:",

@@ -26,6 +26,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes cluster balance --dry-run       # show the planned moves",
       "  funes cluster balance",
+      "  funes cluster balance --partitions    # also spread existing topics",
       "  funes cluster balance --stop          # stop after the current move"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -33,6 +34,14 @@ final class BalanceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ChangeOptions change;
   @Mixin private FormatOption format;
+
+  @Mixin private MoveRateOption rate;
+
+  @Option(
+      names = "--partitions",
+      description =
+          "Then move partitions between the Raft groups, by size and traffic. --no-wait applies only to these moves. With --stop, cancel all moves of partitions.")
+  private boolean partitions;
 
   @Option(names = "--dry-run", description = "Show the planned moves without making them.")
   private boolean dryRun;
@@ -46,6 +55,13 @@ final class BalanceCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (stop && dryRun) {
       throw new CommandFailure(ExitCode.USAGE, "--stop and --dry-run are mutually exclusive");
+    }
+    if (rate.isGiven() && (stop || !partitions)) {
+      throw new CommandFailure(ExitCode.USAGE, "--rate requires --partitions, and excludes --stop");
+    }
+    if (partitions) {
+      balancePartitions(rate.bytesPerSecond());
+      return ExitCode.OK;
     }
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = change.admin()) {
@@ -65,5 +81,18 @@ final class BalanceCommand implements Callable<Integer> {
           out, format.value(), done ? "the cluster is balanced" : "balancing", done, moves);
     }
     return ExitCode.OK;
+  }
+
+  private void balancePartitions(long bytesPerSecond) throws InterruptedException {
+    try (Admin admin = change.admin()) {
+      PartitionBalance balance = new PartitionBalance(spec, admin, change, format.value());
+      if (stop) {
+        balance.stop();
+      } else if (dryRun) {
+        balance.plan();
+      } else {
+        balance.run(bytesPerSecond);
+      }
+    }
   }
 }

@@ -13,6 +13,7 @@ import dev.funes.client.RaftGroupDescription;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -56,21 +57,44 @@ final class ChangeOptions {
     if (noWait) {
       return false;
     }
+    follow(spec, admin, isDone);
+    return true;
+  }
+
+  /** Like {@link #await}, even with {@code --no-wait}. */
+  void follow(CommandSpec spec, Admin admin, Predicate<ClusterDescription> isDone)
+      throws InterruptedException {
+    follow(
+        spec,
+        "funes cluster describe",
+        () -> {
+          ClusterDescription cluster = admin.describeCluster();
+          return isDone.test(cluster) ? null : progress(cluster);
+        });
+  }
+
+  /**
+   * Polls until a change is complete, and prints its progress to standard error.
+   *
+   * @param command shows the progress after this one has ended
+   * @param progress gives null once the change is complete
+   */
+  void follow(CommandSpec spec, String command, Supplier<@Nullable String> progress)
+      throws InterruptedException {
     try (WaitReason _ = connection.waiting().begin("the cluster to complete the change")) {
-      return follow(spec.commandLine().getErr(), admin, isDone);
+      follow(spec.commandLine().getErr(), command, progress);
     }
   }
 
-  private boolean follow(PrintWriter err, Admin admin, Predicate<ClusterDescription> isDone)
+  private void follow(PrintWriter err, String command, Supplier<@Nullable String> progress)
       throws InterruptedException {
     long deadlineNanos = System.nanoTime() + connection.timeout(WAIT_DEFAULT).toNanos();
     String shown = "";
     while (true) {
-      ClusterDescription cluster = describe(admin);
-      if (cluster != null && isDone.test(cluster)) {
-        return true;
+      String now = poll(command, progress);
+      if (now == null) {
+        return;
       }
-      String now = cluster == null ? "the cluster is not responding" : progress(cluster);
       if (!now.equals(shown) && !now.isEmpty()) {
         shown = now;
         err.println(now);
@@ -81,7 +105,7 @@ final class ChangeOptions {
             ExitCode.UNREACHABLE,
             "timed out waiting for the change, which continues in the background"
                 + (now.isEmpty() ? "" : ": " + now),
-            "funes cluster describe",
+            command,
             null);
       }
       Thread.sleep(POLL_INTERVAL);
@@ -124,14 +148,14 @@ final class ChangeOptions {
     };
   }
 
-  private static @Nullable ClusterDescription describe(Admin admin) {
+  private static @Nullable String poll(String command, Supplier<@Nullable String> progress) {
     try {
-      return admin.describeCluster();
+      return progress.get();
     } catch (FunesException e) {
       if (CommandFailures.explain(e).exitCode() != ExitCode.UNREACHABLE) {
-        throw CommandFailures.afterStart("the change", "funes cluster describe", e);
+        throw CommandFailures.afterStart("the change", command, e);
       }
-      return null;
+      return "the cluster is not responding";
     }
   }
 

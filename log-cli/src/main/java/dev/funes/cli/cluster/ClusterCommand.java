@@ -18,6 +18,7 @@ import picocli.CommandLine.Command;
       DrainCommand.class,
       ReplaceNodeCommand.class,
       BalanceCommand.class,
+      MovesCommand.class,
       AddRaftGroupsCommand.class,
       TransferLeaderCommand.class,
       UpgradeCommand.class

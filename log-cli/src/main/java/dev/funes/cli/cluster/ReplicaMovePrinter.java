@@ -52,7 +52,7 @@ final class ReplicaMovePrinter {
     }
   }
 
-  private static void write(List<RaftGroupMove> moves, JsonGenerator json) throws IOException {
+  static void write(List<RaftGroupMove> moves, JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("moves");
     for (RaftGroupMove move : moves) {
       json.writeStartObject();

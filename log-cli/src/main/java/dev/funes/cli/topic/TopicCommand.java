@@ -1,5 +1,6 @@
 package dev.funes.cli.topic;
 
+import dev.funes.cli.cluster.TopicMoveCommand;
 import dev.funes.cli.common.CommandGroup;
 import dev.funes.cli.mirror.ForkCommand;
 import picocli.CommandLine.Command;
@@ -7,13 +8,14 @@ import picocli.CommandLine.Command;
 /** {@code funes topic}. */
 @Command(
     name = "topic",
-    description = "Create, list, describe, alter, trim, fork and delete topics.",
+    description = "Create, list, describe, alter, trim, move, fork and delete topics.",
     subcommands = {
       TopicCreateCommand.class,
       TopicListCommand.class,
       TopicDescribeCommand.class,
       TopicAlterCommand.class,
       TrimCommand.class,
+      TopicMoveCommand.class,
       ForkCommand.class,
       TopicDeleteCommand.class
     },

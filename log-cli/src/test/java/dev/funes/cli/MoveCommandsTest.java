@@ -1,0 +1,118 @@
+package dev.funes.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cluster.ClusterView;
+import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@Tag("cluster")
+class MoveCommandsTest {
+  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
+
+  @Test
+  void aMoveIsAwaitedAndKeepsTheRecords() {
+    run("topic create orders").succeeded();
+    run("produce orders a b").succeeded();
+    int target = next("orders");
+
+    assertThat(run("topic move orders:0 --to-raft-group " + target).succeeded().lines().getFirst())
+        .isEqualTo("moved orders:0 to raft group " + target);
+
+    assertThat(raftGroups("orders")).containsExactly(target);
+    assertThat(run("consume orders -o start -e").lines()).containsExactly("a", "b");
+    assertThat(run("topic move orders:0 -f json --to-raft-group " + target).succeeded().lines())
+        .containsExactly("{\"done\":true,\"partitionMoves\":[]}");
+    assertThat(run("cluster moves").succeeded().lines()).containsExactly("no partition is moving");
+    run("topic delete orders --yes").succeeded();
+  }
+
+  @Test
+  void aCancelledMoveFailsTheCommandThatWaitsForIt() {
+    run("topic create slow").succeeded();
+    for (int i = 0; i < 3; i++) {
+      run("produce slow --compression none " + "x".repeat(100_000)).succeeded();
+    }
+    List<Integer> before = raftGroups("slow");
+    String command = "topic move slow:0 --rate 1KiB --to-raft-group " + next("slow");
+    try (var thread = Executors.newSingleThreadExecutor()) {
+      var waiting = CompletableFuture.supplyAsync(() -> run(command), thread);
+      try {
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(() -> run("cluster moves -f json").text().contains("\"phase\":\"copying\""));
+        assertThat(run("cluster moves").text()).contains("slow:0", "copying");
+        run("cluster balance --partitions")
+            .failedWith(ExitCode.USAGE, "1 partition move has not finished");
+      } finally {
+        assertThat(run("cluster balance --partitions --stop").succeeded().text())
+            .contains("cancelled the moves of 1 partition");
+      }
+
+      assertThat(waiting.join().exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(waiting.join().err()).contains("the move of slow:0 was cancelled");
+    }
+    assertThat(raftGroups("slow")).isEqualTo(before);
+    assertThat(run(command + " --no-wait").succeeded().text()).startsWith("moving slow:0");
+    assertThat(run("topic move slow:0 --cancel").succeeded().text())
+        .startsWith("cancelled the move of slow:0");
+    run("topic delete slow --yes").succeeded();
+  }
+
+  @Test
+  void balanceSpreadsATopicOverAddedRaftGroups() {
+    run("topic create events -p 12").succeeded();
+    run("cluster add-raft-groups --total 6").succeeded();
+
+    assertThat(run("cluster balance --partitions --dry-run").succeeded().text())
+        .contains("would then move 6 partitions");
+    assertThat(Set.copyOf(raftGroups("events"))).hasSize(3);
+    assertThat(run("cluster balance --partitions --rate 10MiB").succeeded().text())
+        .contains("moved 6 partitions");
+
+    assertThat(raftGroups("events")).containsExactlyInAnyOrder(1, 1, 2, 2, 3, 3, 4, 4, 5, 5, 6, 6);
+    assertThat(run("cluster balance --partitions -f json").succeeded().lines())
+        .containsExactly("{\"done\":true,\"moves\":[],\"partitionMoves\":[]}");
+    run("topic delete events --yes").succeeded();
+  }
+
+  @Test
+  void badInputNamesItsCause() {
+    run("topic create input").succeeded();
+
+    run("topic move input --to-raft-group 1")
+        .failedWith(ExitCode.USAGE, "expected TOPIC:PARTITION");
+    run("topic move input:0").failedWith(ExitCode.USAGE, "give --to-raft-group or --cancel");
+    run("topic move input:1 --to-raft-group 1").failedWith(ExitCode.NOT_FOUND, "partition");
+    run("topic move input:0 --to-raft-group 99").failedWith(ExitCode.USAGE, "must be 1 to");
+    run("topic move input:0 --to-raft-group 1 --rate 0")
+        .failedWith(ExitCode.USAGE, "--rate must be at least");
+    run("cluster balance --rate 1MiB").failedWith(ExitCode.USAGE, "--rate requires --partitions");
+    run("topic delete input --yes").succeeded();
+  }
+
+  private static int next(String topic) {
+    return raftGroups(topic).getFirst() % 3 + 1;
+  }
+
+  private static List<Integer> raftGroups(String topic) {
+    ClusterView view = CLUSTER.node(1).replica().view();
+    return view.topic(topic)
+        .partitions()
+        .map(id -> view.placement().raftGroupOf(id).value())
+        .toList();
+  }
+
+  private static Cli.Result run(String command) {
+    return new Cli(CLUSTER.addresses()).run(command.split(" ", -1));
+  }
+}
