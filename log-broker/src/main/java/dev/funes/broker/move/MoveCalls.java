@@ -111,7 +111,7 @@ final class MoveCalls implements AutoCloseable {
         throw new BrokerException(
             BrokerErrors.of(
                 ErrorCode.DISK_FULL,
-                "node %s lacks the disk space for the remaining %d bytes"
+                "node %s lacks the disk space for twice the remaining %d bytes"
                     .formatted(shortage.node(), request.getPlannedBytes())));
       }
       replica.diskReserve().admitted(request.getEntry().size());
