@@ -7,6 +7,7 @@ import { notice, show } from "../ui/states.js";
 import { bytesChart, errorsChart, lagChart, latencyChart, rateStats, recordsChart } from "../ui/traffic.js";
 import { backupCard } from "./backup.js";
 import { health } from "./health.js";
+import { movesCard } from "./moves.js";
 import { nodesCard } from "./nodes.js";
 import { raftGroupList, raftGroupsCard } from "./raft-groups.js";
 import { rankings } from "./rankings.js";
@@ -17,13 +18,14 @@ export default function overview(page) {
   const activity = pollActivity(page);
   const ranked = rankings(page);
   const list = raftGroupList(page);
+  const moves = movesCard(page);
   const backup = backupCard(page);
 
   /** @param {Api.Cluster} data */
   const everything = (data) =>
     html`${health(data)} ${totals(data, activity.data)}
       <div class="charts">${recordsChart(activity.data)} ${lagChart(activity.data)} ${latencyChart(activity.data)}</div>
-      ${nodesCard(data)} ${backup()} ${ranked()} ${raftGroupsCard(data, data.raftGroups, list)}
+      ${nodesCard(data)} ${moves()} ${backup()} ${ranked()} ${raftGroupsCard(data, data.raftGroups, list)}
       <div class="columns">${bytesChart(activity.data)} ${errorsChart(activity.data)}</div>`;
 
   const limited = () =>
