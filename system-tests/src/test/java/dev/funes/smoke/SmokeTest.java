@@ -27,6 +27,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.stomp.StompClient;
 import io.vertx.ext.stomp.StompClientOptions;
+import java.lang.ref.Reference;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -226,8 +227,10 @@ class SmokeTest {
     URI address = clients.uri("tcp", "stomp");
     var options = new StompClientOptions().setHost(address.getHost()).setPort(address.getPort());
     Vertx vertx = Vertx.vertx();
+    // Vert.x closes the connection once its client is garbage collected.
+    StompClient client = StompClient.create(vertx, options.setVirtualHost("/"));
     try {
-      var connection = StompClient.create(vertx, options.setVirtualHost("/")).connect().await();
+      var connection = client.connect().await();
       var received = new CompletableFuture<String>();
 
       connection.send("/queue/chat", Buffer.buffer("hi")).await();
@@ -237,6 +240,7 @@ class SmokeTest {
 
       assertThat(received.get()).isEqualTo("hi");
     } finally {
+      Reference.reachabilityFence(client);
       vertx.close().await();
     }
   }
