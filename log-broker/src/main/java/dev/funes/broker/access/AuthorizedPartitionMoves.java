@@ -3,13 +3,9 @@ package dev.funes.broker.access;
 import dev.funes.broker.PartitionMoveApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.BalancePartitionsRequest;
-import dev.funes.proto.v1.BalancePartitionsResponse;
 import dev.funes.proto.v1.CancelPartitionMovesRequest;
-import dev.funes.proto.v1.CancelPartitionMovesResponse;
-import dev.funes.proto.v1.ListPartitionMovesResponse;
 import dev.funes.proto.v1.PartitionMoveStatus;
 import dev.funes.proto.v1.StartPartitionMovesRequest;
-import dev.funes.proto.v1.StartPartitionMovesResponse;
 import dev.funes.security.Operation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +27,7 @@ final class AuthorizedPartitionMoves implements PartitionMoveApi {
   }
 
   @Override
-  public CompletableFuture<StartPartitionMovesResponse> start(
+  public CompletableFuture<List<PartitionMoveStatus>> start(
       RequestContext context, StartPartitionMovesRequest request) {
     // The response has only names from the request.
     return guard.change(
@@ -39,41 +35,26 @@ final class AuthorizedPartitionMoves implements PartitionMoveApi {
   }
 
   @Override
-  public CompletableFuture<ListPartitionMovesResponse> list(RequestContext context) {
+  public CompletableFuture<List<PartitionMoveStatus>> list(RequestContext context) {
     return guard
         .call(context, DESCRIBE, () -> moves.list(context))
-        .thenApply(
-            all ->
-                all.toBuilder()
-                    .clearMoves()
-                    .addAllMoves(shown(context, all.getMovesList()))
-                    .build());
+        .thenApply(all -> shown(context, all));
   }
 
   @Override
-  public CompletableFuture<CancelPartitionMovesResponse> cancel(
+  public CompletableFuture<List<PartitionMoveStatus>> cancel(
       RequestContext context, CancelPartitionMovesRequest request) {
     return guard
         .change(context, ALTER, AuditedChange.of(request), () -> moves.cancel(context, request))
-        .thenApply(
-            all ->
-                all.toBuilder()
-                    .clearMoves()
-                    .addAllMoves(shown(context, all.getMovesList()))
-                    .build());
+        .thenApply(all -> shown(context, all));
   }
 
   @Override
-  public CompletableFuture<BalancePartitionsResponse> balance(
+  public CompletableFuture<List<PartitionMoveStatus>> balance(
       RequestContext context, BalancePartitionsRequest request) {
     return guard
         .change(context, ALTER, AuditedChange.of(request), () -> moves.balance(context, request))
-        .thenApply(
-            all ->
-                all.toBuilder()
-                    .clearMoves()
-                    .addAllMoves(shown(context, all.getMovesList()))
-                    .build());
+        .thenApply(all -> shown(context, all));
   }
 
   private List<PartitionMoveStatus> shown(RequestContext context, List<PartitionMoveStatus> all) {

@@ -22,14 +22,10 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.BalancePartitionsRequest;
-import dev.funes.proto.v1.BalancePartitionsResponse;
 import dev.funes.proto.v1.CancelPartitionMovesRequest;
-import dev.funes.proto.v1.CancelPartitionMovesResponse;
-import dev.funes.proto.v1.ListPartitionMovesResponse;
 import dev.funes.proto.v1.PartitionDestination;
 import dev.funes.proto.v1.PartitionMoveStatus;
 import dev.funes.proto.v1.StartPartitionMovesRequest;
-import dev.funes.proto.v1.StartPartitionMovesResponse;
 import dev.funes.replication.metadata.MoveMetadataCommand;
 import dev.funes.replication.metadata.MoveMetadataCommand.Destination;
 import java.util.ArrayList;
@@ -58,40 +54,31 @@ public final class PartitionMoveOperations implements PartitionMoveApi {
   }
 
   @Override
-  public CompletableFuture<StartPartitionMovesResponse> start(
+  public CompletableFuture<List<PartitionMoveStatus>> start(
       RequestContext context, StartPartitionMovesRequest request) {
     requireRate(request.getBytesPerSecond());
     requireCount("moves", request.getMovesCount());
     return currentView()
-        .thenCompose(view -> start(view, destinations(view, request), request.getBytesPerSecond()))
-        .thenApply(moves -> StartPartitionMovesResponse.newBuilder().addAllMoves(moves).build());
+        .thenCompose(view -> start(view, destinations(view, request), request.getBytesPerSecond()));
   }
 
   @Override
-  public CompletableFuture<ListPartitionMovesResponse> list(RequestContext context) {
-    return routing
-        .barriers()
-        .view()
-        .thenCompose(statuses::unfinished)
-        .thenApply(moves -> ListPartitionMovesResponse.newBuilder().addAllMoves(moves).build());
+  public CompletableFuture<List<PartitionMoveStatus>> list(RequestContext context) {
+    return routing.barriers().view().thenCompose(statuses::unfinished);
   }
 
   @Override
-  public CompletableFuture<CancelPartitionMovesResponse> cancel(
+  public CompletableFuture<List<PartitionMoveStatus>> cancel(
       RequestContext context, CancelPartitionMovesRequest request) {
     if (request.getAll() && request.getPartitionsCount() > 0) {
       throw invalid("partitions", "partitions must be empty if all is set");
     }
     requireCount("partitions", request.getPartitionsCount());
-    return routing
-        .barriers()
-        .view()
-        .thenCompose(view -> cancel(view, request))
-        .thenApply(moves -> CancelPartitionMovesResponse.newBuilder().addAllMoves(moves).build());
+    return routing.barriers().view().thenCompose(view -> cancel(view, request));
   }
 
   @Override
-  public CompletableFuture<BalancePartitionsResponse> balance(
+  public CompletableFuture<List<PartitionMoveStatus>> balance(
       RequestContext context, BalancePartitionsRequest request) {
     requireRate(request.getBytesPerSecond());
     int assumed = request.getAssumedRaftGroups();
@@ -108,8 +95,7 @@ public final class PartitionMoveOperations implements PartitionMoveApi {
         .thenAccept(PartitionMoveOperations::requireNoMoves)
         .thenCompose(_ -> loads.measure())
         .thenCompose(
-            measured -> currentView().thenCompose(view -> balance(view, measured, request)))
-        .thenApply(moves -> BalancePartitionsResponse.newBuilder().addAllMoves(moves).build());
+            measured -> currentView().thenCompose(view -> balance(view, measured, request)));
   }
 
   private CompletableFuture<List<PartitionMoveStatus>> balance(

@@ -44,9 +44,7 @@ record PartitionMoveRoutes(Broker broker) {
     request.allowQuery("offset", "limit");
     ListQuery listing = ListQuery.of(request);
     List<PartitionMoveStatus> all =
-        request
-            .call(() -> broker.cluster().partitionMoves().list(request.context()))
-            .getMovesList();
+        request.call(() -> broker.cluster().partitionMoves().list(request.context()));
     return WebResponse.json(
         new Page(all.size(), listing.page(all).stream().map(Move::of).toList()));
   }

@@ -118,25 +118,57 @@ final class ClusterService extends ClusterServiceGrpc.ClusterServiceImplBase {
   @Override
   public void startPartitionMoves(
       StartPartitionMovesRequest request, StreamObserver<StartPartitionMovesResponse> responses) {
-    unary.call(responses, false, context -> cluster.partitionMoves().start(context, request));
+    unary.call(
+        responses,
+        false,
+        context ->
+            cluster
+                .partitionMoves()
+                .start(context, request)
+                .thenApply(
+                    moves -> StartPartitionMovesResponse.newBuilder().addAllMoves(moves).build()));
   }
 
   @Override
   public void listPartitionMoves(
       ListPartitionMovesRequest request, StreamObserver<ListPartitionMovesResponse> responses) {
-    unary.call(responses, false, context -> cluster.partitionMoves().list(context));
+    unary.call(
+        responses,
+        false,
+        context ->
+            cluster
+                .partitionMoves()
+                .list(context)
+                .thenApply(
+                    moves -> ListPartitionMovesResponse.newBuilder().addAllMoves(moves).build()));
   }
 
   @Override
   public void cancelPartitionMoves(
       CancelPartitionMovesRequest request, StreamObserver<CancelPartitionMovesResponse> responses) {
-    unary.call(responses, false, context -> cluster.partitionMoves().cancel(context, request));
+    unary.call(
+        responses,
+        false,
+        context ->
+            cluster
+                .partitionMoves()
+                .cancel(context, request)
+                .thenApply(
+                    moves -> CancelPartitionMovesResponse.newBuilder().addAllMoves(moves).build()));
   }
 
   @Override
   public void balancePartitions(
       BalancePartitionsRequest request, StreamObserver<BalancePartitionsResponse> responses) {
-    unary.call(responses, false, context -> cluster.partitionMoves().balance(context, request));
+    unary.call(
+        responses,
+        false,
+        context ->
+            cluster
+                .partitionMoves()
+                .balance(context, request)
+                .thenApply(
+                    moves -> BalancePartitionsResponse.newBuilder().addAllMoves(moves).build()));
   }
 
   @Override
