@@ -2,7 +2,6 @@ package dev.funes.cli.cluster;
 
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
-import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.OutputFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.PartitionMove;
@@ -70,19 +69,17 @@ record PartitionBalance(CommandSpec spec, Admin admin, ChangeOptions change, Out
       List<RaftGroupMove> replicas,
       List<PartitionMove> moves) {
     PrintWriter out = spec.commandLine().getOut();
-    switch (format) {
-      case JSON ->
-          JsonOut.print(
-              out,
-              json -> {
-                json.writeBooleanField("done", done);
-                ReplicaMovePrinter.write(replicas, json);
-                PartitionMovePrinter.write(moves, false, json);
-              });
-      case TABLE -> {
-        ReplicaMovePrinter.print(out, format, outcome, done, replicas);
-        PartitionMovePrinter.print(out, verb + PartitionMovePrinter.count(moves), moves);
-      }
-    }
+    ChangeResult.print(
+        out,
+        format,
+        done,
+        json -> {
+          ReplicaMovePrinter.write(replicas, json);
+          PartitionMovePrinter.write(moves, false, json);
+        },
+        () -> {
+          ReplicaMovePrinter.print(out, outcome, replicas);
+          PartitionMovePrinter.print(out, verb + PartitionMovePrinter.count(moves), moves);
+        });
   }
 }

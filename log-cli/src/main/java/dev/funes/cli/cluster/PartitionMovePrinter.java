@@ -27,16 +27,8 @@ final class PartitionMovePrinter {
       String outcome,
       boolean done,
       List<PartitionMove> moves) {
-    switch (format) {
-      case JSON ->
-          JsonOut.print(
-              out,
-              json -> {
-                json.writeBooleanField("done", done);
-                write(moves, false, json);
-              });
-      case TABLE -> print(out, outcome, moves);
-    }
+    ChangeResult.print(
+        out, format, done, json -> write(moves, false, json), () -> print(out, outcome, moves));
   }
 
   static void print(PrintWriter out, String outcome, List<PartitionMove> moves) {

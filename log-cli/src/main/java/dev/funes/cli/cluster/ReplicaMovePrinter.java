@@ -1,7 +1,6 @@
 package dev.funes.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.OutputFormat;
 import dev.funes.cli.common.TextTable;
 import dev.funes.client.RaftGroupMove;
@@ -26,30 +25,24 @@ final class ReplicaMovePrinter {
       String outcome,
       boolean done,
       List<RaftGroupMove> moves) {
-    switch (format) {
-      case JSON ->
-          JsonOut.print(
-              out,
-              json -> {
-                json.writeBooleanField("done", done);
-                write(moves, json);
-              });
-      case TABLE -> {
-        out.println(outcome);
-        if (!moves.isEmpty()) {
-          TextTable table = new TextTable("RAFT GROUP", "FROM", "TO", "MOVES");
-          for (RaftGroupMove move : moves) {
-            table.row(
-                move.raftGroup(),
-                move.addsRaftGroup() ? "-" : ids(move.from()),
-                ids(move.to()),
-                move.addsRaftGroup() ? "new" : move.movesData() ? "data" : "leader");
-          }
-          table.print(out);
-        }
-        out.flush();
+    ChangeResult.print(
+        out, format, done, json -> write(moves, json), () -> print(out, outcome, moves));
+  }
+
+  static void print(PrintWriter out, String outcome, List<RaftGroupMove> moves) {
+    out.println(outcome);
+    if (!moves.isEmpty()) {
+      TextTable table = new TextTable("RAFT GROUP", "FROM", "TO", "MOVES");
+      for (RaftGroupMove move : moves) {
+        table.row(
+            move.raftGroup(),
+            move.addsRaftGroup() ? "-" : ids(move.from()),
+            ids(move.to()),
+            move.addsRaftGroup() ? "new" : move.movesData() ? "data" : "leader");
       }
+      table.print(out);
     }
+    out.flush();
   }
 
   static void write(List<RaftGroupMove> moves, JsonGenerator json) throws IOException {
