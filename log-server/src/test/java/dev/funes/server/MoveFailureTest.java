@@ -4,6 +4,11 @@ import static dev.funes.server.MovedPartition.WAIT_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.NamedPartition;
+import dev.funes.broker.RequestContext;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
@@ -17,12 +22,14 @@ import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.ReportMoveRequest;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -132,6 +139,43 @@ class MoveFailureTest {
     partition.awaitEnd();
     assertThat(partition.raftGroup()).isEqualTo(to);
     assertRecords("no-space", 3);
+  }
+
+  @Test
+  void anOpenTransactionIsNeverMissingFromTheListOfAMovingPartition() {
+    MovedPartition partition = create("open");
+    try (var producer = TransactionalProducer.open(config, "open")) {
+      Transaction transaction = producer.begin();
+      transaction.send(TestClients.record("open", 0, "0")).join();
+      HeldMove move = new HeldMove(partition, HeldMove.Step.SWITCHED);
+      Broker target = move.targetLeader.broker();
+      try (BrokerConnection connection = target.connect("test", "")) {
+        RequestContext context = RequestContext.ofClient(Principal.ANONYMOUS, connection);
+        Supplier<CompletableFuture<Integer>> count =
+            () ->
+                target
+                    .topology()
+                    .openTransactions(context, new NamedPartition("open", 0))
+                    .thenApply(List::size);
+        try {
+          move.targetLeader.replica().syncedView().join();
+          // The activation may have preceded the hold.
+          assertThat(
+                  count
+                      .get()
+                      .handle(
+                          (open, failure) -> failure == null ? open : BrokerErrors.from(failure))
+                      .join())
+              .isIn(BrokerErrors.PARTITION_MOVING, 1);
+        } finally {
+          move.resumeSource();
+          move.resumeTarget();
+        }
+        partition.awaitEnd();
+        assertThat(count.get().join()).isEqualTo(1);
+      }
+      transaction.commit();
+    }
   }
 
   @Test

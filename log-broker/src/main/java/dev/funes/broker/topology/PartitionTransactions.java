@@ -37,11 +37,17 @@ final class PartitionTransactions {
     if (data == null || leader == null || !routing.leaders().isSelf(leader)) {
       throw new BrokerException(BrokerErrors.notLeader(routing.replica().placement(), leader));
     }
-    return routing
-        .barriers()
-        .read(raftGroup)
-        .thenApply(
-            _ -> data.openSlots(partition).stream().map(PartitionTransactions::described).toList());
+    return routing.barriers().read(raftGroup).thenApply(_ -> openIn(data, partition));
+  }
+
+  /** A partition that has left or has not arrived has no slots here, whatever is open. */
+  private static List<PartitionTransaction> openIn(DataGroup data, PartitionId partition) {
+    boolean wasClosed = data.moves().isClosed(partition);
+    List<PartitionSlot.Open> slots = data.openSlots(partition);
+    if (wasClosed || data.moves().isClosed(partition)) {
+      throw new BrokerException(BrokerErrors.PARTITION_MOVING);
+    }
+    return slots.stream().map(PartitionTransactions::described).toList();
   }
 
   private static PartitionTransaction described(PartitionSlot.Open slot) {
