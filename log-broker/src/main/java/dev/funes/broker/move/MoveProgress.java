@@ -26,16 +26,21 @@ final class MoveProgress {
     return report;
   }
 
+  /**
+   * An attempt that only catches up with new writes keeps the problem, because it has not got
+   * further than one that failed in a later step.
+   */
   void copied(long bytes, long remainingBytes, long totalBytes) {
     counter.accept(bytes);
     report =
         ReportMoveResponse.newBuilder()
             .setTotalBytes(Math.max(totalBytes, remainingBytes))
             .setRemainingBytes(remainingBytes)
+            .setProblem(remainingBytes > 0 ? "" : report.getProblem())
             .build();
   }
 
-  /** Returns false if the last attempt failed in the same way, and nothing was copied since. */
+  /** Returns false if the last attempt failed in the same way, and there was no progress since. */
   boolean failed(String problem) {
     ReportMoveResponse before = report;
     report = before.toBuilder().setProblem(problem).build();
