@@ -69,6 +69,39 @@ class MoveCommandsTest {
   }
 
   @Test
+  void doctorReportsAStuckMoveUntilItContinues() {
+    run("topic create stuck -p 2").succeeded();
+    run("produce stuck a -p 0").succeeded();
+    int target = next("stuck");
+    // Writes that never end take all of the node's free space.
+    CompletableFuture<Void> freed = new CompletableFuture<>();
+    CLUSTER.node(1).replica().diskReserve().admitted(1L << 55, freed);
+    try {
+      run("topic move stuck:0 --no-wait --to-raft-group " + target).succeeded();
+      run("topic move stuck:1 --no-wait --to-raft-group " + raftGroups("stuck").getFirst())
+          .succeeded();
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(run("doctor -f json").text())
+                      .contains(
+                          "move-stuck",
+                          "The move of stuck:0",
+                          "lacks the disk space",
+                          "holds up 1 other move",
+                          "'funes topic move stuck:0 --cancel'"));
+    } finally {
+      freed.complete(null);
+    }
+
+    run("topic move stuck:0 --to-raft-group " + target).succeeded();
+    assertThat(run("doctor -f json").text()).contains("fsync").doesNotContain("move-stuck");
+    run("topic delete stuck --yes").succeeded();
+  }
+
+  @Test
   void balanceSpreadsATopicOverAddedRaftGroups() {
     run("topic create events -p 12").succeeded();
     run("cluster add-raft-groups --total 6").succeeded();

@@ -1,6 +1,8 @@
 package dev.funes.broker.diagnostics;
 
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.PartitionMoves;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CompactionReport;
 import dev.funes.proto.v1.Figure;
@@ -32,7 +34,8 @@ final class CompactionRules {
    *
    * @param detailed false hides the cause of a failed pass, which may describe a node's disk
    */
-  void report(int featureLevel, TransactionFacts transactions, boolean detailed) {
+  void report(ClusterView view, TransactionFacts transactions, boolean detailed) {
+    int featureLevel = view.featureLevel();
     if (featureLevel < FeatureLevel.COMPACTION) {
       findings
           .warning(
@@ -43,6 +46,8 @@ final class CompactionRules {
       return;
     }
     failing(take(each -> !each.getProblem().isEmpty()), detailed);
+    PartitionMoves moves = view.placement().moves();
+    moving(take(each -> each.getDue() && moves.isRunning(topic.partition(each.getPartition()))));
     due(take(CompactionReport::getDue));
     Set<Integer> held =
         transactions.holders().stream()
@@ -71,6 +76,17 @@ final class CompactionRules {
       findings
           .problem("compaction-failing", "Compaction fails on " + names(partitions) + "." + cause)
           .advice("The leader's log has the cause. The pass is retried at least once a minute.")
+          .with(dirty(partitions));
+    }
+  }
+
+  private void moving(List<CompactionReport> partitions) {
+    if (!partitions.isEmpty()) {
+      findings
+          .ok(
+              "compaction-moving",
+              "Compaction of " + names(partitions) + " waits for its move to another Raft group.")
+          .advice("'funes cluster moves' shows the progress of the move, or why it is stuck.")
           .with(dirty(partitions));
     }
   }

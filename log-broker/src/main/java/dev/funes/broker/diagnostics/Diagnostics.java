@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Implements {@link DiagnosticsApi}: collects the facts and passes them to the rules. */
 public final class Diagnostics implements DiagnosticsApi {
@@ -199,8 +200,9 @@ public final class Diagnostics implements DiagnosticsApi {
     var probes =
         BlockingProbes.all(
             broker.view().placement().nodes().stream().map(each -> probe(each.id())).toList());
+    var moves = MoveRules.check(broker, context);
     return when(
-        List.of(cluster, probes),
+        List.of(cluster, probes, moves),
         () ->
             withOwnChecks(
                 new ClusterChecks(
@@ -208,7 +210,8 @@ public final class Diagnostics implements DiagnosticsApi {
                         cluster.join().getRaftGroupsList(),
                         probes.join())
                     .check(),
-                DependantRules.check(broker, context)));
+                Stream.concat(DependantRules.check(broker, context).stream(), moves.join().stream())
+                    .toList()));
   }
 
   /** Lists findings about the whole cluster under the node that made them. */

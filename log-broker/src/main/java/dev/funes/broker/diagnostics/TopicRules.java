@@ -74,7 +74,7 @@ record TopicRules(
     StoreRules.ofTopic(topic.getTopic().getName(), isTiered, cluster.nodes(), findings);
     if (stored != null && stored.isCompacted()) {
       new CompactionRules(stored, compaction, findings)
-          .report(view.featureLevel(), transactions, cluster.detailed());
+          .report(view, transactions, cluster.detailed());
     }
     if (findings.isOk()) {
       findings.okFirst(

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.PartitionMove;
+import dev.funes.cluster.PartitionMoves;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CompactionReport;
 import dev.funes.proto.v1.DescribeTopicResponse;
 import dev.funes.proto.v1.ExplainResponse;
@@ -168,6 +172,29 @@ class TopicRulesTest {
                 .toString())
         .contains("compaction-failing")
         .doesNotContain("disk space");
+  }
+
+  @Test
+  void compactionWaitsOnlyForTheMoveThatRuns() {
+    view = TestTransactions.view("compact");
+    List<PartitionMove> moves = new ArrayList<>();
+    for (int partition = 0; partition < 2; partition++) {
+      compaction.add(CompactionReport.newBuilder().setPartition(partition).setDue(true).build());
+      PartitionId id = view.topic("orders").partition(partition);
+      moves.add(
+          new PartitionMove(
+              id,
+              view.placement().raftGroupOf(id),
+              new RaftGroupId(3),
+              PartitionMove.Phase.WAITING,
+              1,
+              0));
+    }
+    var partitions = view.placement().partitions().withMoves(PartitionMoves.NONE.withAll(moves));
+    view = view.with(view.placement().withPartitions(partitions), view.members());
+
+    assertThat(codes(explain())).containsExactly("healthy", "compaction-moving", "compaction-due");
+    assertThat(explain().getFindings(1).getText()).contains("partition 0 waits for its move");
   }
 
   @Test
