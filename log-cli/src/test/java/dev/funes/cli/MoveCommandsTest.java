@@ -6,6 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cluster.ClusterView;
 import dev.funes.server.testing.FunesCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -99,6 +102,22 @@ class MoveCommandsTest {
     run("topic move stuck:0 --to-raft-group " + target).succeeded();
     assertThat(run("doctor -f json").text()).contains("fsync").doesNotContain("move-stuck");
     run("topic delete stuck --yes").succeeded();
+  }
+
+  @Test
+  void dumpNamesTheTopicAndPartitionOfMovedRecords() throws IOException {
+    run("topic create dumped -p 2").succeeded();
+    run("produce dumped a -p 1").succeeded();
+    int target = raftGroups("dumped").getLast() % 3 + 1;
+    run("topic move dumped:1 --to-raft-group " + target).succeeded();
+
+    Path partitions = CLUSTER.node(1).config().data().resolve("groups/" + target + "/partitions");
+    try (var moved = Files.newDirectoryStream(partitions, "dumped-1.*")) {
+      String directory = moved.iterator().next().toString();
+      assertThat(new Cli("").run("dump", directory, "--records", "-f", "json").succeeded().text())
+          .contains("\"topic\":\"dumped\"", "\"partition\":1");
+    }
+    run("topic delete dumped --yes").succeeded();
   }
 
   @Test
