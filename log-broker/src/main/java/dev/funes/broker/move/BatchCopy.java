@@ -20,8 +20,9 @@ final class BatchCopy {
   private final CopyTarget target;
   private final Scrubber scrubber;
   private final MoveProgress progress;
+  private final Backlog backlog;
   private long offset;
-  private long remainingBytes;
+  private int chunkBytes;
 
   /**
    * @param offset where the copy ends
@@ -33,7 +34,7 @@ final class BatchCopy {
     this.scrubber = scrubber;
     this.progress = progress;
     this.offset = offset;
-    this.remainingBytes = bytesFrom(log.segments(), offset);
+    this.backlog = progress.backlog();
   }
 
   /** Copies until a chunk has reached the end that the log had when the chunk was read. */
@@ -41,12 +42,16 @@ final class BatchCopy {
     long endOffset = log.endOffset();
     while (offset < endOffset) {
       endOffset = log.endOffset();
-      send(read());
+      chunkBytes = Math.max(chunkBytes, target.chunkBytes());
+      boolean waited = send(read());
+      // Chunks that suit a low rate are too small to keep up with the writes.
+      chunkBytes = waited ? chunkBytes / 2 : Math.min(2 * chunkBytes, CopyTarget.CHUNK_BYTES_MAX);
     }
+    backlog.caughtUp(System.nanoTime());
   }
 
   private Fetch.Batches read() {
-    return switch (log.stored(offset, target.chunkBytes())) {
+    return switch (log.stored(offset, chunkBytes)) {
       case Fetch.Batches batches -> batches;
       case Fetch.Corrupt(var corruption) -> {
         scrubber.suspect(target.partition(), log, corruption.offset());
@@ -56,7 +61,8 @@ final class BatchCopy {
     };
   }
 
-  private void send(Fetch.Batches read) throws InterruptedException {
+  /** Returns true if it has waited for the rate limit. */
+  private boolean send(Fetch.Batches read) throws InterruptedException {
     List<SegmentInfo> segments = log.segments();
     SegmentInfo segment =
         segments.stream()
@@ -64,7 +70,8 @@ final class BatchCopy {
             .findAny()
             .orElseThrow(BatchCopy::passed);
     int size = read.bytes().remaining();
-    long remaining = bytesFrom(segments, segment.baseOffset()) - read.location().position() - size;
+    int position = read.location().position() + size;
+    long remaining = bytesFrom(segments, segment.baseOffset(), position);
     boolean inParts = size > PART_BYTES;
     for (int at = 0; inParts && at < size; at += PART_BYTES) {
       ByteBuffer part = read.bytes().slice(at, Math.min(PART_BYTES, size - at));
@@ -82,19 +89,32 @@ final class BatchCopy {
                 inParts ? size : 0,
                 inParts ? ByteBuffer.allocate(0) : read.bytes()),
             remaining + size);
+    backlog.sent(offset, read.nextOffset(), remaining + size, System.nanoTime());
     offset = read.nextOffset();
     progress.copied(size, remaining, log.sizeBytes());
-    // What was appended meanwhile is free, so that the copy catches up at any rate of writes.
-    long gained = Math.clamp(remainingBytes - remaining, 0, size);
-    remainingBytes = remaining;
-    target.pace(gained);
+    return !target.isUrgent() && pace(segment.baseOffset(), position, remaining);
   }
 
-  /** The size of the segment that holds the offset, and of the later ones. */
-  private static long bytesFrom(List<SegmentInfo> segments, long offset) {
+  /** Waits for the rate limit. New writes shorten the wait, and a trim beyond the copy ends it. */
+  private boolean pace(long baseOffset, int position, long remaining) throws InterruptedException {
+    for (boolean waited = false; ; waited = true) {
+      long bytes = Math.max(remaining, bytesFrom(log.segments(), baseOffset, position));
+      if (log.firstSegmentOffset() > offset) {
+        throw passed();
+      }
+      long millis = backlog.waitMillis(bytes, target.bytesPerSecond(), System.nanoTime());
+      if (millis == 0) {
+        return waited;
+      }
+      target.sleep(millis);
+    }
+  }
+
+  /** The bytes after a position in the segment with this base offset, which may be gone. */
+  private static long bytesFrom(List<SegmentInfo> segments, long baseOffset, int position) {
     return segments.stream()
-        .filter(each -> each.nextOffset() > offset)
-        .mapToLong(SegmentInfo::sizeBytes)
+        .filter(each -> each.baseOffset() >= baseOffset)
+        .mapToLong(each -> each.sizeBytes() - (each.baseOffset() == baseOffset ? position : 0))
         .sum();
   }
 

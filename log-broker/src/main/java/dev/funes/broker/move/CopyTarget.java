@@ -4,14 +4,15 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.concurrent.Pacer;
 import dev.funes.replication.command.MoveCommand;
-import java.util.concurrent.TimeUnit;
 
 /** The copy in the target Raft group, as one attempt sends to it. One thread uses it. */
 final class CopyTarget {
+  static final int CHUNK_BYTES_MAX = 1 << 20;
+
   private static final int CHUNK_BYTES_MIN = 16 << 10;
-  private static final int CHUNK_BYTES_MAX = 1 << 20;
   private static final int CHUNKS_PER_SECOND_MIN = 4;
-  private static final long CHECK_MILLIS = 100;
+  private static final long SLEEP_MILLIS_MIN = 10;
+  private static final long SLEEP_MILLIS_MAX = 100;
 
   private final MoveCalls calls;
   private final PartitionMove move;
@@ -49,6 +50,14 @@ final class CopyTarget {
     urgent = true;
   }
 
+  boolean isUrgent() {
+    return urgent;
+  }
+
+  long bytesPerSecond() {
+    return bytesPerSecond;
+  }
+
   int chunkBytes() {
     return urgent
         ? CHUNK_BYTES_MAX
@@ -65,12 +74,14 @@ final class CopyTarget {
         urgent ? MoveCalls.URGENT_MILLIS_MAX : MoveCalls.CALL_MILLIS_MAX);
   }
 
-  /** Waits as long as the rate limit requires for these bytes. */
-  void pace(long bytes) throws InterruptedException {
-    long millis = urgent ? 0 : TimeUnit.NANOSECONDS.toMillis(pacer.reserve(bytes, bytesPerSecond));
-    for (; millis > 0; millis -= CHECK_MILLIS) {
-      pacer.sleepMillis(Math.min(millis, CHECK_MILLIS));
-      requireCurrent.run();
-    }
+  /** Counts rows against the rate limit, and returns how many nanoseconds to wait for them. */
+  long reserve(long bytes) {
+    return urgent ? 0 : pacer.reserve(bytes, bytesPerSecond);
+  }
+
+  /** Sleeps for the first part of a wait, so that the caller can check for new writes. */
+  void sleep(long millis) throws InterruptedException {
+    pacer.sleepMillis(Math.clamp(millis, SLEEP_MILLIS_MIN, SLEEP_MILLIS_MAX));
+    requireCurrent.run();
   }
 }

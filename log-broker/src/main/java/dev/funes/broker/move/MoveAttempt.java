@@ -99,7 +99,7 @@ final class MoveAttempt {
             rows().deleted());
     BatchCopy batches =
         new BatchCopy(log, target, replica.scrubber(), progress, target.send(begin, 0));
-    RowCopy rows = new RowCopy(source.state().rows(), target);
+    RowCopy rows = new RowCopy(source.state().rows(), target, batches);
     long rowBytes = Long.MAX_VALUE;
     for (int pass = 0; pass < PASSES_MAX && rowBytes > SETTLED_ROW_BYTES; pass++) {
       batches.catchUp();

@@ -6,6 +6,10 @@ import java.util.function.LongConsumer;
 
 /** How far this node has copied a partition. The copying thread writes it, and any thread reads. */
 final class MoveProgress {
+  private static final String LOSING =
+      "the partition is written faster than the cluster can copy it";
+
+  private final Backlog backlog = new Backlog();
   private final PartitionId partition;
   private final LongConsumer counter;
   private volatile ReportMoveResponse report = ReportMoveResponse.getDefaultInstance();
@@ -22,8 +26,15 @@ final class MoveProgress {
     return partition;
   }
 
+  Backlog backlog() {
+    return backlog;
+  }
+
   ReportMoveResponse report() {
-    return report;
+    ReportMoveResponse last = report;
+    return last.getProblem().isEmpty() && backlog.isLosing()
+        ? last.toBuilder().setProblem(LOSING).build()
+        : last;
   }
 
   /**

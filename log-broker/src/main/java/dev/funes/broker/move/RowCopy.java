@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 
 /**
@@ -33,6 +34,7 @@ final class RowCopy {
 
   private final RowReader rows;
   private final CopyTarget target;
+  private final BatchCopy batches;
 
   /** By table and first key. A page reaches to the next one, or to the end of its range. */
   private final Map<StateTable, NavigableMap<byte[], ByteString>> pages =
@@ -43,9 +45,10 @@ final class RowCopy {
   private long passBytes;
 
   /** The copy must have no rows yet. */
-  RowCopy(RowReader rows, CopyTarget target) {
+  RowCopy(RowReader rows, CopyTarget target, BatchCopy batches) {
     this.rows = rows;
     this.target = target;
+    this.batches = batches;
   }
 
   /**
@@ -106,10 +109,23 @@ final class RowCopy {
       var _ =
           target.send(
               new CopyRows(target.partition(), target.attempt(), List.copyOf(unsent)), unsentBytes);
-      target.pace(unsentBytes);
+      pace(unsentBytes);
       passBytes += unsentBytes;
       unsent.clear();
       unsentBytes = 0;
+    }
+  }
+
+  /** Keeps copying new batches, because retention would otherwise overtake a long pass. */
+  private void pace(int bytes) throws InterruptedException {
+    long dueNanos = System.nanoTime() + target.reserve(bytes);
+    while (true) {
+      batches.catchUp();
+      long millis = TimeUnit.NANOSECONDS.toMillis(dueNanos - System.nanoTime());
+      if (millis <= 0) {
+        return;
+      }
+      target.sleep(millis);
     }
   }
 
