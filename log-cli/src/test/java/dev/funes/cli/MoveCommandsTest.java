@@ -3,6 +3,7 @@ package dev.funes.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cluster.ClusterView;
 import dev.funes.server.testing.FunesCluster;
@@ -17,6 +18,8 @@ import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("cluster")
 class MoveCommandsTest {
@@ -41,21 +44,16 @@ class MoveCommandsTest {
 
   @Test
   void aCancelledMoveFailsTheCommandThatWaitsForIt() {
-    run("topic create slow").succeeded();
-    for (int i = 0; i < 3; i++) {
-      run("produce slow --compression none " + "x".repeat(100_000)).succeeded();
-    }
+    createLarge("slow");
     List<Integer> before = raftGroups("slow");
     String command = "topic move slow:0 --rate 1KiB --to-raft-group " + next("slow");
     try (var thread = Executors.newSingleThreadExecutor()) {
       var waiting = CompletableFuture.supplyAsync(() -> run(command), thread);
       try {
-        await()
-            .atMost(Duration.ofMinutes(1))
-            .until(() -> run("cluster moves -f json").text().contains("\"phase\":\"copying\""));
+        awaitCopying();
         assertThat(run("cluster moves").text()).contains("slow:0", "copying");
         run("cluster balance --partitions")
-            .failedWith(ExitCode.USAGE, "1 partition move has not finished");
+            .failedWith(ExitCode.CONFLICT, "1 partition move has not finished");
       } finally {
         assertThat(run("cluster balance --partitions --stop").succeeded().text())
             .contains("cancelled the moves of 1 partition");
@@ -69,6 +67,92 @@ class MoveCommandsTest {
     assertThat(run("topic move slow:0 --cancel").succeeded().text())
         .startsWith("cancelled the move of slow:0");
     run("topic delete slow --yes").succeeded();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletingTheTopicFailsTheCommandThatWaitsForItsMove(boolean createdAgain) {
+    createLarge("doomed");
+    String command = "topic move doomed:0 -f json --rate 1KiB --to-raft-group " + next("doomed");
+    try (var thread = Executors.newSingleThreadExecutor()) {
+      var waiting = CompletableFuture.supplyAsync(() -> run(command), thread);
+      try {
+        awaitCopying();
+      } finally {
+        run("topic delete doomed --yes").succeeded();
+      }
+      if (createdAgain) {
+        run("topic create doomed").succeeded();
+      }
+
+      assertThat(waiting.join().exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(waiting.join().text()).doesNotContain("done");
+      assertThat(waiting.join().err())
+          .contains("the move of doomed:0 was cancelled, because its topic was deleted");
+    }
+    if (createdAgain) {
+      run("topic delete doomed --yes").succeeded();
+    }
+  }
+
+  @Test
+  void deletingTheTopicFailsABalanceThatWaitsForItsMoves() {
+    run("topic create skewed -p 2").succeeded();
+    run("topic move skewed:1 --to-raft-group " + raftGroups("skewed").getFirst()).succeeded();
+    for (int partition = 0; partition < 2; partition++) {
+      run("produce skewed --compression none -p " + partition + " " + "x".repeat(100_000))
+          .succeeded();
+    }
+    try (var thread = Executors.newSingleThreadExecutor()) {
+      var waiting =
+          CompletableFuture.supplyAsync(
+              () -> run("cluster balance --partitions --rate 1KiB"), thread);
+      try {
+        awaitCopying();
+      } finally {
+        run("topic delete skewed --yes").succeeded();
+      }
+
+      assertThat(waiting.join().exitCode()).isEqualTo(ExitCode.CONFLICT);
+      assertThat(waiting.join().err()).contains("because its topic was deleted");
+    }
+  }
+
+  @Test
+  void anUnfinishedMoveKeepsItsTargetAndRateAndIsNamedByTheMovesBehindIt() {
+    createLarge("first");
+    run("topic create second").succeeded();
+    int target = next("first");
+    String command = "topic move first:0 --no-wait --to-raft-group " + target;
+    try {
+      run(command + " --rate 1KiB").succeeded();
+
+      run(command + " --rate 1KiB").succeeded();
+      run(command).succeeded();
+      run(command + " --rate 50MiB").failedWith(ExitCode.CONFLICT, "keeps its rate of 1.0 KiB/s");
+      run("topic move first:0 --to-raft-group " + (target % 3 + 1))
+          .failedWith(ExitCode.CONFLICT, "has not finished");
+      assertThat(run("topic move second:0 --timeout 1s --to-raft-group " + next("second")).err())
+          .startsWith(
+              "second:0 to raft group %d: waiting behind first:0; 1 of 1 moves left"
+                  .formatted(next("second")));
+    } finally {
+      run("topic delete second --yes").succeeded();
+      run("topic delete first --yes").succeeded();
+    }
+  }
+
+  @Test
+  void aQueueIsMovedByItsNameInAVirtualHost() {
+    run("queue create Shop:Orders --vhost shop").succeeded();
+    String topic = ResourceNames.givenTopic("shop", "Shop:Orders");
+    int target = next(topic);
+
+    run("topic move Shop:Orders:0 --vhost shop --to-raft-group " + target).succeeded();
+
+    assertThat(raftGroups(topic)).containsExactly(target);
+    run("topic move Shop:Orders:0 --cancel").failedWith(ExitCode.NOT_FOUND, "virtual host '/'");
+    run("queue delete Shop:Orders --vhost shop --yes").succeeded();
   }
 
   @Test
@@ -145,11 +229,25 @@ class MoveCommandsTest {
         .failedWith(ExitCode.USAGE, "expected TOPIC:PARTITION");
     run("topic move input:0").failedWith(ExitCode.USAGE, "give --to-raft-group or --cancel");
     run("topic move input:1 --to-raft-group 1").failedWith(ExitCode.NOT_FOUND, "partition");
-    run("topic move input:0 --to-raft-group 99").failedWith(ExitCode.USAGE, "must be 1 to");
+    run("topic move input:0 --to-raft-group 99")
+        .failedWith(ExitCode.USAGE, "--to-raft-group must be 1 to");
     run("topic move input:0 --to-raft-group 1 --rate 0")
         .failedWith(ExitCode.USAGE, "--rate must be at least");
     run("cluster balance --rate 1MiB").failedWith(ExitCode.USAGE, "--rate requires --partitions");
     run("topic delete input --yes").succeeded();
+  }
+
+  private static void createLarge(String topic) {
+    run("topic create " + topic).succeeded();
+    for (int i = 0; i < 3; i++) {
+      run("produce " + topic + " --compression none " + "x".repeat(100_000)).succeeded();
+    }
+  }
+
+  private static void awaitCopying() {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> run("cluster moves -f json").text().contains("\"phase\":\"copying\""));
   }
 
   private static int next(String topic) {

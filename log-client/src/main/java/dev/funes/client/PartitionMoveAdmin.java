@@ -51,7 +51,8 @@ public final class PartitionMoveAdmin {
 
   /**
    * Returns the unfinished moves, in the order in which they run. Once a move is gone, {@link
-   * Admin#describeTopic} shows where it left the partition. Needs DESCRIBE on the cluster.
+   * Admin#describeTopic} shows where it left the partition. A move is also gone if it was
+   * cancelled, or its topic was deleted. Needs DESCRIBE on the cluster.
    */
   public List<PartitionMove> list() {
     return moves(

@@ -82,8 +82,11 @@ class PartitionMoveAdminTest {
     assertThat(listed.getFirst().totalBytes()).isBetween(4_000_000L, 4_100_000L);
     assertThat(listed.getFirst().problem()).isNull();
     assertThatThrownBy(() -> moves.balance(true, 0))
+        .isInstanceOfSatisfying(FunesException.class, e -> assertThat(e.field()).isEqualTo("moves"))
         .hasMessageContaining("2 partition moves have not finished");
     assertThatThrownBy(() -> moves.start(Map.of(first, from), 0))
+        .isInstanceOfSatisfying(
+            FunesException.class, e -> assertThat(e.field()).isEqualTo("partition"))
         .hasMessageContaining("the move of slow:0 to Raft group");
 
     assertThat(moves.cancel(List.of())).isEmpty();

@@ -4,6 +4,7 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.client.Admin;
+import dev.funes.client.FunesException;
 import dev.funes.client.RaftGroupMove;
 import java.io.PrintWriter;
 import java.util.List;
@@ -93,6 +94,8 @@ final class BalanceCommand implements Callable<Integer> {
       } else {
         balance.run(bytesPerSecond);
       }
+    } catch (FunesException e) {
+      throw MoveRejections.ofBalance(e);
     }
   }
 }

@@ -6,6 +6,7 @@ import dev.funes.cli.common.OutputFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.PartitionMove;
 import dev.funes.client.RaftGroupMove;
+import dev.funes.client.TopicInfo;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,8 +39,9 @@ record PartitionBalance(CommandSpec spec, Admin admin, ChangeOptions change, Out
             ExitCode.CONFLICT, "balancing was stopped before any partition had moved");
       }
     }
+    List<TopicInfo> topics = admin.listTopics();
     List<PartitionMove> moves = admin.partitionMoves().balance(false, bytesPerSecond);
-    boolean done = new PartitionMoveWait(admin, moves).await(spec, change);
+    boolean done = new PartitionMoveWait(admin, topics, moves).await(spec, change);
     print("the raft groups are balanced", done ? "moved " : "moving ", done, replicas, moves);
   }
 

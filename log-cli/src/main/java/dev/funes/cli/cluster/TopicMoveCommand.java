@@ -4,8 +4,11 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.TopicFinder;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
+import dev.funes.client.FunesException;
 import dev.funes.client.PartitionMove;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import java.util.List;
 import java.util.Map;
@@ -73,8 +76,8 @@ public final class TopicMoveCommand implements Callable<Integer> {
     TopicPartition partition = new TopicPartition(parts.group(1), Integer.parseInt(parts.group(2)));
     long bytesPerSecond = rate.bytesPerSecond();
     try (Admin admin = change.admin()) {
-      int count = TopicFinder.find(admin, partition.topic()).partitionCount();
-      TopicFinder.requirePartition(partition.topic(), count, partition.partition());
+      TopicInfo topic = TopicFinder.find(admin, partition.topic());
+      TopicFinder.requirePartition(topic.name(), topic.partitionCount(), partition.partition());
       if (target == null) {
         List<PartitionMove> moves = admin.partitionMoves().cancel(List.of(partition));
         print(
@@ -84,9 +87,8 @@ public final class TopicMoveCommand implements Callable<Integer> {
             true,
             moves);
       } else {
-        List<PartitionMove> moves =
-            admin.partitionMoves().start(Map.of(partition, target), bytesPerSecond);
-        boolean done = new PartitionMoveWait(admin, moves).await(spec, change);
+        List<PartitionMove> moves = start(admin, Map.of(partition, target), bytesPerSecond);
+        boolean done = new PartitionMoveWait(admin, List.of(topic), moves).await(spec, change);
         String outcome =
             moves.isEmpty()
                 ? name + " is already in"
@@ -95,6 +97,26 @@ public final class TopicMoveCommand implements Callable<Integer> {
       }
     }
     return ExitCode.OK;
+  }
+
+  private List<PartitionMove> start(
+      Admin admin, Map<TopicPartition, Integer> raftGroups, long bytesPerSecond) {
+    List<PartitionMove> moves;
+    try {
+      moves = admin.partitionMoves().start(raftGroups, bytesPerSecond);
+    } catch (FunesException e) {
+      throw MoveRejections.ofStart(e);
+    }
+    long kept = moves.isEmpty() ? bytesPerSecond : moves.getFirst().bytesPerSecond();
+    if (rate.isGiven() && kept != bytesPerSecond) {
+      throw new CommandFailure(
+          ExitCode.CONFLICT,
+          "%s is already moving, and keeps %s; to change the rate, cancel the move with --cancel and start it again, which repeats its copy"
+              .formatted(
+                  name,
+                  kept == 0 ? "the default rate" : "its rate of " + SizeFormat.print(kept) + "/s"));
+    }
+    return moves;
   }
 
   private void print(String outcome, boolean done, List<PartitionMove> moves) {

@@ -31,6 +31,7 @@ public final class ClientNames {
       Map.of(
           "QUEUE", Pattern.compile("\\z"),
           "TOPIC", Pattern.compile("\\z"),
+          "TOPIC:PARTITION", Pattern.compile("[:/][0-9]+\\z"),
           "TOPIC[:P,...]", Pattern.compile("(:[0-9,]+)?\\z"),
           "TOPIC/PARTITION=OFFSET", Pattern.compile("/[0-9]+=[0-9]+\\z"));
 
