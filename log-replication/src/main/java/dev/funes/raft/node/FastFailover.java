@@ -54,7 +54,8 @@ final class FastFailover {
    * Returns true if this replica should start an election now. It must wait while a responding
    * replica has a more recent log, because that replica would deny its vote. After a lost election
    * no other can be triggered, and the group has to wait for the election timeout. With a long
-   * apply backlog it goes last, because a leader serves nothing until it has applied its log.
+   * apply backlog it goes last, because a leader serves nothing until it has applied its log. It
+   * does not stand if all others are down: its higher term would only fail their first election.
    *
    * @param others the replicas other than this one and the lost leader, in order of precedence
    * @param before how many of them take precedence over this replica if their logs are equal
@@ -76,7 +77,7 @@ final class FastFailover {
         return false;
       }
     }
-    return true;
+    return responses.stream().anyMatch(response -> response.join() != null);
   }
 
   /**
