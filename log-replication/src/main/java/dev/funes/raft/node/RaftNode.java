@@ -198,6 +198,7 @@ public final class RaftNode implements AutoCloseable {
                   GroupManagementRequest.newAdd(
                       client, server.getId(), id.value(), group, !directory.exists()))
               .thenAccept(reply -> added(id, ratisId, reply))
+              .thenRun(adapter::replay)
               .thenRun(adapter.appendGate()::open)
               .exceptionallyCompose(failure -> notAdded(id, ratisId, adapter, failure));
       begun = true;

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Records a Raft group's applied index in a file next to its log. An entry is applied only after
  * the local fsync, so a log that ends before this index has lost acknowledged entries, even if it
- * looks intact.
+ * looks intact. A restarted replica also knows that the entries up to it are committed.
  *
  * <p>The file has 8 bytes, big-endian: the index in the upper 48 bits, then the lower 16 bits of
  * its CRC32C. It is written for every entry without an fsync, so it survives a process crash. After

@@ -85,7 +85,7 @@ public final class RatisSettings {
     Log.setUnsafeFlushEnabled(properties, false);
     Log.setAsyncFlushEnabled(properties, false);
     // Ratis would log each commit index as an extra entry, which doubles the entries and fsyncs at
-    // low load. The cost is that a restarted node learns the commit index only from a leader.
+    // low load. AppliedMark serves that purpose.
     Log.setLogMetadataEnabled(properties, false);
     // This option costs followers a third of their throughput.
     Log.setAppendEntriesComposeEnabled(properties, false);

@@ -28,6 +28,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.KnownCommits;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -228,9 +229,18 @@ public final class StateMachineAdapter extends BaseStateMachine {
   }
 
   /**
-   * Includes the applied mark, because after a restart Ratis knows of no commit beyond the
-   * checkpoint until the next one.
+   * Starts to replay the entries that were applied before a restart. Ratis would wait for a leader
+   * to report them as committed, so a new leader would replay them while its clients wait.
    */
+  public void replay() {
+    try {
+      KnownCommits.restore(raftGroup(), applied.index());
+    } catch (IOException e) {
+      LOG.debug("{} is closing", where(), e);
+    }
+  }
+
+  /** Includes the applied mark, which Ratis does not know until {@link #replay}. */
   private long committedIndex() {
     try {
       return Math.max(raftLog().getLastCommittedIndex(), applied.index());

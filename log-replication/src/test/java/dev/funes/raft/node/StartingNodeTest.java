@@ -1,13 +1,17 @@
 package dev.funes.raft.node;
 
 import static dev.funes.raft.node.TestCluster.PATIENCE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -61,6 +65,33 @@ class StartingNodeTest {
 
       cluster.node(starting).markStarting(false);
       assertThat(cluster.awaitLeader(GROUP)).isIn(serving, starting);
+    }
+  }
+
+  @Test
+  void itReplaysWhatItHadAppliedWithoutALeader() throws Exception {
+    try (TestCluster cluster = TestCluster.start(directory, 3)) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      cluster.commit(GROUP, leader, "committed");
+      cluster.stopNode(cluster.otherThan(leader));
+      cluster.stopNode(cluster.otherThan(leader));
+      long committed = cluster.node(leader).status(GROUP).lastIndex();
+      var _ =
+          cluster.node(leader).submit(GROUP, ByteBuffer.wrap("only in its log".getBytes(UTF_8)));
+      await()
+          .atMost(PATIENCE)
+          .until(() -> cluster.division(leader, GROUP).getRaftLog().getFlushIndex() > committed);
+      cluster.stopNode(leader);
+      // A process that is killed takes no last checkpoint.
+      Files.deleteIfExists(directory.resolve("node-" + leader).resolve("checkpoint-" + GROUP));
+
+      cluster.startNode(leader, /* starting= */ true);
+
+      await()
+          .during(Duration.ofMillis(500))
+          .atMost(PATIENCE)
+          .until(() -> cluster.state(leader, GROUP).applied().equals(List.of("committed")));
+      assertThat(cluster.node(leader).status(GROUP).lastIndex()).isGreaterThan(committed);
     }
   }
 
