@@ -46,7 +46,7 @@ final class ExtraOptions {
 
   @Option(
       names = "--all-workloads",
-      description = "Run all workloads together, at rates that two CPU cores can carry.")
+      description = "Run all workloads together. They saturate two CPU cores; see --cpu-percent.")
   private boolean all;
 
   Set<OptionalWorkload> chosen() {

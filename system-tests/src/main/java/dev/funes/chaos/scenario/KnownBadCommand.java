@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -97,6 +98,7 @@ public final class KnownBadCommand implements Callable<Integer> {
               new RunPlan(
                   scenario,
                   Set.of(),
+                  OptionalInt.empty(),
                   seed + i,
                   scenario.faultCount(),
                   Duration.ofDays(1),

@@ -5,7 +5,9 @@ import dev.funes.chaos.workload.OptionalWorkload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  funes-chaos run kill --seed 1 --faults 20",
       "  funes-chaos run power-loss --compaction --transactions",
-      "  funes-chaos run partition --all-workloads --faults 20",
+      "  funes-chaos run partition --all-workloads --cpu-percent 60 --faults 20",
       "  funes-chaos run mixed --duration 1h",
       "  funes-chaos run short --seed 1",
       "",
@@ -66,10 +68,17 @@ public final class RunCommand implements Callable<Integer> {
       names = "--kafka",
       negatable = true,
       description =
-          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition and short.")
+          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition, overload and short.")
   private @Nullable Boolean kafka;
 
   @Mixin private ExtraOptions workloads;
+
+  @Option(
+      names = "--cpu-percent",
+      paramLabel = "PERCENT",
+      description =
+          "Before the first fault, slow the writers until the machine's CPU use is this high, from 20 to 90. Default: the full load.")
+  private @Nullable Integer cpuPercent;
 
   @Option(
       names = "--secure",
@@ -99,7 +108,14 @@ public final class RunCommand implements Callable<Integer> {
                   ? chosen.load().withKafka(ScenarioLoads.KAFKA)
                   : ScenarioLoads.withoutKafka(chosen.load()));
     }
-    Set<OptionalWorkload> extras = workloads.chosen();
+    if (cpuPercent != null && (cpuPercent < 20 || cpuPercent > 90)) {
+      throw new ParameterException(
+          spec.commandLine(), "--cpu-percent must be from 20 to 90, was " + cpuPercent);
+    }
+    Set<OptionalWorkload> extras =
+        chosen.name().equals(Scenarios.OVERLOAD)
+            ? EnumSet.allOf(OptionalWorkload.class)
+            : workloads.chosen();
     if (!extras.isEmpty()) {
       chosen = chosen.withLoad(ScenarioLoads.reduced(chosen.load(), extras));
     }
@@ -127,6 +143,7 @@ public final class RunCommand implements Callable<Integer> {
         new RunPlan(
             chosen,
             extras,
+            cpuPercent == null ? OptionalInt.empty() : OptionalInt.of(cpuPercent),
             usedSeed,
             count,
             time,
@@ -154,6 +171,9 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (kafka != null) {
       command.append(kafka ? " --kafka" : " --no-kafka");
+    }
+    if (cpuPercent != null) {
+      command.append(" --cpu-percent ").append(cpuPercent);
     }
     command.append(workloads.repeat());
     return command + (secure ? " --secure" : "") + (places.plain() ? " --plain" : "");

@@ -4,12 +4,14 @@ import dev.funes.chaos.workload.OptionalWorkload;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
  * The parameters of a run.
  *
  * @param extras the workloads that run beside the scenario's
+ * @param cpuPercent the CPU use to which the load is reduced, or empty for the full load
  * @param faults the fault count; {@link Integer#MAX_VALUE} for as many as the time allows
  * @param duration how long faults are injected
  * @param plain whether to use loopback and plain directories regardless of the machine
@@ -20,6 +22,7 @@ import java.util.Set;
 record RunPlan(
     Scenario scenario,
     Set<OptionalWorkload> extras,
+    OptionalInt cpuPercent,
     long seed,
     int faults,
     Duration duration,

@@ -137,6 +137,9 @@ final class ScenarioRun {
       }
       awaitAcknowledged(load, FIRST_ACKNOWLEDGED);
       extras.forEach(ExtraWorkload::awaitStarted);
+      if (plan.cpuPercent().isPresent()) {
+        calibrate(load, plan.cpuPercent().getAsInt());
+      }
       sampling.start(extras.topics());
       nemesis.mark("load", "");
       FaultSequence faults =
@@ -181,6 +184,19 @@ final class ScenarioRun {
       journal.say("RED the final read failed: " + e.getMessage());
       nemesis.mark("red", "the final read failed: " + e.getMessage());
     }
+  }
+
+  private void calibrate(Workload load, int cpuPercent) throws IOException {
+    LoadCalibration found =
+        LoadCalibration.find(
+            cpuPercent,
+            share -> {
+              load.setWriteShare(share);
+              double busy = MachineCpu.busyPercent(LoadCalibration.ROUND_MILLIS);
+              journal.say("  " + new LoadCalibration(share, busy).text());
+              return busy;
+            });
+    journal.say("calibrated: " + found.text());
   }
 
   /** Creates the workload's user if the cluster has security. */

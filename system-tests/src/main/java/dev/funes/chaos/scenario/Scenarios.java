@@ -49,6 +49,9 @@ final class Scenarios {
   /** For two cores shared with a build: checks that writes resume, not how quickly. */
   static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
+  /** The scenario that always has all workloads. */
+  static final String OVERLOAD = "overload";
+
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
 
   private Scenarios() {}
@@ -228,6 +231,7 @@ final class Scenarios {
             List.of(new ResizeFault("resize", false), new ResizeFault("resize-with-kills", true))));
     add(all, scaleOut("scale-out", 12));
     add(all, scaleOut("scale-out-small", 7));
+    add(all, overload());
     add(all, MoveScenarios.moves());
     add(all, MoveScenarios.spread());
     add(
@@ -297,6 +301,26 @@ final class Scenarios {
       case NO_DEDUPLICATION -> knownBad(bad, List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL));
       case NO_SEAL -> MoveScenarios.withoutSeal();
     };
+  }
+
+  /** Writers may wait as long as on a slow machine. All other checks have their normal limits. */
+  private static Scenario overload() {
+    return new Scenario(
+        OVERLOAD,
+        "kills, power loss and partitions under all workloads at full load, which saturates two cores",
+        join(List.of(KILL_ONE, KILL_TWO, KILL_ALL, POWER_ONE, POWER_ALL), CUTS),
+        false,
+        20,
+        15_000,
+        6_000,
+        new CheckLimits(
+            SLOW_MACHINE.quietGapMillis(),
+            SLOW_MACHINE.faultGapMillis(),
+            SLOW_MACHINE.recoveryMillis(),
+            LIMITS.growthPercent(),
+            SLOW_MACHINE.healSeconds()),
+        ScenarioLoads.WITH_KAFKA,
+        Scenarios::withLargeDisksAndShortRaftLogs);
   }
 
   private static Scenario knownBad(KnownBad bad, List<Fault> faults) {

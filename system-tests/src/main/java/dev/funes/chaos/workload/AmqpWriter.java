@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 /** Publishes to the exchange with confirms. It never publishes a message twice. */
 final class AmqpWriter extends QueueClient {
   private final AmqpConnections connections;
-  private final ClientPace pace = new ClientPace(run.recordsPerSecond);
+  private final ClientPace pace = run.shared.pace(run.recordsPerSecond);
 
   AmqpWriter(QueueRun run, AmqpConnections connections) {
     super(run, "writer-" + Queue.AMQP.queueName());

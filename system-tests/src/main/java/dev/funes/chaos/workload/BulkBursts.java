@@ -30,13 +30,13 @@ final class BulkBursts implements BurstPlan {
   /**
    * @param all the partitions of the workload, in the order that numbers them
    */
-  BulkBursts(BulkLoad load, List<TopicPartition> all) {
+  BulkBursts(BulkLoad load, List<TopicPartition> all, ClientPace pace) {
     this.load = load;
     this.partitions =
         IntStream.range(0, all.size())
             .filter(number -> all.get(number).topic().equals(load.topic()))
             .toArray();
-    this.pace = new ClientPace(load.bytesPerSecond());
+    this.pace = pace;
   }
 
   @Override

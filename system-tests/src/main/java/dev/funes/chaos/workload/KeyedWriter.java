@@ -18,7 +18,7 @@ final class KeyedWriter extends KeyedClient {
   KeyedWriter(KeyedRun run, ClientKind kind, double rateShare) {
     super(run, "keyed-writer-" + kind.label());
     this.kind = kind;
-    this.pace = new ClientPace(RECORDS_PER_SECOND * rateShare);
+    this.pace = run.shared.pace(RECORDS_PER_SECOND * rateShare);
   }
 
   @Override

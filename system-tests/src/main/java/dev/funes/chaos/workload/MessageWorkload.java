@@ -59,9 +59,9 @@ public final class MessageWorkload implements ExtraWorkload {
       consumers.add(subscriber);
       writers.add(
           new MqttPublisher(
-              run, new NodeRotation(servers, node), new ClientPace(rate), subscriber));
+              run, new NodeRotation(servers, node), run.shared.pace(rate), subscriber));
     } else {
-      writers.add(new SqsWriter(run, new NodeRotation(servers, node), new ClientPace(rate)));
+      writers.add(new SqsWriter(run, new NodeRotation(servers, node), run.shared.pace(rate)));
       for (int i = 1; i <= SQS_WORKERS; i++) {
         consumers.add(new SqsWorker(run, new NodeRotation(servers, node + i), i));
       }

@@ -46,7 +46,7 @@ final class PlainWriter extends WorkloadClient {
     this.shared = shared;
     this.producer = producer;
     this.random = new SplittableRandom(shared.info.seed() * 37 + producer);
-    this.pace = new ClientPace(recordsPerSecond);
+    this.pace = shared.pace(recordsPerSecond);
     this.seqs = new long[shared.partitions.size()];
   }
 

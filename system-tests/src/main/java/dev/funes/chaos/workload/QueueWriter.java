@@ -16,7 +16,7 @@ final class QueueWriter extends QueueClient {
   private static final int DELAY_MILLIS_MAX = 3_000;
 
   private final Queue queue;
-  private final ClientPace pace = new ClientPace(run.recordsPerSecond);
+  private final ClientPace pace = run.shared.pace(run.recordsPerSecond);
 
   QueueWriter(QueueRun run, Queue queue) {
     super(run, "writer-" + queue.queueName());

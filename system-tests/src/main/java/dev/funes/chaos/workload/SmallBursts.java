@@ -13,10 +13,10 @@ final class SmallBursts implements BurstPlan {
   private final int valueBytesMax;
   private final ClientPace pace;
 
-  SmallBursts(int partitions, int valueBytesMax, double recordsPerSecond) {
+  SmallBursts(int partitions, int valueBytesMax, ClientPace pace) {
     this.partitions = partitions;
     this.valueBytesMax = valueBytesMax;
-    this.pace = new ClientPace(recordsPerSecond);
+    this.pace = pace;
   }
 
   @Override

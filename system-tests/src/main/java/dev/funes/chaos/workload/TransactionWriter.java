@@ -47,7 +47,7 @@ final class TransactionWriter extends KeyedClient {
   TransactionWriter(KeyedRun run, ClientKind kind, Admin admin, double rateShare) {
     super(run, name(kind));
     this.kind = kind;
-    this.pace = new ClientPace(TRANSACTIONS_PER_SECOND * rateShare);
+    this.pace = run.shared.pace(TRANSACTIONS_PER_SECOND * rateShare);
     this.admin = admin;
     this.parts =
         IntStream.range(0, run.plan.parts().size())

@@ -104,11 +104,14 @@ public final class Workload implements AutoCloseable {
               ? IdempotentWriter.ofNative(
                   shared,
                   i,
-                  new SmallBursts(shared.partitions.size(), settings.valueBytesMax(), rate))
+                  new SmallBursts(
+                      shared.partitions.size(), settings.valueBytesMax(), shared.pace(rate)))
               : new PlainWriter(shared, i, rate));
     }
     if (settings.bulk().isEnabled()) {
-      BurstPlan bulk = new BulkBursts(settings.bulk(), shared.partitions);
+      BurstPlan bulk =
+          new BulkBursts(
+              settings.bulk(), shared.partitions, shared.pace(settings.bulk().bytesPerSecond()));
       writers.add(IdempotentWriter.ofNative(shared, settings.bulkProducer(), bulk));
     }
     List<String> groups = shared.groups;
@@ -137,7 +140,8 @@ public final class Workload implements AutoCloseable {
     double rate = (double) load.recordsPerSecond() / load.producers();
     for (int producer : shared.settings.kafkaPlan().producers()) {
       BurstPlan bursts =
-          new SmallBursts(shared.partitions.size(), shared.settings.valueBytesMax(), rate);
+          new SmallBursts(
+              shared.partitions.size(), shared.settings.valueBytesMax(), shared.pace(rate));
       writers.add(IdempotentWriter.ofKafka(shared, producer, bursts));
     }
     readers.add(new KafkaReader(shared));
@@ -172,6 +176,11 @@ public final class Workload implements AutoCloseable {
   /** Removes a node from the bootstrap list. Its readers keep retrying until the workload stops. */
   public void removeNode(int nodeId) {
     shared.nodes.removeIf(node -> node.nodeId() == nodeId);
+  }
+
+  /** Sets all writers but that of the tiered topic to a share of their rates. */
+  public void setWriteShare(double share) {
+    shared.writeShare = share;
   }
 
   /** Records acknowledged so far. */

@@ -36,6 +36,9 @@ final class WorkloadContext {
   /** Set once the producers have stopped. Consumers then catch up without stalling or leaving. */
   volatile boolean draining;
 
+  /** The share of their rates at which the writers run. */
+  volatile double writeShare = 1;
+
   WorkloadContext(
       List<NodeAddress> nodes,
       Supplier<String> kafkaServers,
@@ -56,6 +59,11 @@ final class WorkloadContext {
     this.clock = clock;
     this.partitions = info.partitions();
     this.numbers = Map.copyOf(info.numbers());
+  }
+
+  /** Returns the pace of a writer, which follows {@link #writeShare}. */
+  ClientPace pace(double unitsPerSecond) {
+    return new ClientPace(() -> unitsPerSecond * writeShare);
   }
 
   List<ServerAddress> servers() {

@@ -31,6 +31,12 @@ class RunCommandTest {
   }
 
   @Test
+  void rejectsACpuUseOutOfRange() {
+    assertThat(run("kill", "--cpu-percent", "100")).isEqualTo(2);
+    assertThat(errors.toString()).contains("--cpu-percent must be from 20 to 90, was 100");
+  }
+
+  @Test
   void rejectsSecurityInAScenarioThatAddsNodes() {
     assertThat(run("resize", "--secure")).isEqualTo(2);
     assertThat(errors.toString()).contains("--secure cannot be used with resize");
