@@ -112,8 +112,9 @@ final class ClusterCalls {
   }
 
   BackupProgress startBackup(boolean full, long bytesPerSecond) {
+    // An attempt that timed out would still start a backup, perhaps together with the next one.
     StartBackupResponse response =
-        calls.call(
+        calls.callAskingPeers(
             BackupServiceGrpc.getStartBackupMethod(),
             StartBackupRequest.newBuilder()
                 .setFull(full)

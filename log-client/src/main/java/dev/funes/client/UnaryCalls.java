@@ -84,19 +84,18 @@ final class UnaryCalls {
     return value(execute(method, request, true, 2, result -> Optional.empty()));
   }
 
-  /** Asks for the cluster's status, in attempts that outlast a node's wait for a silent peer. */
   DescribeClusterResponse describeCluster() {
+    return callAskingPeers(
+        ClusterServiceGrpc.getDescribeClusterMethod(), DescribeClusterRequest.getDefaultInstance());
+  }
+
+  /** Like {@link #call}, in attempts that outlast a node's wait for a silent peer. */
+  <Q, A> A callAskingPeers(MethodDescriptor<Q, A> method, Q request) {
     int attempts =
         (int)
             Math.max(
                 1, Math.min(timeout.toMillis() / STATUS_ATTEMPT_MILLIS_MIN, ATTEMPTS_IN_TIMEOUT));
-    return value(
-        execute(
-            ClusterServiceGrpc.getDescribeClusterMethod(),
-            DescribeClusterRequest.getDefaultInstance(),
-            true,
-            attempts,
-            result -> Optional.empty()));
+    return value(execute(method, request, true, attempts, result -> Optional.empty()));
   }
 
   private static <A> A value(Result<A> result) {
