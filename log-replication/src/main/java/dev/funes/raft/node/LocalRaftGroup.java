@@ -267,6 +267,10 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, CongestedLeader.Gr
             });
   }
 
+  void fsyncAppliedIndex() {
+    adapter.fsyncAppliedIndex();
+  }
+
   PurgeableFiles purgeable() {
     return adapter.purgeable();
   }

@@ -28,12 +28,15 @@ import org.apache.ratis.util.LifeCycle;
 final class RaftWatch implements AutoCloseable {
 
   private static final long CHECK_MILLIS = 250;
+  private static final long FSYNC_MILLIS = 1_000;
   private static final long STOPPED_NANOS_MAX = SECONDS.toNanos(10);
 
   private final RaftServer server;
   private final Map<RaftGroupId, LocalRaftGroup> groups;
   private final FatalHandler fatal;
   private final Scheduler thread;
+  // A slow disk must not delay the checks.
+  private final Scheduler fsyncs;
   private final PauseDetector pauses = new PauseDetector(System::nanoTime);
   private final HeapExhaustionDetector heap =
       new HeapExhaustionDetector(
@@ -53,6 +56,7 @@ final class RaftWatch implements AutoCloseable {
     this.groups = groups;
     this.fatal = fatal;
     this.thread = new Scheduler("raft-watch-" + self);
+    this.fsyncs = new Scheduler("raft-applied-" + self);
     // Ratis continues after it fails to persist the term, vote or configuration.
     this.unwatchFiles =
         AtomicFileOutputStream.watchFailures(
@@ -90,6 +94,10 @@ final class RaftWatch implements AutoCloseable {
         "purge Raft logs",
         () -> GradualPurge.pauseMillis(groups.values()),
         () -> GradualPurge.step(groups.values()));
+    watch.fsyncs.every(
+        "fsync applied indexes",
+        FSYNC_MILLIS,
+        () -> groups.values().forEach(LocalRaftGroup::fsyncAppliedIndex));
     // Leaders send a heartbeat after half of the election timeout.
     LinkMonitor monitor =
         new LinkMonitor(
@@ -170,5 +178,6 @@ final class RaftWatch implements AutoCloseable {
     stopped.set(true);
     unwatchFiles.run();
     thread.shutdownNow();
+    fsyncs.shutdown();
   }
 }

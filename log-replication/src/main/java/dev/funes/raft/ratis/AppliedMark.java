@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The file has 8 bytes, big-endian: the index in the upper 48 bits, then the lower 16 bits of
  * its CRC32C. It is written for every entry without an fsync, so it survives a process crash. After
- * a power loss it may be stale, but is never ahead of the fsynced log.
+ * a power loss it may be as old as the last {@link #fsync}, but is never ahead of the fsynced log.
  *
  * <p>Thread-safe.
  */
@@ -37,6 +37,7 @@ public final class AppliedMark implements AutoCloseable {
   // Not a FileChannel, which would close when Ratis interrupts the apply thread.
   private @Nullable RandomAccessFile file;
   private long known = NONE;
+  private long fsynced = NONE;
 
   /**
    * @param directory the Raft group's directory, which need not exist until an entry is applied
@@ -87,6 +88,21 @@ public final class AppliedMark implements AutoCloseable {
       open.seek(0);
       open.write(encode(index));
       known = index;
+    }
+  }
+
+  /** Makes the recorded index durable, if it has changed. Does not block {@link #advance}. */
+  void fsync() throws IOException {
+    synchronized (this) {
+      if (fsynced == known) {
+        return;
+      }
+      fsynced = known;
+    }
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(false);
+    } catch (NoSuchFileException e) {
+      LOG.debug("{} was removed with its replica", path, e);
     }
   }
 

@@ -240,6 +240,17 @@ public final class StateMachineAdapter extends BaseStateMachine {
     }
   }
 
+  /** Lets {@link #replay} reach the current index after a power loss, too. May block. */
+  public void fsyncAppliedIndex() {
+    try {
+      applied.fsync();
+    } catch (IOException e) {
+      if (!closed.get()) {
+        throw stop("cannot fsync its applied index", e);
+      }
+    }
+  }
+
   /** Includes the applied mark, which Ratis does not know until {@link #replay}. */
   private long committedIndex() {
     try {

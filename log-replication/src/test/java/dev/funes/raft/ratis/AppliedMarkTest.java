@@ -48,6 +48,17 @@ class AppliedMarkTest {
   }
 
   @Test
+  void anFsyncToleratesTheRemovalOfTheReplica() throws IOException {
+    try (AppliedMark mark = new AppliedMark(directory)) {
+      mark.advance(1);
+      Files.delete(directory.resolve(AppliedMark.FILE));
+
+      mark.fsync();
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
   void aCorruptMarkIsDiscarded() throws IOException {
     try (AppliedMark mark = new AppliedMark(directory)) {
       mark.advance(76_543);
