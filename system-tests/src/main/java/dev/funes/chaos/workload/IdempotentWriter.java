@@ -77,6 +77,19 @@ final class IdempotentWriter extends WorkloadClient {
         }
         send(open, part, epoch, bursts.awaitNext(random, this::isStopped));
       }
+      if (isStopped() && producer == 0 && shared.settings.idempotentProducers() > 0) {
+        sendToEveryPartition(open, epoch);
+      }
+    }
+  }
+
+  /**
+   * C12 takes a partition whose last write failed as stalled until the end. At a low rate, no other
+   * write may follow that one.
+   */
+  private void sendToEveryPartition(ProducerAdapter open, int epoch) {
+    for (int part = 0; part < shared.partitions.size(); part++) {
+      send(open, part, epoch, bursts.awaitNext(random, this::isStopped));
     }
   }
 
