@@ -18,6 +18,11 @@ final class ResourceSampling implements AutoCloseable {
   /** The attach signal can terminate a JVM that has just started. */
   private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+  /**
+   * A younger process has not filled its thread pools, so a later sample would look like a leak.
+   */
+  private static final long WARM_NANOS = TimeUnit.SECONDS.toNanos(30);
+
   /** Keeps the forced collections of several nodes from adding up to one stall for a client. */
   private static final long AFTER_COLLECTION_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -47,7 +52,7 @@ final class ResourceSampling implements AutoCloseable {
     try {
       while (true) {
         Thread.sleep(EVERY_MILLIS);
-        sample(false);
+        sample(false, YOUNG_NANOS);
       }
     } catch (InterruptedException e) {
       // Closed.
@@ -58,13 +63,14 @@ final class ResourceSampling implements AutoCloseable {
   void atRest() {
     long now = System.nanoTime();
     if (atRestNanos == 0 || now - atRestNanos >= AT_REST_NANOS_MIN) {
-      atRestNow();
+      sample(true, WARM_NANOS);
+      atRestNanos = System.nanoTime() | 1;
     }
   }
 
-  /** Like {@link #atRest}, without the rate limit. */
+  /** Like {@link #atRest}, without the rate limit, and whatever the age of the processes. */
   void atRestNow() {
-    sample(true);
+    sample(true, 0);
     atRestNanos = System.nanoTime() | 1;
   }
 
@@ -76,10 +82,10 @@ final class ResourceSampling implements AutoCloseable {
     }
   }
 
-  private void sample(boolean settled) {
+  private void sample(boolean settled, long ageNanosMin) {
     for (ChaosNode node : cluster.nodes()) {
       Process process = node.process();
-      if (process != null && (settled || System.nanoTime() - node.startedAtNanos() > YOUNG_NANOS)) {
+      if (process != null && System.nanoTime() - node.startedAtNanos() > ageNanosMin) {
         ProcessSampler.sample(
             log, node.id(), process.pid(), node.disk().data(), extraTopics, settled);
         if (settled) {
