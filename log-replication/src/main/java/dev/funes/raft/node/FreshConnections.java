@@ -1,18 +1,21 @@
 package dev.funes.raft.node;
 
-import java.io.IOException;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.UnreachableNodes;
+import dev.funes.raft.ratis.RatisIds;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 
 /**
  * Makes Ratis reconnect to unresponsive nodes: to all peers of a Raft group without a leader, and
- * to the followers of a group that this node leads.
+ * to the followers of a group that this node leads. It also reconnects to a node that is no longer
+ * unreachable, because a connection that is idle now may be needed after the next leader change.
  *
  * <p>gRPC backs off after each failed attempt and TCP after each lost packet, for up to two
  * minutes. For that long after the network recovers, a follower would stay behind, and a candidate
@@ -23,25 +26,38 @@ final class FreshConnections {
   /** Longer than an election takes. */
   static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  private final RaftServer server;
+  private final RaftPeerId self;
+  private final Consumer<RaftPeerId> renew;
+  private final UnreachableNodes unreachable;
   private final LongSupplier nanoTime;
   private final AtomicBoolean closing = new AtomicBoolean();
   private long sinceNanos;
+  private Set<NodeId> wereUnreachable = Set.of();
 
-  FreshConnections(RaftServer server, LongSupplier nanoTime) {
-    this.server = server;
+  /**
+   * @param renew replaces the connections to a peer, and may block for seconds
+   */
+  FreshConnections(
+      RaftPeerId self,
+      Consumer<RaftPeerId> renew,
+      UnreachableNodes unreachable,
+      LongSupplier nanoTime) {
+    this.self = self;
+    this.renew = renew;
+    this.unreachable = unreachable;
     this.nanoTime = nanoTime;
     this.sinceNanos = nanoTime.getAsLong();
   }
 
   void check(Collection<LocalRaftGroup> groups) {
+    renewRecovered();
     Set<RaftPeerId> peers = new HashSet<>();
     for (LocalRaftGroup group : groups) {
       if (group.leader() == null || group.isLeader()) {
         peers.addAll(group.peers());
       }
     }
-    peers.remove(server.getId());
+    peers.remove(self);
     // Keep healthy connections, because a reconnect would resend the entries in flight.
     for (LocalRaftGroup group : groups) {
       peers.removeAll(group.responsiveFollowers(TimeUnit.NANOSECONDS.toMillis(INTERVAL_NANOS)));
@@ -56,10 +72,22 @@ final class FreshConnections {
     }
   }
 
+  private void renewRecovered() {
+    Set<NodeId> current = unreachable.snapshot();
+    for (NodeId node : wereUnreachable) {
+      if (!current.contains(node)) {
+        Thread.ofPlatform()
+            .daemon()
+            .name("funes-fresh-connections")
+            .start(() -> renew.accept(RatisIds.peerId(node)));
+      }
+    }
+    wereUnreachable = current;
+  }
+
   private void reconnect(Set<RaftPeerId> peers) {
     try {
-      IOException reason = new IOException("the node is not responding");
-      peers.forEach(peer -> server.getServerRpc().handleException(peer, reason, true));
+      peers.forEach(renew);
     } finally {
       closing.set(false);
     }

@@ -9,6 +9,7 @@ import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.ratis.SubmissionOutcomes;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -79,7 +80,15 @@ final class RaftWatch implements AutoCloseable {
       FatalHandler fatal) {
     RaftWatch watch = new RaftWatch(server, groups, settings.directory(), self, fatal);
     watch.thread.every("check Raft health", CHECK_MILLIS, watch::check);
-    FreshConnections connections = new FreshConnections(server, System::nanoTime);
+    FreshConnections connections =
+        new FreshConnections(
+            server.getId(),
+            peer ->
+                server
+                    .getServerRpc()
+                    .handleException(peer, new IOException("the node is not responding"), true),
+            links.unreachable(),
+            System::nanoTime);
     watch.thread.every(
         "renew Raft connections", CHECK_MILLIS, () -> connections.check(groups.values()));
     watch.thread.every(
