@@ -32,7 +32,7 @@ final class AmqpWriter extends QueueClient {
             var _ = take(ids, tag, multiple);
           });
       while (!isStopped()) {
-        int count = 1 + random.nextInt(QueueRun.BURST_MAX);
+        int count = 1 + random.nextInt(pace.burstMax(QueueRun.BURST_MAX));
         pace.await(count, this::isStopped);
         for (int i = 0; i < count; i++) {
           long id = run.nextSend(Queue.AMQP, random).id();

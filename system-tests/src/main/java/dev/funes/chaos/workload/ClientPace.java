@@ -11,6 +11,7 @@ import java.util.function.DoubleSupplier;
  */
 final class ClientPace {
   private static final long BEHIND_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+  private static final int PAUSE_SECONDS_MAX = 2;
   private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final DoubleSupplier unitsPerSecond;
@@ -22,6 +23,11 @@ final class ClientPace {
 
   ClientPace(DoubleSupplier unitsPerSecond) {
     this.unitsPerSecond = unitsPerSecond;
+  }
+
+  /** Limits the size of a burst, because C12 cannot tell the pause before it from a stall. */
+  int burstMax(int units) {
+    return Math.clamp((long) (unitsPerSecond.getAsDouble() * PAUSE_SECONDS_MAX), 1, units);
   }
 
   /** Waits until so many units are due, or it is stopped. */

@@ -26,7 +26,7 @@ final class KeyedWriter extends KeyedClient {
     List<Integer> parts = run.plan.numbers(Kind.COMPACTED);
     try (KeyedSender sender = kind.producer(run, name())) {
       while (!isStopped()) {
-        int count = 1 + random.nextInt(BURST_MAX);
+        int count = 1 + random.nextInt(pace.burstMax(BURST_MAX));
         pace.await(count, this::isStopped);
         int part = parts.get(random.nextInt(parts.size()));
         List<CompletableFuture<?>> sends = new ArrayList<>();

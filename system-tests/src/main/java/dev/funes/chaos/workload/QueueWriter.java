@@ -27,7 +27,7 @@ final class QueueWriter extends QueueClient {
   void session() {
     try (Producer producer = Producer.open(run.config())) {
       while (!isStopped()) {
-        int count = 1 + random.nextInt(QueueRun.BURST_MAX);
+        int count = 1 + random.nextInt(pace.burstMax(QueueRun.BURST_MAX));
         pace.await(count, this::isStopped);
         for (int i = 0; i < count; i++) {
           Send send = run.nextSend(queue, random);
