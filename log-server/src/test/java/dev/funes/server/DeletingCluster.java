@@ -102,6 +102,12 @@ final class DeletingCluster implements AutoCloseable {
         .orElseThrow();
   }
 
+  /** Returns the leader once it is the preferred one, from which leadership does not move. */
+  FunesNode stableLeader() {
+    eventually().untilAsserted(() -> admin.transferLeader(GROUP.value(), 1));
+    return eventually().until(this::leader, nodes.getFirst()::equals);
+  }
+
   /** Stops the leader without a transfer of its leadership, and starts it again. */
   void restartLeader() {
     int index = nodes.indexOf(leader());

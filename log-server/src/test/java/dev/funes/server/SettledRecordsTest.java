@@ -119,10 +119,10 @@ class SettledRecordsTest {
 
   @Test
   void aRewindAndANewQueueWaitForAPendingRemoval() {
+    FunesNode leader = cluster.stableLeader();
     queues.create("pending", QueueSettings.DEFAULTS);
     cluster.append("pending", "k", List.of(1));
     assertThat(cluster.lease("pending", 1)).hasSize(1);
-    FunesNode leader = cluster.leader();
     PendingRemovals pending = leader.replica().compactor().settled().pending();
 
     pending.begin(cluster.partition("pending"));
