@@ -33,7 +33,14 @@ public enum KnownBad {
               "ratis-server-",
               "org/apache/ratis/server/raftlog/segmented/BufferedWriteChannel",
               "force",
-              KnownBad::delayFsync))),
+              KnownBad::delayFsync),
+          // With a durable applied index, the nodes would detect the loss and serve nothing to
+          // check.
+          new ClassPatch(
+              "log-replication-",
+              "dev/funes/raft/ratis/AppliedMark",
+              "fsync",
+              KnownBad::skipFsync))),
   /** Accepts every batch as the next in sequence, even a duplicate. */
   NO_DEDUPLICATION(
       "a batch that is sent twice is appended twice",
