@@ -43,7 +43,7 @@ class FastFailoverTest {
       assertThat(isTurn(cluster, shorter, longer, 0)).isFalse();
       assertThat(isTurn(cluster, longer, shorter, 1)).isTrue();
       cluster.stopNode(longer);
-      assertThat(isTurn(cluster, shorter, longer, 0)).as("nobody could vote").isFalse();
+      assertThat(isTurn(cluster, shorter, longer, 0)).as("all other replicas are down").isFalse();
     }
   }
 
