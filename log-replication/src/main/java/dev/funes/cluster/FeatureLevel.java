@@ -135,8 +135,20 @@ public final class FeatureLevel {
   /** Adds moves of partitions between Raft groups. */
   public static final int PARTITION_MOVES = 12;
 
+  /** Adds the stored choice between the meanings of a filter, schema or subject. */
+  public static final int STORED_SEMANTICS = 13;
+
+  /** Adds MQTT and STOMP sessions in virtual hosts other than the default one. */
+  public static final int SESSION_HOSTS = 13;
+
+  /** Adds imported declarations and permissions that do not depend on their importer. */
+  public static final int LASTING_IMPORTS = 13;
+
+  /** Adds queues that do not count nacks as failed deliveries, and delayed retries. */
+  public static final int DELAYED_RETRIES = 13;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = PARTITION_MOVES;
+  public static final int SUPPORTED = STORED_SEMANTICS;
 
   private FeatureLevel() {}
 
