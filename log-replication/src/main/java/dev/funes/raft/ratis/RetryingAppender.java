@@ -25,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replicates entries to one follower, and recovers in three cases where Ratis gets stuck:
+ * Replicates entries to one follower, and recovers in four cases where Ratis gets stuck:
  *
  * <ul>
  *   <li>The appender throws. Ratis replaces a failed appender, but not for a node that is still
@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
  *   <li>The follower's log and checkpoint end just before the leader's first entry. The leader
  *       cannot send that entry, because it does not know the previous entry's term. But when it
  *       reports its first index, the follower always responds that it needs no checkpoint.
+ *   <li>The leader has purged the entry that it expects the follower to need, but the follower has
+ *       received later ones, whose responses were lost. It declines the checkpoint, and Ratis keeps
+ *       offering one instead of sending entries.
  * </ul>
  */
 public class RetryingAppender extends GrpcLogAppender {
@@ -66,7 +69,8 @@ public class RetryingAppender extends GrpcLogAppender {
   private @Nullable Rejection first;
   private long firstNanos;
   private long notifiedNanos = System.nanoTime() - NOTIFY_INTERVAL_NANOS;
-  private volatile boolean needsCheckpoint;
+  // The first entry that this node can send, while the follower appears to need earlier ones.
+  private volatile @Nullable TermIndex notifiedFirst;
   private final long term;
 
   RetryingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
@@ -87,7 +91,7 @@ public class RetryingAppender extends GrpcLogAppender {
         Math.max(follower.getMatchIndex(), follower.getCommitIndex()),
         follower.getLastRpcResponseTime().elapsedTimeMs()
             >= getServer().properties().maxRpcTimeoutMs(),
-        needsCheckpoint);
+        notifiedFirst != null);
   }
 
   /**
@@ -132,12 +136,23 @@ public class RetryingAppender extends GrpcLogAppender {
   @Override
   public @Nullable TermIndex shouldNotifyToInstallSnapshot() {
     TermIndex first = firstToSend();
-    needsCheckpoint = first != null;
+    notifiedFirst = first;
     if (first != null) {
       LockSupport.parkNanos(notifiedNanos + NOTIFY_INTERVAL_NANOS - System.nanoTime());
       notifiedNanos = System.nanoTime();
     }
     return first;
+  }
+
+  /**
+   * Continues with the entry that the last notification named, because the follower has it. The
+   * appender thread is waiting for that response meanwhile.
+   */
+  void checkpointDeclined() {
+    TermIndex known = notifiedFirst;
+    if (known != null) {
+      getFollower().updateNextIndex(Math.min(known.getIndex(), getRaftLog().getNextIndex()));
+    }
   }
 
   /**

@@ -20,12 +20,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.KnownCommits;
@@ -401,6 +403,15 @@ public final class StateMachineAdapter extends BaseStateMachine {
                   getServer().join(), getGroupId(), first, termIndex(fetched));
               return termIndex(fetched);
             });
+  }
+
+  /** A follower responds with "unavailable" only if {@link #canCatchUpFrom} holds there. */
+  @Override
+  public void notifySnapshotInstalled(InstallSnapshotResult result, long index, RaftPeer follower) {
+    RetryingAppender appender = appenders.get(follower.getId());
+    if (appender != null && result == InstallSnapshotResult.SNAPSHOT_UNAVAILABLE) {
+      appender.checkpointDeclined();
+    }
   }
 
   @Override

@@ -143,6 +143,31 @@ class CheckpointInstallTest {
     assertThat(cluster.firstKept(former, GROUP)).isEqualTo(source.latestCheckpoint().index() + 1);
   }
 
+  /**
+   * A heartbeat can overtake entries, so the leader may learn of an end of the follower's log that
+   * is outdated, and that it has purged.
+   */
+  @Test
+  void followerThatNeedsNoCheckpointGetsEntriesAlthoughItsLeaderExpectedToSendOne()
+      throws Exception {
+    NodeId follower = cluster.otherThan(leader);
+    long outdated = status(follower).lastIndex() + 1;
+    purgeLeaderPast(outdated);
+    RetryingAppender appender =
+        ((StateMachineAdapter) cluster.division(leader, GROUP).getStateMachine())
+            .appenders()
+            .get(RatisIds.peerId(follower));
+    await().atMost(PATIENCE).until(() -> appender.follower().index() == status(leader).lastIndex());
+    cluster.up().stream()
+        .filter(node -> !node.equals(leader) && !node.equals(follower))
+        .forEach(cluster::stopNode);
+
+    appender.getFollower().setNextIndex(outdated);
+
+    assertFollows(follower);
+    assertThat(cluster.state(follower, GROUP).asked()).isZero();
+  }
+
   /** A Raft log without any entry would look lost at the next start. */
   @Test
   void purgeKeepsTheFileWithTheLastEntry() throws Exception {
