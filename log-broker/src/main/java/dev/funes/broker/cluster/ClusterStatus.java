@@ -310,6 +310,12 @@ final class ClusterStatus {
             behind.add(node.value());
             problems.add(
                 "raft group " + group + ": node " + node + " is " + lag + " entries behind");
+          } else if (stall.isEmpty()
+              && !reported.hasCopying()
+              && leading.containsLaggingFollowers(node.value())) {
+            problems.add(
+                "raft group %s: node %s %s"
+                    .formatted(group, node, leading.getLaggingFollowersOrThrow(node.value())));
           }
         }
       }

@@ -173,6 +173,9 @@ final class NodeStatus {
       here.setStall(stalls.own());
     }
     stalls.followers().forEach((node, why) -> described.putStalledFollowers(node.value(), why));
+    replica
+        .laggingFollowers(group)
+        .forEach((node, why) -> described.putLaggingFollowers(node.value(), why));
     CopyProgress copying = replica.checkpoints().copying(group);
     if (copying != null) {
       here.setCopying(

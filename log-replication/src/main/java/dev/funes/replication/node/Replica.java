@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -316,6 +317,11 @@ public final class Replica implements AutoCloseable {
   /** The replicas of a Raft group that have work to do and make no progress. */
   public ReplicaStalls stalls(RaftGroupId id) {
     return parts.stalls(id);
+  }
+
+  /** The followers that cannot help to commit now, each with the reason. Empty on a follower. */
+  public Map<NodeId, String> laggingFollowers(RaftGroupId id) {
+    return parts.laggingFollowers(id);
   }
 
   public ReplicaCheckpoints checkpoints() {

@@ -31,6 +31,7 @@ import dev.funes.replication.stall.StallWatch;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -171,6 +172,10 @@ final class ReplicaParts {
 
   ReplicaStalls stalls(RaftGroupId id) {
     return stalls.stalls(id);
+  }
+
+  Map<NodeId, String> laggingFollowers(RaftGroupId id) {
+    return stalls.laggingFollowers(id);
   }
 
   StallRecovery recovery() {

@@ -8,7 +8,6 @@ import dev.funes.raft.ReplicaProgress;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
 import dev.funes.replication.checkpoint.CopyProgress;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -35,10 +34,11 @@ public final class StallWatch implements AutoCloseable {
   private final Function<RaftGroupId, @Nullable CopyProgress> copies;
   private final StallRecovery recovery;
   private final Scheduler thread;
-  private final Map<RaftGroupId, Watched> watched = new HashMap<>(); // its own thread only
+  private final Map<RaftGroupId, Watched> watched = new ConcurrentHashMap<>();
   private final Map<RaftGroupId, ReplicaStalls> found = new ConcurrentHashMap<>();
 
-  private record Watched(ReplicaStall own, FollowerStalls followers) {}
+  /** Other threads use only {@code lags}. */
+  private record Watched(ReplicaStall own, FollowerStalls followers, FollowerLags lags) {}
 
   public StallWatch(
       NodeId self,
@@ -63,6 +63,13 @@ public final class StallWatch implements AutoCloseable {
     return found.getOrDefault(id, ReplicaStalls.NONE);
   }
 
+  /** The followers that cannot help to commit now, each with the reason. Thread-safe. */
+  public Map<NodeId, String> laggingFollowers(RaftGroupId id) {
+    Watched group = watched.get(id);
+    ReplicaProbe probe = ReplicaProbe.of(raft, id);
+    return group == null || probe == null ? Map.of() : group.lags.reasons(probe.progress());
+  }
+
   private void check() {
     Placement placement = placements.get();
     for (RaftGroupId id : placement.raftGroups()) {
@@ -79,8 +86,12 @@ public final class StallWatch implements AutoCloseable {
   private void check(RaftGroupId id, ReplicaProbe probe, Placement placement) {
     Watched group =
         watched.computeIfAbsent(
-            id, _ -> new Watched(new ReplicaStall(!id.isMetadata()), new FollowerStalls()));
+            id,
+            _ ->
+                new Watched(
+                    new ReplicaStall(!id.isMetadata()), new FollowerStalls(), new FollowerLags()));
     ReplicaProgress progress = probe.progress();
+    group.lags.record(progress.lastIndex());
     int turn =
         group.own.reason() == null
             ? 0
