@@ -67,6 +67,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
       HostRules.openFiles(report, findings);
       HostRules.mappings(report, findings);
       StoreRules.ofNode(node, report, findings);
+      findings.addAll(report.getDropsList());
     } else if (!probed.isOld) {
       findings
           .warning("response", "The node did not report on its host in time.")

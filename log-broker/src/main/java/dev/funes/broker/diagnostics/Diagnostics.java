@@ -8,6 +8,7 @@ import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.DeadLetterRoutes;
 import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.broker.queue.engine.QueueStateFigures;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -40,10 +41,11 @@ public final class Diagnostics implements DiagnosticsApi {
   private final HostReports reports;
   private final PartitionReports partitions;
 
-  public Diagnostics(MonitoredNode node, Broker broker) {
+  public Diagnostics(
+      MonitoredNode node, Broker broker, Supplier<List<QueueStateFigures>> ledQueues) {
     this.node = node;
     this.broker = broker;
-    this.reports = new HostReports(node, () -> broker.metrics().recent());
+    this.reports = new HostReports(node, () -> broker.metrics().recent(), ledQueues);
     this.partitions = new PartitionReports(node);
   }
 

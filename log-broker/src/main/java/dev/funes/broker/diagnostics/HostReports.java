@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RecentReplication;
 import dev.funes.broker.metrics.MonitoredNode;
+import dev.funes.broker.queue.engine.QueueStateFigures;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.CheckNodesResponse;
@@ -35,15 +36,20 @@ final class HostReports {
   private final MonitoredNode node;
   private final Replica replica;
   private final Supplier<RecentReplication> recent;
+  private final Supplier<List<QueueStateFigures>> ledQueues;
   private final FsyncProbes fsyncs;
   private final ProcessLimits limits = ProcessLimits.ofThisProcess();
   private @Nullable CompletableFuture<List<PortProbe>> ports;
   private long portsNanos;
 
-  HostReports(MonitoredNode node, Supplier<RecentReplication> recent) {
+  HostReports(
+      MonitoredNode node,
+      Supplier<RecentReplication> recent,
+      Supplier<List<QueueStateFigures>> ledQueues) {
     this.node = node;
     this.replica = node.routing().replica();
     this.recent = recent;
+    this.ledQueues = ledQueues;
     this.fsyncs =
         new FsyncProbes(
             List.of(replica.raftDirectory(), replica.dataDirectory()), System::nanoTime);
@@ -90,6 +96,7 @@ final class HostReports {
     }
     report.setPartitionCount(replica.partitionCount());
     report.addAllCapacity(CapacityRules.check(node.registry()));
+    report.addAllDrops(DropRules.check(node.registry(), ledQueues.get()));
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       report.setOpenFiles(unix.getOpenFileDescriptorCount());
     }

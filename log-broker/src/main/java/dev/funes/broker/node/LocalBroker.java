@@ -72,7 +72,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
   /** The broker closes the parts. */
   public LocalBroker(BrokerParts parts) {
     this.parts = parts;
-    this.diagnostics = new Diagnostics(parts.monitored, this);
+    this.diagnostics = new Diagnostics(parts.monitored, this, parts.queueEngine::figures);
   }
 
   /**

@@ -83,6 +83,30 @@ class NoSilentDropTest {
   }
 
   @Test
+  void theNodeChecksListDropsByReason() {
+    client.fanout("doctor", "doctor.q");
+    client.exclusiveQueue("doctor.transient", QueueArguments.NONE);
+    client.bind("doctor", "doctor.transient", "");
+    client.fanout("doctor.unbound");
+    client.publish("doctor", "", "a");
+    client.publish("doctor.unbound", "", "b");
+    client.api.purge("doctor.q").join();
+    client.api.purge("doctor.transient").join();
+    client.broker.metrics().registry().get("funes.sessions.wills.dropped").counter().increment();
+
+    await(
+        () ->
+            assertThat(admin.diagnostics().checkNodes().getFirst().checks())
+                .filteredOn(check -> check.code().equals("dropped"))
+                .map(check -> check.severity() + " " + check.text())
+                .anyMatch(line -> line.matches("OK Messages that the queues .* 1 purged.*"))
+                .anyMatch(line -> line.matches("OK Messages that the exchanges .* unroutable.*"))
+                .anyMatch(
+                    line -> line.matches("OK Messages that left exclusive queues .* 1 purged.*"))
+                .contains("WARNING Wills that were rejected when they were due: 1 total."));
+  }
+
+  @Test
   void anExchangeRoutesACopyOfAMessageThatItHasRouted() {
     client.fanout("copied", "copied.q");
 
