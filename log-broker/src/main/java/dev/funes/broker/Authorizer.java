@@ -1,6 +1,7 @@
 package dev.funes.broker;
 
 import dev.funes.proto.v1.Author;
+import dev.funes.security.Acl;
 import dev.funes.security.Decision;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
@@ -10,6 +11,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /**
  * Decides what a request may do. The operations of {@link Broker} authorize and audit themselves. A
@@ -40,6 +42,9 @@ public interface Authorizer {
 
   /** Returns what the rules on this node allow, whether or not the credential is still valid. */
   MqttTopicAccess mqttTopics(String principal, String host, String clientId, Operation operation);
+
+  /** Returns the rules on this node that allow a principal something from some host. */
+  Stream<Acl> allowingRules(String principal);
 
   /** Returns those of the names on which the operation is denied. */
   CompletableFuture<Set<String>> denied(

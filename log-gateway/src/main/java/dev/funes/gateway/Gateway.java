@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 public interface Gateway {
   /**
    * Opens the state of one authenticated connection. Every valid virtual host exists. Below feature
-   * level 4, it fails with UNSUPPORTED.
+   * level 4, it fails with UNSUPPORTED, and without {@link HostAdmission} with ACCESS_DENIED.
    */
   default CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost) {
     return connect(context, virtualHost, "");

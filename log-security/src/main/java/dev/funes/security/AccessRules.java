@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AccessRules {
   private final Map<Scope, ByName> scopes = new HashMap<>();
+  private final Map<String, List<Acl>> allowingByPrincipal = new HashMap<>();
 
   private record Scope(String principal, String host, ResourceType type) {}
 
@@ -24,6 +26,9 @@ public final class AccessRules {
           .computeIfAbsent(
               new Scope(rule.principal(), rule.host(), rule.resourceType()), _ -> new ByName())
           .add(rule);
+      if (rule.effect() == Acl.Effect.ALLOW) {
+        allowingByPrincipal.computeIfAbsent(rule.principal(), _ -> new ArrayList<>()).add(rule);
+      }
     }
   }
 
@@ -44,6 +49,12 @@ public final class AccessRules {
               boolean oneName = rule.pattern() == Acl.Pattern.LITERAL;
               return decide(candidates, operation, rule.resourceName(), oneName).allowed();
             });
+  }
+
+  /** The rules that allow a principal something from some host, including those for everyone. */
+  public Stream<Acl> allowing(String principal) {
+    return Stream.of(principal, PrincipalName.ANY)
+        .flatMap(name -> allowingByPrincipal.getOrDefault(name, List.of()).stream());
   }
 
   /** The client id is empty for a protocol that has none. */

@@ -80,6 +80,7 @@ class AmqpSecurityTest {
   @Test
   void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws Exception {
     admin.security().createUser("paula", PASSWORD);
+    allow("paula", Operation.READ, ResourceType.TOPIC, "other");
     ConnectionFactory factory = tls(SslContextBuilder.forClient());
     factory.setUsername("paula");
     factory.setPassword("wrong");
@@ -97,10 +98,40 @@ class AmqpSecurityTest {
   }
 
   @Test
+  void aUserConnectsOnlyToTheVirtualHostsThatItsRulesReach() throws Exception {
+    admin
+        .security()
+        .addRules(
+            List.of(
+                AccessRule.deny("denied", Operation.READ, ResourceType.TOPIC, "*"),
+                AccessRule.allow("remote", Operation.READ, ResourceType.TOPIC, "*")
+                    .withHost("127.0.0.2"),
+                AccessRule.allow("short", Operation.READ, ResourceType.GROUP, "sh").asPrefix(),
+                AccessRule.allow("long", Operation.WRITE, ResourceType.TOPIC, "exchange.shop.a")
+                    .asPrefix()));
+    allow("monitor", Operation.DESCRIBE, ResourceType.CLUSTER, "*");
+    allow("creator", Operation.CREATE, ResourceType.CLUSTER, "*");
+    allow("reader", Operation.READ, ResourceType.TOPIC, "*");
+    allow("device", Operation.READ, ResourceType.MQTT_TOPIC, "#");
+    allow("literal", Operation.READ, ResourceType.TOPIC, "shop");
+
+    for (String user : List.of("nobody", "denied", "remote", "monitor")) {
+      assertThat(openHosts(user)).as(user).isEmpty();
+    }
+    for (String user : List.of("admin", "creator", "reader", "short")) {
+      assertThat(openHosts(user)).as(user).containsExactly("/", "shop", "shop.a");
+    }
+    assertThat(openHosts("long")).containsExactly("/", "shop");
+    assertThat(openHosts("device")).containsExactly("/");
+    assertThat(openHosts("literal")).containsExactly("/");
+  }
+
+  @Test
   void accessRulesApplyToEachOperation() throws Exception {
     Channel root = channel("admin");
     String queue = queue(root);
     String exchange = exchange(root, "fanout");
+    allow("carl", Operation.READ, ResourceType.TOPIC, "other");
     Channel first = channel("carl");
     String hidden = error(first, () -> ready(first, queue));
     Channel second = channel("carl");
@@ -131,6 +162,7 @@ class AmqpSecurityTest {
     var moved = CutoverShovelTest.shovelled(queue, Map.of()).userId("anna").build();
     allow("writer", Operation.WRITE, ResourceType.TOPIC, queue);
     allow("mover", Operation.ALTER, ResourceType.CLUSTER, "*");
+    allow("mover", Operation.WRITE, ResourceType.TOPIC, "other");
     for (String user : List.of("writer", "mover")) {
       Channel denied = channel(user);
       assertThat(error(denied, () -> denied.basicPublish("", queue, moved, new byte[1])))
@@ -201,14 +233,36 @@ class AmqpSecurityTest {
     admin.security().addRules(List.of(AccessRule.allow(user, operation, type, name)));
   }
 
-  /** Logs in with the user's certificate. */
+  private List<String> openHosts(String user) throws Exception {
+    List<String> open = new ArrayList<>();
+    for (String host : List.of("/", "shop", "shop.a")) {
+      try {
+        channel(user, host);
+        open.add(host);
+      } catch (IOException e) {
+        assertThat(e)
+            .rootCause()
+            .hasMessageContaining(
+                "530, reply-text=NOT_ALLOWED - access to vhost '%s' refused for user '%s'",
+                host, user);
+      }
+    }
+    return open;
+  }
+
   private Channel channel(String user) throws Exception {
+    return channel(user, "/");
+  }
+
+  /** Logs in with the user's certificate. */
+  private Channel channel(String user, String virtualHost) throws Exception {
     ConnectionFactory factory =
         tls(
             SslContextBuilder.forClient()
                 .keyManager(
                     cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile()));
     factory.setSaslConfig(DefaultSaslConfig.EXTERNAL);
+    factory.setVirtualHost(virtualHost);
     return open(factory);
   }
 

@@ -88,6 +88,7 @@ class MqttSecurityTest {
   @Test
   void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws Exception {
     admin.security().createUser("paula", PASSWORD);
+    allow("paula", Operation.READ, "other");
     SSLSocketFactory tls = tls(SslContextBuilder.forClient());
     try (RawClient plaintext = new RawClient(cluster.address("mqtt", 1))) {
       assertThat(plaintext.send(login(PASSWORD).build()).rest()).isEmpty();
@@ -122,6 +123,11 @@ class MqttSecurityTest {
   void accessRulesApplyToEachOperation() throws Exception {
     SSLSocketFactory carl = certificate("carl");
     socket(certificate("admin")).connected(persistent("taken")).subscribe(1, "$queue/jobs");
+    assertThat(socket(carl).tryConnect(persistent("carl"))).startsWith("87 access to vhost '/'");
+    assertThat(socket(carl).tryConnect(connect("carl").protocolVersion(MqttVersion.MQTT_3_1_1)))
+        .isEqualTo("05");
+    assertThat(sessionsOf("carl")).isEmpty();
+    allow("carl", Operation.READ, "other");
     RawClient client = socket(carl).connected(connect(""));
 
     assertThat(socket(carl).tryConnect(withWill(connect(""), "a"))).startsWith("87");

@@ -78,6 +78,7 @@ class StompSecurityTest {
     String password = "with:colons\\and:a-backslash";
     String login = " login:paula passcode:" + password;
     admin.security().createUser("paula", password);
+    admit("paula");
     assertThat(open(SslContextBuilder.forClient()).rejected(CONNECT)).contains("no password");
     assertThat(open(SslContextBuilder.forClient()).rejected(CONNECT + login + "x"))
         .doesNotContain(password);
@@ -94,6 +95,9 @@ class StompSecurityTest {
   @Test
   void accessRulesApplyToEachDestination() throws IOException {
     connect("admin").call("SEND destination:/queue/orders", "a");
+    assertThat(open("carl").rejected(CONNECT))
+        .startsWith("access to vhost '/' refused for user 'carl'");
+    admit("carl");
     String hidden = connect("carl").rejected("SUBSCRIBE id:0 destination:/queue/orders");
     assertThat(connect("carl").rejected("SUBSCRIBE id:0 destination:/queue/none"))
         .isEqualTo(hidden.replace("orders", "none"));
@@ -136,6 +140,7 @@ class StompSecurityTest {
   @Test
   void aQuotaLimitsConnections() throws IOException {
     admin.security().alterQuota("quinn", QuotaLimits.NONE.withConnections(1));
+    admit("quinn");
     connect("quinn");
     assertThat(open("quinn").rejected(CONNECT)).contains("quinn");
   }
@@ -206,6 +211,13 @@ class StompSecurityTest {
         socket.abort();
       }
     }
+  }
+
+  /** Any rule lets a user connect. */
+  private static void admit(String user) {
+    admin
+        .security()
+        .addRules(List.of(AccessRule.allow(user, Operation.READ, ResourceType.TOPIC, "other")));
   }
 
   private static void allow(Operation operation, ResourceType type) {

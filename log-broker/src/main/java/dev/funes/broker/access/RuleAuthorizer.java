@@ -16,6 +16,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Author;
 import dev.funes.security.AccessRules;
+import dev.funes.security.Acl;
 import dev.funes.security.Decision;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides by the access rules in the metadata. It allows everything to an anonymous client. */
@@ -176,6 +178,11 @@ final class RuleAuthorizer implements Authorizer {
     return superUsers.contains(principal)
         ? MqttTopicAccess.UNRESTRICTED
         : rules().mqttTopics(principal, host, clientId, operation);
+  }
+
+  @Override
+  public Stream<Acl> allowingRules(String principal) {
+    return rules().allowing(principal);
   }
 
   @Override

@@ -40,8 +40,17 @@ public final class ResourceNames {
     if (isPlain(virtualHost, name, TopicName.LENGTH_MAX) && !isReserved(name)) {
       return name;
     }
-    String hashed = hashed(virtualHost, name);
-    return isReserved(hashed) ? "queue." + hashed : hashed;
+    return unreserved(hashed(virtualHost, name));
+  }
+
+  /** Returns the start of every {@link #queue} of a virtual host; empty for the default one. */
+  public static String queuePrefix(String virtualHost) {
+    return unreserved(readable(virtualHost, ""));
+  }
+
+  /** Returns the start of every {@link #exchangeTopic} of a virtual host. */
+  public static String exchangePrefix(String virtualHost) {
+    return EXCHANGE_PREFIX + readable(virtualHost, "");
   }
 
   /** Like {@link #queue}, for a name that an operator gives, which may be a stored name already. */
@@ -114,6 +123,10 @@ public final class ResourceNames {
     }
   }
 
+  private static String unreserved(String queue) {
+    return isReserved(queue) ? "queue." + queue : queue;
+  }
+
   private static boolean isPlain(String virtualHost, String name, int lengthMax) {
     return virtualHost.equals(DEFAULT_VIRTUAL_HOST)
         && name.length() <= lengthMax
@@ -148,14 +161,16 @@ public final class ResourceNames {
   }
 
   private static String hashed(String virtualHost, String name) {
+    return readable(virtualHost, name) + SEPARATOR + hash(List.of(virtualHost, name));
+  }
+
+  private static String readable(String virtualHost, String name) {
     // The virtual host has no dot here, so that the prefix "a." selects no name in the host "a.b".
     String host =
         virtualHost.equals(DEFAULT_VIRTUAL_HOST)
             ? ""
             : cleaned(virtualHost).replace('.', '_') + ".";
     String readable = host + cleaned(name);
-    return readable.substring(0, Math.min(readable.length(), READABLE_LENGTH_MAX))
-        + SEPARATOR
-        + hash(List.of(virtualHost, name));
+    return readable.substring(0, Math.min(readable.length(), READABLE_LENGTH_MAX));
   }
 }

@@ -17,6 +17,7 @@ import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.HostAdmission;
 import dev.funes.gateway.consume.ClientConsumers;
 import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
@@ -121,8 +122,10 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
                 GatewayException.Kind.INVALID, "the virtual host must not be empty");
           }
           GatewayLimits.requireName("a virtual host", virtualHost);
+          var caller = new GatewayCaller(broker, context, virtualHost, clientId);
           return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
-              .thenApply(_ -> client(new GatewayCaller(broker, context, virtualHost, clientId)));
+              .thenCompose(_ -> HostAdmission.require(caller))
+              .thenApply(_ -> client(caller));
         });
   }
 

@@ -178,7 +178,12 @@ class HostPermissionsTest {
     admin.post("/api/v1/queues", "{\"name\":\"" + log + "-native\"}").ok();
     BROKER.root().expect("201 PUT queues/%2F/@log-attached {'durable':true}");
 
+    assertThatThrownBy(() -> BROKER.connect("@u", "@a.b"))
+        .rootCause()
+        .hasMessageContaining("NOT_ALLOWED - access to vhost");
+    BROKER.permit("@u", "@a.b", "", "", "");
     assertThat(isAllowed(BROKER.connect("@u", "@a.b"), on -> on.basicGet("q", true))).isFalse();
+    BROKER.root().expect("204 DELETE permissions/@a.b/@u");
     Connection user = BROKER.connect("@u", "/");
     String foreign = ResourceNames.queue(BROKER.named("@a.b"), "q");
     assertThat(isAllowed(user, on -> on.queueDeclare(own, true, false, false, null))).isTrue();
