@@ -51,6 +51,16 @@ public interface Authenticator {
   CompletableFuture<Principal> token(
       BrokerConnection connection, String mechanism, String user, String token);
 
+  /** True if this node accepts tokens, and the secret has the form of one. */
+  boolean mayBeToken(String secret);
+
+  /**
+   * Verifies the secret of a protocol that has one field for both. A secret that {@link
+   * #mayBeToken} is a token unless it is the user's password. A token names its own user.
+   */
+  CompletableFuture<Principal> passwordOrToken(
+      BrokerConnection connection, String mechanism, String user, String secret);
+
   CompletableFuture<ScramLogin> scram(BrokerConnection connection, ScramMechanism mechanism);
 
   /**

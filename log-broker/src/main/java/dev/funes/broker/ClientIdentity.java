@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Who is on a connection, for the list of connections. Its listener fills it in. Thread-safe. */
+/** Who is on a connection, and what it uses. Its listener fills it in. Thread-safe. */
 public final class ClientIdentity {
   private static final int LENGTH_MAX = 200;
 
@@ -17,6 +17,7 @@ public final class ClientIdentity {
   private volatile String name = "";
   private volatile String software = "";
   private volatile String virtualHost = "";
+  private volatile @Nullable Principal renewed;
 
   // A supplier may return figures that are slightly out of date, and must not block.
   private final Set<Supplier<ChannelSummary>> channels = ConcurrentHashMap.newKeySet();
@@ -69,6 +70,17 @@ public final class ClientIdentity {
 
   public void admittedAs(Principal principal) {
     user = principal.name();
+  }
+
+  /** Replaces the token that the connection logged in with by another one of the same user. */
+  public void renew(Principal holder) {
+    renewed = holder;
+  }
+
+  /** Returns the principal with the newest token that it has presented on this connection. */
+  public Principal current(Principal loggedIn) {
+    Principal newest = renewed;
+    return newest != null && newest.name().equals(loggedIn.name()) ? newest : loggedIn;
   }
 
   /** Records the client id or connection name. */

@@ -28,6 +28,14 @@ public record RequestContext(
     return new RequestContext(principal, connection, false, false);
   }
 
+  /** Follows the renewal of a token, because a consumer keeps its context while it runs. */
+  @Override
+  public Principal principal() {
+    return principal.kind() == Principal.Kind.TOKEN
+        ? connection.identity().current(principal)
+        : principal;
+  }
+
   /** The same origin, for a request that this node must serve itself or reject. */
   public RequestContext withoutForwarding() {
     return new RequestContext(principal, connection, true, fromNode, grant);
@@ -51,6 +59,6 @@ public record RequestContext(
   public PeerClient peers() {
     return principal.isUnrestricted()
         ? connection.peers()
-        : connection.peers().onBehalfOf(principal);
+        : connection.peers().onBehalfOf(principal());
   }
 }

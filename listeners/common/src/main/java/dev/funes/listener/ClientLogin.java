@@ -2,6 +2,7 @@ package dev.funes.listener;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.Authenticator;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientLogin {
   private static final String CERTIFICATE = "EXTERNAL";
+  private static final String PLAIN = "PLAIN";
 
   private final Broker broker;
   private final AcceptedClient client;
@@ -26,19 +28,38 @@ public final class ClientLogin {
     this.client = client;
   }
 
-  /** Uses the password if the client names a user, and its certificate otherwise. Never throws. */
+  /** Uses the certificate unless the client names a user or sends a token. Never throws. */
   public CompletableFuture<Principal> passwordOrCertificate(
       @Nullable String user, @Nullable String password) {
-    if (client.tls() == null || (user != null && !user.isEmpty())) {
-      return password("PLAIN", Objects.toString(user, ""), Objects.toString(password, ""));
+    String name = Objects.toString(user, "");
+    String secret = Objects.toString(password, "");
+    if (client.tls() == null || !name.isEmpty() || broker.authenticator().mayBeToken(secret)) {
+      return password(PLAIN, name, secret);
     }
     return completedFuture(client).thenApply(_ -> certificate());
   }
 
+  /** The password may be a token. The user is then ignored, as in RabbitMQ. */
   public CompletableFuture<Principal> password(String mechanism, String user, String password) {
     return client.tls() == null
         ? completedFuture(Principal.ANONYMOUS)
-        : broker.authenticator().password(client.connection(), mechanism, user, password);
+        : broker.authenticator().passwordOrToken(client.connection(), mechanism, user, password);
+  }
+
+  /**
+   * Verifies a new secret of the connection's user. A token replaces the one that the client logged
+   * in with. After any other login, the secret must be the password, and changes nothing.
+   */
+  public CompletableFuture<?> renew(Principal loggedIn, String secret) {
+    Authenticator authenticator = broker.authenticator();
+    return switch (loggedIn.kind()) {
+      case ANONYMOUS -> completedFuture(null);
+      case TOKEN ->
+          authenticator
+              .token(client.connection(), PLAIN, loggedIn.name(), secret)
+              .thenAccept(client.connection().identity()::renew);
+      default -> authenticator.password(client.connection(), PLAIN, loggedIn.name(), secret);
+    };
   }
 
   /** Returns the principal of the client's certificate. The connection must use TLS. */
@@ -51,9 +72,10 @@ public final class ClientLogin {
             () -> rejection(CERTIFICATE, "", "no password or client certificate was presented"));
   }
 
-  /** True if the credential that the client logged in with has expired or was revoked. */
+  /** True if the client's newest credential has expired or was revoked. */
   public boolean isRevoked(Principal principal) {
-    return client.tls() != null && broker.authenticator().isRevoked(principal);
+    return client.tls() != null
+        && broker.authenticator().isRevoked(client.connection().identity().current(principal));
   }
 
   /** Records a rejected login, and returns the exception to throw. */

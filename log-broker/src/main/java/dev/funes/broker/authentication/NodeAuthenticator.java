@@ -88,6 +88,26 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   }
 
   @Override
+  public boolean mayBeToken(String secret) {
+    return tokens != null && TokenVerifier.looksLikeToken(secret);
+  }
+
+  @Override
+  public CompletableFuture<Principal> passwordOrToken(
+      BrokerConnection connection, String mechanism, String user, String secret) {
+    if (!mayBeToken(secret)) {
+      return password(connection, mechanism, user, secret);
+    }
+    return passwords
+        .tryAccept(new LoginAttempt(audit, connection, mechanism), user, secret)
+        .thenCompose(
+            match ->
+                match
+                    .map(CompletableFuture::completedFuture)
+                    .orElseGet(() -> token(connection, mechanism, "", secret)));
+  }
+
+  @Override
   public CompletableFuture<ScramLogin> scram(
       BrokerConnection connection, ScramMechanism mechanism) {
     return passwords.scram(new LoginAttempt(audit, connection, mechanism.saslName()), mechanism);

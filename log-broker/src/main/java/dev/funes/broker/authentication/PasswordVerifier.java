@@ -42,6 +42,19 @@ final class PasswordVerifier {
                     true));
   }
 
+  /** Like {@link #verify}, but a mismatch is empty, and is neither confirmed nor audited. */
+  CompletableFuture<Optional<Principal>> tryAccept(
+      LoginAttempt attempt, String user, String password) {
+    if (user.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    return store
+        .forAccepting(CREDENTIAL)
+        .thenCompose(
+            known -> match(attempt, PasswordAccount.of(known, user, admits(attempt)), password))
+        .thenApply(match -> match.map(attempt::accept));
+  }
+
   CompletableFuture<ScramLogin> scram(LoginAttempt attempt, ScramMechanism mechanism) {
     // The salt is sent before the result is known, so every exchange waits for current metadata.
     return store
@@ -59,8 +72,7 @@ final class PasswordVerifier {
       String password,
       PasswordAccount account,
       boolean mayBeStale) {
-    return threads
-        .submit(attempt.connection().host(), () -> Optional.ofNullable(account.verify(password)))
+    return match(attempt, account, password)
         .thenCompose(
             match -> {
               if (match.isPresent()) {
@@ -70,6 +82,12 @@ final class PasswordVerifier {
                   ? confirmMismatch(attempt, user, password, account)
                   : attempt.reject(user, WRONG);
             });
+  }
+
+  private CompletableFuture<Optional<Principal>> match(
+      LoginAttempt attempt, PasswordAccount account, String password) {
+    return threads.submit(
+        attempt.connection().host(), () -> Optional.ofNullable(account.verify(password)));
   }
 
   private CompletableFuture<Principal> confirmMismatch(

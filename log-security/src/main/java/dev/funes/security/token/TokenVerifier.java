@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies tokens with the newest valid keys of a JWKS file or URL. Thread-safe. */
@@ -31,6 +32,8 @@ public final class TokenVerifier {
   private static final Duration CLOCK_SKEW = Duration.ofSeconds(30);
 
   private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Pattern SHAPE = Pattern.compile("e[wy][\\w=-]++\\.[\\w=-]++\\.[\\w=-]++");
 
   private final TokenSettings settings;
   private final KeySource source;
@@ -100,6 +103,11 @@ public final class TokenVerifier {
   /** Starts no further download. */
   public void stop() {
     source.close();
+  }
+
+  /** True if the text has the three parts of a signed JWT, and the first encodes a JSON object. */
+  public static boolean looksLikeToken(String text) {
+    return SHAPE.matcher(text).matches();
   }
 
   /** Returns the token's holder. This takes about a millisecond. */

@@ -13,6 +13,7 @@ import dev.funes.amqp.wire.AmqpOutput;
 import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
+import dev.funes.gateway.GatewayException;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
@@ -194,19 +195,20 @@ final class AmqpConnection extends ProtocolConnection {
     } else if (method == AmqpMethod.CONNECTION_UPDATE_SECRET) {
       var verified = handshake.verifySecret(in.longBytes());
       inHandshakeStep = true;
-      var _ = verified.whenComplete((_, failure) -> execute(() -> secretVerified(failure == null)));
+      var _ = verified.whenComplete((_, failure) -> execute(() -> secretVerified(failure)));
     } else {
       fail(ReplyCode.CHANNEL_ERROR.error("unexpected '" + method + "' on channel 0"), method.id());
     }
   }
 
-  private void secretVerified(boolean isValid) {
+  private void secretVerified(@Nullable Throwable failure) {
     inHandshakeStep = false;
-    if (isValid) {
+    if (failure == null) {
       output.send(0, WireWriter.of(AmqpMethod.CONNECTION_UPDATE_SECRET_OK));
     } else {
       fail(
-          ReplyCode.NOT_ALLOWED.error("the new secret was rejected"),
+          ReplyCode.NOT_ALLOWED.error(
+              "the new secret was rejected: " + GatewayException.from(failure).getMessage()),
           AmqpMethod.CONNECTION_UPDATE_SECRET.id());
     }
   }

@@ -119,10 +119,9 @@ final class AmqpHandshake {
     return channelMax;
   }
 
-  /** Checks a new password of the connection's user. The connection keeps its permissions. */
+  /** Checks a new password or token of the connection's user. */
   CompletableFuture<?> verifySecret(byte[] secret) {
-    return logins.password(
-        "PLAIN", Objects.requireNonNull(login).user(), new String(secret, UTF_8));
+    return logins.renew(Objects.requireNonNull(login).principal(), new String(secret, UTF_8));
   }
 
   boolean isRevoked() {
