@@ -20,6 +20,8 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
+import dev.funes.proto.v1.ListSemanticsRequest;
+import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -30,6 +32,8 @@ import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
+import dev.funes.proto.v1.SetSemanticsRequest;
+import dev.funes.proto.v1.SetSemanticsResponse;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -82,4 +86,10 @@ public interface SchemaApi {
 
   CompletableFuture<EncodeValuesResponse> encode(
       RequestContext context, EncodeValuesRequest request);
+
+  CompletableFuture<ListSemanticsResponse> listSemantics(
+      RequestContext context, ListSemanticsRequest request);
+
+  CompletableFuture<SetSemanticsResponse> setSemantics(
+      RequestContext context, SetSemanticsRequest request);
 }

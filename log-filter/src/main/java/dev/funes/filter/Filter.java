@@ -53,7 +53,8 @@ public final class Filter {
     this.expression = expression;
     this.program = program;
     this.budget = budget;
-    this.decoder = decoder;
+    this.decoder =
+        references.contains(FilterLanguage.KEY_JSON) ? decoder.withCurrentSemantics() : decoder;
     this.jsonFields = jsonFields;
     this.literals = literals;
     this.references = references;
@@ -132,6 +133,11 @@ public final class Filter {
   /** True if the expression uses the variable {@code search_text}. */
   public boolean readsSearchText() {
     return references.contains(SearchText.VARIABLE);
+  }
+
+  /** True if the expression uses the text of the variable {@code key}. */
+  public boolean readsKey() {
+    return references.contains("key");
   }
 
   /** True if the expression uses the variable {@code key_json}. */

@@ -24,4 +24,9 @@ public interface ValueDecoder {
   default boolean hasSchema(String topic, byte[] value) {
     return SchemaFrame.isIn(value);
   }
+
+  /** The decoder for an expression with {@code key_json}, which cannot predate decoded keys. */
+  default ValueDecoder withCurrentSemantics() {
+    return this;
+  }
 }

@@ -39,10 +39,15 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
    * @throws InvalidValueException if the header is malformed or names an unknown message type
    */
   public static FramedValue read(Schema schema, ByteBuffer framed) {
+    return read(schema, framed, BytesFraming.WITHOUT_LENGTH);
+  }
+
+  public static FramedValue read(Schema schema, ByteBuffer framed, BytesFraming framing) {
     schemaId(framed);
     ByteBuffer rest = framed.slice().position(HEADER_BYTES);
     if (schema.type() != SchemaType.PROTOBUF) {
-      return new FramedValue(schema, schema.fromFrame(rest.slice()));
+      return new FramedValue(
+          schema, schema.isAvroBytes() ? framing.toValue(rest.slice()) : rest.slice());
     }
     try {
       return readIndexes(schema, rest.slice());
@@ -75,6 +80,10 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
 
   /** Frames a payload that {@code schema} has encoded. */
   public static byte[] write(int schemaId, Schema schema, byte[] payload) {
+    return write(schemaId, schema, payload, BytesFraming.WITHOUT_LENGTH);
+  }
+
+  public static byte[] write(int schemaId, Schema schema, byte[] payload, BytesFraming framing) {
     var bytes = new ByteArrayOutputStream(payload.length + 2 * HEADER_BYTES);
     bytes.writeBytes(ByteBuffer.allocate(HEADER_BYTES).putInt(1, schemaId).array());
     List<Integer> indexes = schema.messageIndexes();
@@ -92,7 +101,7 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
         throw new UncheckedIOException(e);
       }
     }
-    bytes.writeBytes(schema.toFrame(payload));
+    bytes.writeBytes(schema.isAvroBytes() ? framing.toPayload(payload) : payload);
     return bytes.toByteArray();
   }
 }

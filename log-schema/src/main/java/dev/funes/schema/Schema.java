@@ -84,14 +84,9 @@ public interface Schema {
   /** Encodes and validates a value given as UTF-8 JSON. For XSD, the input is the XML itself. */
   byte[] fromJson(byte[] json);
 
-  /** Converts the bytes after the header of a frame to a value. */
-  default ByteBuffer fromFrame(ByteBuffer payload) {
-    return payload;
-  }
-
-  /** The reverse of {@link #fromFrame}. */
-  default byte[] toFrame(byte[] value) {
-    return value;
+  /** Whether the whole schema is Avro's type {@code bytes}, which has a {@link BytesFraming}. */
+  default boolean isAvroBytes() {
+    return false;
   }
 
   /** Protobuf only: the base64 {@code FileDescriptorProto}. Other types give their text. */

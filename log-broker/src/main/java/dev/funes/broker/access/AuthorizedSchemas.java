@@ -22,6 +22,8 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
+import dev.funes.proto.v1.ListSemanticsRequest;
+import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -34,6 +36,8 @@ import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
+import dev.funes.proto.v1.SetSemanticsRequest;
+import dev.funes.proto.v1.SetSemanticsResponse;
 import dev.funes.security.Operation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -176,6 +180,23 @@ final class AuthorizedSchemas implements SchemaApi {
         ? guard.list(context, () -> schemas.compatibility(context, request))
         : guard.call(
             context, onRead(request.getSubject()), () -> schemas.compatibility(context, request));
+  }
+
+  @Override
+  public CompletableFuture<ListSemanticsResponse> listSemantics(
+      RequestContext context, ListSemanticsRequest request) {
+    return guard.list(context, () -> schemas.listSemantics(context, request));
+  }
+
+  @Override
+  public CompletableFuture<SetSemanticsResponse> setSemantics(
+      RequestContext context, SetSemanticsRequest request) {
+    RequiredPermission need =
+        request.hasSchemaId()
+            ? RequiredPermission.onCluster(Operation.ALTER_CONFIGS)
+            : RequiredPermission.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
+    return guard.change(
+        context, need, AuditedChange.of(request), () -> schemas.setSemantics(context, request));
   }
 
   @Override

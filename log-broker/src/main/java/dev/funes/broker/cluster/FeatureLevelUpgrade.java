@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.ReadBarriers;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -62,6 +63,7 @@ final class FeatureLevelUpgrade {
     if (level == current) {
       return CompletableFuture.completedFuture(response);
     }
+    requireSemanticsKept(current, level);
     return describe()
         .thenCompose(
             cluster -> {
@@ -78,6 +80,18 @@ final class FeatureLevelUpgrade {
                           .build(),
                       UpgradeClusterResponse.class);
             });
+  }
+
+  /** The levels 10 to 12 cannot record which objects are older than they are. */
+  private void requireSemanticsKept(int current, int level) {
+    if (current < FeatureLevel.KEY_FILTERS
+        && level >= FeatureLevel.KEY_FILTERS
+        && level < FeatureLevel.STORED_SEMANTICS
+        && !metadata.catalog().scan(CatalogKind.SCHEMA, "id/").isEmpty()) {
+      throw invalid(
+          "feature level %d would change how the stored schemas apply; raise the level to %d or above instead"
+              .formatted(level, FeatureLevel.STORED_SEMANTICS));
+    }
   }
 
   /** Asks twice if necessary: the first call to a node that has just restarted only reconnects. */

@@ -2,6 +2,7 @@ package dev.funes.broker.impact;
 
 import dev.funes.broker.Policies;
 import dev.funes.broker.PolicyTtls;
+import dev.funes.broker.schema.StoredSemantics;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -63,7 +64,7 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
     if (hasNewRoute(before, after) && figures.getDead() > 0 && mayBeUnroutable(state)) {
       lose(state, LossCause.UNROUTABLE, figures.getDead(), true);
     }
-    if (hasNewFilter(before, after)) {
+    if (hasNewFilter(state.getSummary().getQueue())) {
       lose(state, LossCause.FILTER, waiting(figures), true);
     }
     Queue queue = state.getSummary().getQueue();
@@ -134,7 +135,7 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
     QueueSettings before = queue.getSettings();
     QueueSettings after = settingsAfter(queue);
     return expiresSooner(queue)
-        || hasNewFilter(before, after)
+        || hasNewFilter(queue)
         || hasNewRoute(before, after)
         || dropsMore(before, after)
         || lowersTtl(queue);
@@ -175,8 +176,15 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
             || (before.getKeepUnroutable() && !after.getKeepUnroutable()));
   }
 
-  private static boolean hasNewFilter(QueueSettings before, QueueSettings after) {
-    return !after.getFilter().isBlank() && !after.getFilter().equals(before.getFilter());
+  private boolean hasNewFilter(Queue queue) {
+    QueueSettings after = settingsAfter(queue);
+    if (after.getFilter().isBlank()) {
+      return false;
+    }
+    var semantics = new StoredSemantics(changes.view.featureLevel(), changes.before);
+    return !after.getFilter().equals(queue.getSettings().getFilter())
+        || semantics.isLegacyFilter(queue)
+            != semantics.isLegacyFilter(queue.toBuilder().setSettings(after).build());
   }
 
   private static boolean dropsMore(QueueSettings before, QueueSettings after) {

@@ -180,7 +180,7 @@ public final class BrokerParts {
             queueDefinitions.lookup(),
             threads.fetches(),
             threads.filters(),
-            decoders.ofQueues(),
+            decoders::ofQueue,
             clock);
     this.queues =
         new NodeQueues(

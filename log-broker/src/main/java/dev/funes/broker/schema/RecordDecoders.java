@@ -4,6 +4,7 @@ import dev.funes.broker.Authorizer;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Topic;
 import dev.funes.filter.ValueDecoder;
+import dev.funes.proto.v1.Queue;
 import dev.funes.record.SchemaFrame;
 import dev.funes.schema.Schema;
 import dev.funes.security.Operation;
@@ -45,8 +46,9 @@ public final class RecordDecoders {
   }
 
   /** A queue has no principal, so only the subjects of its topic decode. */
-  public ValueDecoder ofQueues() {
-    return new Decoder(_ -> false, /* waits= */ true);
+  public ValueDecoder ofQueue(Queue queue) {
+    return new Decoder(
+        _ -> false, (format, _, _) -> format.semantics().isLegacyFilter(queue), /* waits= */ true);
   }
 
   /**
@@ -54,12 +56,22 @@ public final class RecordDecoders {
    * has forwarded the request.
    */
   public ValueDecoder ofFilters(Principal principal, String host) {
-    return new Decoder(id -> mayDescribe(principal, host, id), /* waits= */ true);
+    return new Decoder(
+        id -> mayDescribe(principal, host, id), TopicFormat::isLegacyFrame, /* waits= */ true);
   }
 
   /** Like {@link #ofFilters}, but never blocks. The caller must have passed a read barrier. */
   public ValueDecoder withoutWaiting(Principal principal, String host) {
-    return new Decoder(id -> mayDescribe(principal, host, id), /* waits= */ false);
+    return new Decoder(
+        id -> mayDescribe(principal, host, id), TopicFormat::isLegacyFrame, /* waits= */ false);
+  }
+
+  /** True for a framed value, unless it belongs to a subject with legacy semantics. */
+  public boolean impliesSchema(Topic topic, byte[] value) {
+    return SchemaFrame.isIn(value)
+        && !values
+            .format(topic)
+            .isLegacyFrame(RecordPart.VALUE, TopicFormat.idOrZero(ByteBuffer.wrap(value)));
   }
 
   private boolean mayDescribe(Principal principal, String host, int id) {
@@ -96,11 +108,18 @@ public final class RecordDecoders {
     }
   }
 
+  /** Selects the frames that only the topic's configured subject may decode. */
+  private interface LegacyFrames {
+    boolean include(TopicFormat format, RecordPart part, int id);
+  }
+
   private final class Decoder implements ValueDecoder {
     private final IntPredicate permitted;
+    private final LegacyFrames legacy;
     private final boolean waits;
 
-    Decoder(IntPredicate permitted, boolean waits) {
+    Decoder(IntPredicate permitted, LegacyFrames legacy, boolean waits) {
+      this.legacy = legacy;
       this.waits = waits;
       this.permitted = permitted;
     }
@@ -121,6 +140,11 @@ public final class RecordDecoders {
       return (topic != null && topic.schemaSubject() != null) || SchemaFrame.isIn(value);
     }
 
+    @Override
+    public ValueDecoder withCurrentSemantics() {
+      return new Decoder(permitted, (_, _, _) -> false, waits);
+    }
+
     private @Nullable Object tree(String name, RecordPart part, byte[] bytes) {
       Topic topic = routing.replica().view().topic(name);
       if (topic == null || (part.isFramed(topic) && !isReadable(topic, part, bytes))) {
@@ -128,6 +152,9 @@ public final class RecordDecoders {
       }
       TopicFormat format = values.format(topic);
       ByteBuffer buffer = ByteBuffer.wrap(bytes);
+      if (part.isFramed(topic) && isLegacy(format, part, TopicFormat.idOrZero(buffer))) {
+        return null;
+      }
       try {
         return part == RecordPart.KEY
             ? format.decodeKey(buffer, format::exists).value()
@@ -135,6 +162,10 @@ public final class RecordDecoders {
       } catch (MismatchException _) {
         return null;
       }
+    }
+
+    private boolean isLegacy(TopicFormat format, RecordPart part, int id) {
+      return (part == RecordPart.KEY || !format.hasOrHad(id)) && legacy.include(format, part, id);
     }
 
     private boolean isReadable(Topic topic, RecordPart part, byte[] bytes) {

@@ -137,9 +137,18 @@ public final class RegistryDraft {
             .steps()) {
       long next = catalog.version() + 1;
       if (step instanceof CatalogChange.Put put) {
+        CatalogEntry old = catalog.get(put.key());
         catalog =
             catalog
-                .with(new CatalogEntry(put.key(), next, next, 0, false, List.of(), put.value()))
+                .with(
+                    new CatalogEntry(
+                        put.key(),
+                        old == null ? next : old.id(),
+                        next,
+                        0,
+                        false,
+                        List.of(),
+                        put.value()))
                 .withVersion(next);
       } else if (step instanceof CatalogChange.Delete delete) {
         catalog = catalog.without(delete.key());

@@ -81,13 +81,19 @@ record RegistryQueries(
         .build();
   }
 
-  GetSubjectVersionResponse version(GetSubjectVersionRequest request) {
+  GetSubjectVersionResponse version(GetSubjectVersionRequest request, int level) {
     SubjectVersion version =
         subject(request.getSubject()).require(request.getVersion(), request.getIncludeDeleted());
     var response =
         GetSubjectVersionResponse.newBuilder()
             .setVersion(version)
             .setSchema(schema(version.getId(), request.getSerialized()));
+    if (request.getIncludeSemantics()) {
+      var semantics = new StoredSemantics(level, registry.catalog());
+      response
+          .setLegacySubject(semantics.needsLegacySubject(version.getSubject()))
+          .setLegacySchema(semantics.needsLegacySchema(version.getId()));
+    }
     for (int id : registry.referrers(version)) {
       if (registry.uses(id).stream()
           .anyMatch(

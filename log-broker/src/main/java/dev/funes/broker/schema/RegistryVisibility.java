@@ -27,6 +27,10 @@ record RegistryVisibility(Authorizer authorizer, RequestContext context, Cluster
     return registry.subjectsOf(id).stream().anyMatch(this::sees);
   }
 
+  boolean seesQueue(String name) {
+    return authorizer.allows(context, Operation.DESCRIBE, Resource.group(name));
+  }
+
   /** The names of the visible topics, sorted, by their subject. */
   Map<String, List<String>> topicsBySubject() {
     Map<String, List<String>> topics = new HashMap<>();

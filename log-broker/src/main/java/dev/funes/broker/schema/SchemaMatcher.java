@@ -15,7 +15,10 @@ import java.util.function.IntPredicate;
 record SchemaMatcher(SchemaCandidate candidate, RegistrySnapshot registry, ParsedSchemas schemas) {
   private static final int INLINED_VERSIONS_MAX = 20;
 
-  /** The ids of the equal schemas, sorted. Only an import makes it more than one. */
+  /**
+   * The ids of the equal schemas, sorted. Only an import or a legacy framing makes it more than
+   * one.
+   */
   List<Integer> ids() {
     return registry.idsOf(candidate.fingerprint()).stream()
         .filter(id -> hasContract(id, false) && hasText(id))

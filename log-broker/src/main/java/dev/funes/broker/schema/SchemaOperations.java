@@ -31,6 +31,8 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
+import dev.funes.proto.v1.ListSemanticsRequest;
+import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -42,6 +44,8 @@ import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
+import dev.funes.proto.v1.SetSemanticsRequest;
+import dev.funes.proto.v1.SetSemanticsResponse;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -157,7 +161,9 @@ public final class SchemaOperations implements SchemaApi {
   public CompletableFuture<GetSubjectVersionResponse> version(
       RequestContext context, GetSubjectVersionRequest request) {
     return read(
-        context, request.getSerialized() ? executor : lookups, queries -> queries.version(request));
+        context,
+        request.getSerialized() ? executor : lookups,
+        queries -> queries.version(request, level().current()));
   }
 
   @Override
@@ -176,6 +182,29 @@ public final class SchemaOperations implements SchemaApi {
   public CompletableFuture<GetCompatibilityResponse> compatibility(
       RequestContext context, GetCompatibilityRequest request) {
     return read(context, lookups, queries -> queries.compatibility(request));
+  }
+
+  @Override
+  public CompletableFuture<ListSemanticsResponse> listSemantics(
+      RequestContext context, ListSemanticsRequest request) {
+    return read(
+        context,
+        executor,
+        queries -> {
+          var listing =
+              new SemanticsListing(
+                  StoredSemantics.of(routing.replica()), queries.reader(), initialLevel());
+          return ListSemanticsResponse.newBuilder().addAllObjects(listing.list()).build();
+        });
+  }
+
+  @Override
+  public CompletableFuture<SetSemanticsResponse> setSemantics(
+      RequestContext context, SetSemanticsRequest request) {
+    return change(
+        registry ->
+            new StoredSemantics(level().current(), registry.catalog())
+                .choose(request, schemas, level()));
   }
 
   @Override
@@ -240,6 +269,7 @@ public final class SchemaOperations implements SchemaApi {
                   _ ->
                       conversion.apply(
                           new ValueConversions(
+                              level().current(),
                               new RegistrySnapshot(catalog.current()),
                               schemas,
                               reader(context),
@@ -274,6 +304,13 @@ public final class SchemaOperations implements SchemaApi {
 
   private RegistryVisibility reader(RequestContext context) {
     return new RegistryVisibility(authorizer, context, routing.replica().view());
+  }
+
+  /** A restore records the level of its backup instead of that of the original cluster. */
+  private int initialLevel() {
+    return routing.replica().metadata().groupState().mayBeRestored()
+        ? FeatureLevel.BASE
+        : routing.features().initialLevel();
   }
 
   private RegistryLevel level() {

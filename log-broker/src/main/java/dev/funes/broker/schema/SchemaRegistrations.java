@@ -12,6 +12,7 @@ import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.StoredRegistry;
 import dev.funes.proto.v1.SubjectVersion;
+import dev.funes.schema.BytesFraming;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +50,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
     if (!earlier.isEmpty()) {
       candidate = candidate.inheriting(registry.stored(earlier.getLast().getId()));
     }
-    List<Integer> ids = matcher(candidate).ids();
+    List<Integer> ids = reusableIds(subject, candidate);
     int id = ids.isEmpty() ? Math.incrementExact(registry.root().getLastId()) : ids.getFirst();
     return add(subject, candidate, id, nextNumber(subject));
   }
@@ -82,6 +83,17 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
       }
     }
     return add(subject, candidate, id, number);
+  }
+
+  /** A subject with the current semantics does not take over the framing of a legacy schema. */
+  private List<Integer> reusableIds(SubjectHistory subject, SchemaCandidate candidate) {
+    var semantics = new StoredSemantics(level.current(), registry.catalog());
+    return matcher(candidate).ids().stream()
+        .filter(
+            id ->
+                semantics.framing(id, candidate.parsed()) == BytesFraming.WITHOUT_LENGTH
+                    || semantics.isLegacySubject(subject.name()))
+        .toList();
   }
 
   private SchemaMatcher matcher(SchemaCandidate candidate) {

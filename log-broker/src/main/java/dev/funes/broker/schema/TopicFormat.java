@@ -10,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,10 @@ final class TopicFormat {
   private static final int PLAIN_VERSIONS_MAX = 8;
 
   private static final int KEY_BYTES_MAX = 64 << 10;
+
+  private static final int CACHED_FRAMES_MAX = 64;
+
+  private record Frame(RecordPart part, int id) {}
 
   record Decoded(int schemaId, @Nullable Object value) {}
 
@@ -45,7 +51,13 @@ final class TopicFormat {
 
   private final Set<Integer> deletedIds = new HashSet<>();
 
-  TopicFormat(Topic topic, RegistrySnapshot registry, ParsedSchemas schemas) {
+  private final int level;
+  private final StoredSemantics semantics;
+  private final Map<Frame, Boolean> legacyFrames = new ConcurrentHashMap<>();
+
+  TopicFormat(Topic topic, int level, RegistrySnapshot registry, ParsedSchemas schemas) {
+    this.level = level;
+    this.semantics = new StoredSemantics(level, registry.catalog());
     this.topic = topic;
     this.registry = registry;
     this.schemas = schemas;
@@ -62,8 +74,8 @@ final class TopicFormat {
   }
 
   @SuppressWarnings("ReferenceEquality") // Only a change creates a new topic or catalog.
-  boolean isFor(Topic current, Catalog catalog) {
-    return current == topic && catalog == registry.catalog();
+  boolean isFor(Topic current, int currentLevel, Catalog catalog) {
+    return current == topic && currentLevel == level && catalog == registry.catalog();
   }
 
   /** True for the id of a version of the subject, also of a soft-deleted one. */
@@ -75,6 +87,19 @@ final class TopicFormat {
     return registry.has(id);
   }
 
+  StoredSemantics semantics() {
+    return semantics;
+  }
+
+  /** Caches {@link StoredSemantics#isLegacyFrame}. */
+  boolean isLegacyFrame(RecordPart part, int id) {
+    if (legacyFrames.size() > CACHED_FRAMES_MAX) {
+      legacyFrames.clear();
+    }
+    return legacyFrames.computeIfAbsent(
+        new Frame(part, id), _ -> semantics.isLegacyFrame(topic, part, id));
+  }
+
   void validate(ByteBuffer value) {
     requireVersions();
     try {
@@ -83,7 +108,7 @@ final class TopicFormat {
         if (!ids.contains(id)) {
           throw new MismatchException("schema id " + id + " is not a version of the subject");
         }
-        FramedValue frame = FramedValue.read(schemas.get(registry, id), value);
+        FramedValue frame = read(id, value);
         frame.schema().validate(frame.payload());
       } else {
         schemas.get(registry, plainVersions.getFirst()).validate(value);
@@ -130,8 +155,13 @@ final class TopicFormat {
     if (!readable.test(id)) {
       throw new MismatchException("schema " + id + " does not exist");
     }
-    FramedValue frame = FramedValue.read(schemas.get(registry, id), bytes);
+    FramedValue frame = read(id, bytes);
     return new Decoded(id, decoder.decode(frame.schema(), frame.payload()));
+  }
+
+  private FramedValue read(int id, ByteBuffer bytes) {
+    Schema schema = schemas.get(registry, id);
+    return FramedValue.read(schema, bytes, semantics.framing(id, schema));
   }
 
   private Decoded decodePlain(ByteBuffer value, Decoder decoder) {

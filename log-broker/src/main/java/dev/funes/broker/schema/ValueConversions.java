@@ -26,14 +26,18 @@ import java.util.function.Function;
 
 /** Converts the keys or values of one request to and from JSON. */
 record ValueConversions(
-    RegistrySnapshot registry, ParsedSchemas schemas, RegistryVisibility reader, Topic topic) {
+    int level,
+    RegistrySnapshot registry,
+    ParsedSchemas schemas,
+    RegistryVisibility reader,
+    Topic topic) {
 
   private static final int VALUES_MAX = 1_000;
   private static final int RESPONSE_BYTES = 2 << 20;
   private static final long WORK_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   DecodeValuesResponse decode(DecodeValuesRequest request) {
-    TopicFormat format = new TopicFormat(topic, registry, schemas);
+    TopicFormat format = new TopicFormat(topic, level, registry, schemas);
     return DecodeValuesResponse.newBuilder()
         .setKeys(request.getKeys())
         .addAllValues(
@@ -60,6 +64,10 @@ record ValueConversions(
 
   private TopicFormat.Decoded keyText(TopicFormat format, ByteString key) {
     var tree = format.decodeKey(key.asReadOnlyByteBuffer(), this::isReadable);
+    if (format.isLegacyFrame(RecordPart.KEY, tree.schemaId())) {
+      throw new MismatchException(
+          "the subject of the key has legacy semantics; see 'funes cluster semantics'");
+    }
     String text = tree.value() == null ? null : DecodedText.ofKey(tree.value());
     if (text == null) {
       throw new MismatchException("the decoded key is null or too long");
@@ -93,6 +101,7 @@ record ValueConversions(
     boolean framed = part.isFramed(topic);
     SubjectVersion latest = registry.subject(subject).require(SubjectHistory.LATEST, false);
     Schema schema = message(schemas.get(registry, latest), request.getMessage(), framed);
+    var framing = new StoredSemantics(level, registry.catalog()).framing(latest.getId(), schema);
     return EncodeValuesResponse.newBuilder()
         .setVersion(latest)
         .setKeys(request.getKeys())
@@ -106,7 +115,9 @@ record ValueConversions(
                             ? KeyEncoding.encode(schema, json.toByteArray())
                             : schema.fromJson(json.toByteArray());
                     byte[] value =
-                        framed ? FramedValue.write(latest.getId(), schema, payload) : payload;
+                        framed
+                            ? FramedValue.write(latest.getId(), schema, payload, framing)
+                            : payload;
                     return EncodedValue.newBuilder().setValue(ByteString.copyFrom(value)).build();
                   } catch (InvalidValueException e) {
                     return EncodedValue.newBuilder().setProblem(e.getMessage()).build();

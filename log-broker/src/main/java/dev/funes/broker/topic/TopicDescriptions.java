@@ -6,6 +6,7 @@ import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.broker.routing.RecordCounts;
 import dev.funes.broker.schema.RecordPart;
+import dev.funes.broker.schema.StoredSemantics;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -36,12 +37,12 @@ final class TopicDescriptions {
   DescribeTopicResponse of(Topic topic) {
     DescribeTopicResponse.Builder response =
         DescribeTopicResponse.newBuilder().setTopic(TopicSettingsMapping.toProto(topic));
-    var catalog = replica.metadata().catalog();
-    RecordPart.KEY
-        .namedSubject(topic, catalog)
+    var semantics = StoredSemantics.of(replica);
+    semantics
+        .impliedSubject(topic, RecordPart.KEY)
         .ifPresent(response.getTopicBuilder()::setKeySubject);
-    RecordPart.VALUE
-        .namedSubject(topic, catalog)
+    semantics
+        .impliedSubject(topic, RecordPart.VALUE)
         .ifPresent(response.getTopicBuilder()::setValueSubject);
     topic.partitions().map(this::partition).forEach(response::addPartitions);
     return response.build();

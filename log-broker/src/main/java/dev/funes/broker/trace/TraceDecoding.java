@@ -38,7 +38,7 @@ record TraceDecoding(TraceCall call, Topic topic) {
     String subject = topic.schemaSubject();
     boolean decodesValue =
         subject == null
-            ? SchemaFrame.isIn(value)
+            ? value != null && call.sources().decoders().impliesSchema(topic, value)
             : call.allows(Operation.DESCRIBE, Resource.subject(subject));
     try {
       if (key != null && SchemaFrame.isIn(key)) {

@@ -18,7 +18,7 @@ public final class MetadataBackup {
    * The source went on allocating producer ids after the backup, and those producers may connect to
    * the restored cluster. If it allocated their ids again, it would drop records as duplicates.
    */
-  private static final long PRODUCER_IDS_SKIPPED = 1L << 28;
+  static final long PRODUCER_IDS_SKIPPED = 1L << 28;
 
   private final MetadataSnapshot snapshot;
   private final Placement placement;

@@ -6,6 +6,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.cluster.SemanticsBoundary;
 import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.ReplicaLimits;
@@ -256,7 +257,10 @@ public final class MetadataState implements GroupStateMachine {
 
   private MetadataReply place(PlacementApplier.Result result) {
     if (result.view() != view()) {
-      published.publish(result.view());
+      published.publish(
+          result.view(),
+          SemanticsBoundary.afterRaise(
+              catalog(), view().featureLevel(), result.view().featureLevel()));
     }
     return new MetadataReply.OfPlacement(result.outcome());
   }
@@ -316,6 +320,11 @@ public final class MetadataState implements GroupStateMachine {
         now.security(),
         producerOwners,
         catalog());
+  }
+
+  /** False only if the cluster does not descend from a backup. Any thread. */
+  public synchronized boolean mayBeRestored() {
+    return nextProducerId >= MetadataBackup.PRODUCER_IDS_SKIPPED;
   }
 
   /** Returns what has been applied, for a backup. Any thread; apply waits for it. */

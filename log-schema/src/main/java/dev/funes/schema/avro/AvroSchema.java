@@ -8,13 +8,11 @@ import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
-import dev.funes.schema.common.ByteOutput;
 import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonInput;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.WorkBudget;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;
@@ -90,6 +88,14 @@ public final class AvroSchema extends ParsedSchema {
         references,
         root,
         named);
+  }
+
+  public static boolean isBytes(String text) {
+    JsonNode type = JsonInput.schema(text);
+    while (type.isObject()) {
+      type = type.path("type");
+    }
+    return type.asText().equals("bytes");
   }
 
   private static org.apache.avro.Schema parseTypes(
@@ -225,29 +231,8 @@ public final class AvroSchema extends ParsedSchema {
     return value;
   }
 
-  /** Confluent's serializers frame a value of the type {@code bytes} without its length. */
   @Override
-  public ByteBuffer fromFrame(ByteBuffer payload) {
-    if (root.getType() != org.apache.avro.Schema.Type.BYTES) {
-      return payload;
-    }
-    var length = new ByteOutput();
-    length.zigzag(payload.remaining());
-    return ByteBuffer.allocate(length.size() + payload.remaining())
-        .put(length.toByteArray())
-        .put(payload.duplicate())
-        .flip();
-  }
-
-  @Override
-  public byte[] toFrame(byte[] value) {
-    if (root.getType() != org.apache.avro.Schema.Type.BYTES) {
-      return value;
-    }
-    int lastOfLength = 0;
-    while (value[lastOfLength] < 0) {
-      lastOfLength++;
-    }
-    return Arrays.copyOfRange(value, lastOfLength + 1, value.length);
+  public boolean isAvroBytes() {
+    return root.getType() == org.apache.avro.Schema.Type.BYTES;
   }
 }

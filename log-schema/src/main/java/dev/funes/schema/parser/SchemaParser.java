@@ -94,4 +94,9 @@ public final class SchemaParser {
   public static String canonicalObject(String json) {
     return JsonOutput.canonicalObject(json);
   }
+
+  /** Like {@link Schema#isAvroBytes} for the text of a valid Avro schema, without compiling it. */
+  public static boolean isAvroBytes(String text) {
+    return AvroSchema.isBytes(text);
+  }
 }

@@ -72,6 +72,7 @@ final class EveryRpcTest {
           "GetActivity",
           "ListQueues",
           "ListSubjects",
+          "ListSemantics",
           "GetSchema",
           "ListExchanges");
 
@@ -171,6 +172,7 @@ final class EveryRpcTest {
               rpc("GetCompatibility", SUBJECT, SEE_SUBJECT),
               rpc("GetRegistryMode", SUBJECT, SEE_SUBJECT),
               rpc("SetRegistryMode", SUBJECT, "ALTER_CONFIGS subject $topic"),
+              rpc("SetSemantics", SUBJECT, "ALTER_CONFIGS subject $topic"),
               rpc("ImportSchema", SUBJECT, "WRITE subject $topic"),
               rpc("DeleteSchemas", SUBJECT, "DELETE subject $topic"),
               rpc("SetCompatibility", SUBJECT, "ALTER_CONFIGS subject $topic"),

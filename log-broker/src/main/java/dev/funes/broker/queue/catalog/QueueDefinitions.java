@@ -214,7 +214,7 @@ public final class QueueDefinitions {
           .features()
           .requireApplied(FeatureLevel.KEY_FILTERS, "key_json in the filter of a queue");
     }
-    return merged;
+    return FilterSemantics.checked(merged, routing);
   }
 
   private CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
@@ -268,7 +268,12 @@ public final class QueueDefinitions {
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           Queue before = QueueCache.decode(entry);
-          QueueSettings settings = override(before.getSettings(), request.getSettings());
+          QueueSettings given =
+              FilterSemantics.ofAlteration(
+                  before.getSettings(),
+                  request.getSettings(),
+                  routing.replica().view().featureLevel());
+          QueueSettings settings = override(before.getSettings(), given);
           QueueRules.requireSameOrder(before.getSettings(), settings);
           Queue altered =
               QueueRules.withAuthor(

@@ -7,6 +7,7 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.replication.node.Replica;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 
@@ -23,7 +24,7 @@ record EngineContext(
     QueueLookup queues,
     Executor fetches,
     Executor filters,
-    ValueDecoder decoder,
+    Function<Queue, ValueDecoder> decoder,
     Scheduler timer,
     InstantSource clock,
     LongSupplier elapsedMillis,

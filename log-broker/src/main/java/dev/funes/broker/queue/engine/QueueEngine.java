@@ -75,7 +75,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       QueueLookup queues,
       Executor fetches,
       Executor filters,
-      ValueDecoder decoder,
+      Function<Queue, ValueDecoder> decoder,
       InstantSource clock) {
     Scheduler timer = new Scheduler("funes-queue-timer");
     this.context =

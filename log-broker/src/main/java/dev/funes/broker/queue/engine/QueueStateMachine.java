@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +37,11 @@ final class QueueStateMachine {
   private int firstPartition;
 
   QueueStateMachine(
-      Queue queue, ValueDecoder decoder, StoredRows stored, long nowMillis, long elapsedMillis) {
+      Queue queue,
+      Function<Queue, ValueDecoder> decoder,
+      StoredRows stored,
+      long nowMillis,
+      long elapsedMillis) {
     this.rules = new RecordRules(queue, decoder);
     this.rows = new RowDraft(stored);
     this.holders =

@@ -20,6 +20,7 @@ import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Applies a queue's settings to records. Not thread-safe. */
@@ -39,14 +40,14 @@ final class RecordRules {
   /** With fair priorities, the higher ones form the upper of two levels. */
   private static final int NORMAL_PRIORITY_MAX = 4;
 
-  private final ValueDecoder decoder;
+  private final Function<Queue, ValueDecoder> decoder;
   private final Queue queue;
   private final QueueSettings settings;
   private final boolean isRouter;
   private @Nullable Filter filter;
 
   /** The queue must have every setting of feature level 6. */
-  RecordRules(Queue queue, ValueDecoder decoder) {
+  RecordRules(Queue queue, Function<Queue, ValueDecoder> decoder) {
     this.decoder = decoder;
     this.queue = queue;
     this.settings = queue.getSettings();
@@ -85,7 +86,7 @@ final class RecordRules {
       return Filter.Result.MATCH;
     }
     if (filter == null) {
-      filter = Filter.compile(settings.getFilter(), decoder);
+      filter = Filter.compile(settings.getFilter(), decoder.apply(queue));
     }
     return filter.evaluate(queue.getTopic(), partition, record);
   }

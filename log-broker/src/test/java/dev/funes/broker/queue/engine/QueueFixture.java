@@ -80,7 +80,7 @@ final class QueueFixture implements StoredRows {
 
   /** Returns what a new leader would load. */
   QueueStateMachine load() {
-    QueueStateMachine loaded = new QueueStateMachine(queue, ValueDecoder.NONE, this, now, now);
+    QueueStateMachine loaded = new QueueStateMachine(queue, _ -> ValueDecoder.NONE, this, now, now);
     for (int partition = 0; partition < logs.size(); partition++) {
       loaded.addPartition(partition, logs.get(partition), now);
     }

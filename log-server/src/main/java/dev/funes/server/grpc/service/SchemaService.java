@@ -21,6 +21,8 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
+import dev.funes.proto.v1.ListSemanticsRequest;
+import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -32,6 +34,8 @@ import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetCompatibilityResponse;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
+import dev.funes.proto.v1.SetSemanticsRequest;
+import dev.funes.proto.v1.SetSemanticsResponse;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
@@ -133,5 +137,17 @@ final class SchemaService extends SchemaServiceGrpc.SchemaServiceImplBase {
   public void encodeValues(
       EncodeValuesRequest request, StreamObserver<EncodeValuesResponse> responses) {
     unary.call(responses, false, context -> api.encode(context, request));
+  }
+
+  @Override
+  public void listSemantics(
+      ListSemanticsRequest request, StreamObserver<ListSemanticsResponse> responses) {
+    unary.call(responses, false, context -> api.listSemantics(context, request));
+  }
+
+  @Override
+  public void setSemantics(
+      SetSemanticsRequest request, StreamObserver<SetSemanticsResponse> responses) {
+    unary.call(responses, false, context -> api.setSemantics(context, request));
   }
 }

@@ -180,6 +180,8 @@ public enum RpcAccess {
                   "ImportSchema",
                   "GetRegistryMode",
                   "SetRegistryMode",
+                  "ListSemantics",
+                  "SetSemantics",
                   "DecodeValues",
                   "EncodeValues"),
               CLIENTS.to(

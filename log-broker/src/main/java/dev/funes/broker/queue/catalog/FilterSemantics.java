@@ -1,0 +1,35 @@
+package dev.funes.broker.queue.catalog;
+
+import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.Semantics;
+
+/** Decides what a queue stores in the setting {@code filter_semantics}. */
+final class FilterSemantics {
+  private FilterSemantics() {}
+
+  /** Checks a choice. Below level 10, every filter has the legacy semantics without one. */
+  static QueueSettings checked(QueueSettings settings, Routing routing) {
+    if (!settings.hasFilterSemantics()) {
+      return settings;
+    }
+    boolean isLegacy = settings.getFilterSemantics() == Semantics.SEMANTICS_LEGACY;
+    if (!isLegacy && settings.getFilterSemantics() != Semantics.SEMANTICS_CURRENT) {
+      throw QueueRules.invalid("filter_semantics", "filter_semantics must be LEGACY or CURRENT");
+    }
+    if (isLegacy && routing.replica().view().featureLevel() < FeatureLevel.KEY_FILTERS) {
+      return settings.toBuilder().clearFilterSemantics().build();
+    }
+    routing.features().requireApplied(FeatureLevel.STORED_SEMANTICS, "choosing semantics");
+    return settings;
+  }
+
+  /** Completes the settings of an alteration: a new filter is not as old as its queue. */
+  static QueueSettings ofAlteration(QueueSettings before, QueueSettings given, int level) {
+    boolean isNew = !given.getFilter().isEmpty() && !given.getFilter().equals(before.getFilter());
+    return isNew && !given.hasFilterSemantics() && level >= FeatureLevel.STORED_SEMANTICS
+        ? given.toBuilder().setFilterSemantics(Semantics.SEMANTICS_CURRENT).build()
+        : given;
+  }
+}
