@@ -38,14 +38,8 @@ import org.jspecify.annotations.Nullable;
 final class FetchHandler {
   private static final int TOPIC_ID_VERSION = 13;
 
-  /** kafka-go and kafka-python use earlier versions, and would deliver a marker as a record. */
+  /** Some clients with earlier versions would deliver a marker as a record. */
   private static final int SKIPS_MARKERS_VERSION = 11;
-
-  /**
-   * kafka-python 2.0 fails on an empty batch, but drops records before its position and continues
-   * after their batch.
-   */
-  private static final int KAFKA_PYTHON_VERSION = 4;
 
   private final Broker broker;
   private final TopicUuids uuids;
@@ -115,7 +109,7 @@ final class FetchHandler {
                     buffers::allocate,
                     request.canSendFiles(),
                     isolation,
-                    endMarker(request.version()),
+                    endMarker(request.version(), data),
                     /* fromFollower= */ !data.rackId().isEmpty()));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
@@ -163,13 +157,18 @@ final class FetchHandler {
     }
   }
 
-  private static PollSpec.EndMarker endMarker(int version) {
+  /**
+   * kafka-go can deliver a marker at any offset. It sends a log start offset, which Kafka's consumer and kafka-python leave unset.
+   * kafka-python 2.0 only drops records before its position; the releases with fetch sessions skip markers.
+   */
+  private static PollSpec.EndMarker endMarker(int version, FetchRequestData data) {
     if (version >= SKIPS_MARKERS_VERSION) {
       return PollSpec.EndMarker.IN_GAP;
     }
-    return version == KAFKA_PYTHON_VERSION
-        ? PollSpec.EndMarker.BEFORE_GAP
-        : PollSpec.EndMarker.NONE;
+    if (data.topics().stream().flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.logStartOffset() >= 0)) {
+      return PollSpec.EndMarker.NONE;
+    }
+    return data.sessionEpoch() >= 0 ? PollSpec.EndMarker.IN_GAP : PollSpec.EndMarker.BEFORE_GAP;
   }
 
   private static void add(

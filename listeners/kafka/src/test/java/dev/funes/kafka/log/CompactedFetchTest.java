@@ -1,5 +1,6 @@
 package dev.funes.kafka.log;
 
+import org.apache.kafka.common.message.FetchRequestData;
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static dev.funes.kafka.log.Messages.fetchRequest;
 import static dev.funes.kafka.log.Messages.fetched;
@@ -84,6 +85,11 @@ class CompactedFetchTest {
 
     assertThat(batches(0, KAFKA_GO_VERSION, 1 << 20)).containsExactly("0: 1 records");
     assertThat(batches(1, 11, 1 << 20)).containsExactly("1: marker");
+    // kafka-python 2.3, with and without a fetch session.
+    assertThat(batches(fetchRequest(topic, 1 << 20, 1).setSessionEpoch(0), 10)).containsExactly("1: marker");
+    for (int version = 4; version <= 10; version++) {
+      assertThat(batches(fetchRequest(topic, 1 << 20, 1), version)).containsExactly("0: marker");
+    }
     for (String isolation : List.of("read_committed", "read_uncommitted")) {
       try (var consumer = BROKER.consumer(Map.of("isolation.level", isolation))) {
         TopicPartition partition = new TopicPartition(topic, 0);
@@ -101,8 +107,15 @@ class CompactedFetchTest {
     }
   }
 
+  /** Sends a log start offset of 0, as kafka-go does. */
   private List<String> batches(long offset, int version, int bytesMax) {
-    socket.send(fetchRequest(topic, bytesMax, offset), version);
+    FetchRequestData request = fetchRequest(topic, bytesMax, offset);
+    request.topics().getFirst().partitions().getFirst().setLogStartOffset(0);
+    return batches(request, version);
+  }
+
+  private List<String> batches(FetchRequestData request, int version) {
+    socket.send(request, version);
     PartitionData partition = fetched(socket, version).getFirst();
     assertThat(partition.errorCode()).isZero();
     List<String> batches = new ArrayList<>();
