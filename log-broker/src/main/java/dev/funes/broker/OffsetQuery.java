@@ -48,10 +48,20 @@ public record OffsetQuery(String topic, int partition, Position position, Isolat
   }
 
   /**
-   * The first record with the largest timestamp, or else the end offset. Never forwarded, because
-   * the gRPC API has no such query.
-   */
-  public record MaxTimestamp() implements Position {}
+   * A position that is never forwarded, because the gRPC API has no such query. */
+  public sealed interface LocalOnly extends Position {}
+
+  /** The first record with the largest timestamp, or else the end offset. */
+  public record MaxTimestamp() implements LocalOnly {}
+
+  /** The first offset on the leader's disk. */
+  public record EarliestLocal() implements LocalOnly {}
+
+  /** The offset after the segments in the object store; 0 if there are none. */
+  public record TierEnd() implements LocalOnly {}
+
+  /** The first offset that is yet to be uploaded; -1 if the topic is not tiered. */
+  public record EarliestPendingUpload() implements LocalOnly {}
 
   public static OffsetQuery earliest(String topic, int partition) {
     return new OffsetQuery(topic, partition, new Earliest());

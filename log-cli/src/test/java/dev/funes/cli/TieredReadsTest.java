@@ -1,5 +1,6 @@
 package dev.funes.cli;
 
+import org.apache.kafka.clients.admin.OffsetSpec;
 import static dev.funes.cli.TieredTopic.PATIENCE;
 import static dev.funes.cli.TieredTopic.numbers;
 import static java.util.stream.Collectors.partitioningBy;
@@ -146,6 +147,19 @@ class TieredReadsTest {
               });
     }
     assertThat(keys).isEqualTo(committed());
+  }
+
+  @Test
+  void kafkaListsTheBoundsOfBothTiers() throws Exception {
+    try (var kafka = new MirrorSide(CLUSTER.addresses("kafka"))) {
+      // In this order, because uploads may continue.
+      long local = kafka.offset("events", OffsetSpec.earliestLocal());
+      long tiered = kafka.offset("events", OffsetSpec.latestTiered());
+      long pending = kafka.offset("events", OffsetSpec.earliestPendingUpload());
+
+      assertThat(kafka.offset("events", OffsetSpec.earliest())).isZero();
+      assertThat(List.of(150L, local, tiered + 1, pending, 241L)).isSorted();
+    }
   }
 
   @Test

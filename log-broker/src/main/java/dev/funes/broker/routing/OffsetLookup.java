@@ -63,7 +63,7 @@ public final class OffsetLookup {
               topic -> {
                 PartitionId partition = TopicResolver.partition(topic, query.partition());
                 boolean localOnly =
-                    forwarded || query.position() instanceof OffsetQuery.MaxTimestamp;
+                    forwarded || query.position() instanceof OffsetQuery.LocalOnly;
                 return router.target(topics.raftGroup(partition), localOnly);
               });
     } catch (BrokerException e) {

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Looks up offsets in the partitions that this node leads. */
 final class ListOffsetsHandler {
   private static final int MAX_TIMESTAMP_VERSION = 7;
+  private static final int EARLIEST_LOCAL_VERSION = 8;
+  private static final int LATEST_TIERED_VERSION = 9;
+  private static final int PENDING_UPLOAD_VERSION = 11;
 
   private final LogApi log;
 
@@ -73,7 +76,16 @@ final class ListOffsetsHandler {
     if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
       return new OffsetQuery.Earliest();
     }
-    return timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_VERSION
+    if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP && version >= EARLIEST_LOCAL_VERSION) {
+ return new OffsetQuery.EarliestLocal();
+}
+if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= LATEST_TIERED_VERSION) {
+ return new OffsetQuery.TierEnd();
+}
+if (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP && version >= PENDING_UPLOAD_VERSION) {
+ return new OffsetQuery.EarliestPendingUpload();
+}
+return timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_VERSION
         ? new OffsetQuery.MaxTimestamp()
         : null;
   }
@@ -87,9 +99,9 @@ final class ListOffsetsHandler {
       case OffsetResult.Found(long offset, var timestamp, var _) -> {
         if (timestamp.isPresent()) {
           response.setOffset(offset).setTimestamp(timestamp.getAsLong());
-        } else if (position instanceof OffsetQuery.Earliest
-            || position instanceof OffsetQuery.Latest
-            || position instanceof OffsetQuery.Stable) {
+        } else if (position instanceof OffsetQuery.TierEnd) {
+          response.setOffset(offset - 1);
+        } else if (!(position instanceof OffsetQuery.AtTime || position instanceof OffsetQuery.MaxTimestamp)) {
           response.setOffset(offset);
         }
       }

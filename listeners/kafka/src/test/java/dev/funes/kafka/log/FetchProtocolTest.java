@@ -1,5 +1,8 @@
 package dev.funes.kafka.log;
 
+import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIERED_TIMESTAMP;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP;
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static dev.funes.kafka.log.Messages.FETCH_VERSION;
 import static dev.funes.kafka.log.Messages.LIST_OFFSETS_VERSION;
@@ -262,6 +265,11 @@ class FetchProtocolTest {
     for (int version = 1; version <= LIST_OFFSETS_VERSION; version++) {
       assertThat(listOffset(socket, topic, EARLIEST_TIMESTAMP, version).offset()).isEqualTo(2);
     }
+    assertThat(lookUp(EARLIEST_LOCAL_TIMESTAMP)).containsExactly(2L, -1L);
+    assertThat(lookUp(LATEST_TIERED_TIMESTAMP)).containsExactly(-1L, -1L);
+    assertThat(lookUp(EARLIEST_PENDING_UPLOAD_TIMESTAMP)).containsExactly(-1L, -1L);
+    assertThat(listOffset(socket, topic, EARLIEST_LOCAL_TIMESTAMP, 7).errorCode())
+        .isEqualTo(Errors.UNSUPPORTED_VERSION.code());
     assertThat(listOffset(socket, topic, MAX_TIMESTAMP, 6).errorCode())
         .isEqualTo(Errors.UNSUPPORTED_VERSION.code());
     assertThat(listOffset(socket, "absent", 0, 7).errorCode())

@@ -36,7 +36,7 @@ import org.apache.kafka.common.utils.Utils;
 public final class Messages {
   static final int PRODUCE_VERSION = 12;
   static final int FETCH_VERSION = 12;
-  static final int LIST_OFFSETS_VERSION = 7;
+  static final int LIST_OFFSETS_VERSION = 11;
 
   private Messages() {}
 

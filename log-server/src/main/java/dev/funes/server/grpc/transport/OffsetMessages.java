@@ -80,9 +80,7 @@ public final class OffsetMessages {
       // An older node ignores shift_from. Its logs have no gaps, so its result is the same.
       case OffsetQuery.Shift shift ->
           message.setOffset(shift.withoutGaps()).setShiftFrom(shift.offset());
-      case OffsetQuery.MaxTimestamp() ->
-          throw new IllegalArgumentException(
-              "a query for the largest timestamp cannot be forwarded");
+      case OffsetQuery.LocalOnly position -> throw new IllegalArgumentException(position + " cannot be forwarded");
     }
     return message.build();
   }
