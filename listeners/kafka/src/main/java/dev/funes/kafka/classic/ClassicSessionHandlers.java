@@ -1,5 +1,6 @@
 package dev.funes.kafka.classic;
 
+import dev.funes.kafka.group.RoundTrips;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClassicGroupApi.Identity;
 import dev.funes.broker.ClassicGroupApi.Status;
@@ -26,7 +27,9 @@ final class ClassicSessionHandlers {
 
   CompletableFuture<HeartbeatResponseData> heartbeat(
       KafkaRequest request, HeartbeatRequestData data) {
-    Identity member = ClassicFields.identity(data.memberId(), data.groupInstanceId());
+    String software = request.context().connection().identity().software();
+RoundTrips.of(request).heartbeat(software, data.memberId(), data.generationId());
+Identity member = ClassicFields.identity(data.memberId(), data.groupInstanceId());
     return CoordinatorCalls.<Short>call(
             request,
             context ->

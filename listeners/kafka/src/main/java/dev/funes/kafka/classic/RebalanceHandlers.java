@@ -1,5 +1,6 @@
 package dev.funes.kafka.classic;
 
+import dev.funes.kafka.group.RoundTrips;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.BrokerError;
@@ -64,10 +65,14 @@ final class RebalanceHandlers {
                 .toList(),
             request.version() >= TWO_STEP_VERSION,
             request.version() >= SKIP_ASSIGNMENT_VERSION);
+ RoundTrips trips = RoundTrips.of(request);
     return CoordinatorCalls.call(
         request,
         context ->
-            groups.join(context, data.groupId(), join).thenApply(RebalanceHandlers::response),
+            groups.join(context, data.groupId(), join).thenApply(joined -> {
+trips.joined(joined.memberId(), joined.generation());
+return response(joined);
+}),
         error -> {
           explain(error);
           return new JoinGroupResponseData()
@@ -106,7 +111,8 @@ final class RebalanceHandlers {
   }
 
   CompletableFuture<SyncGroupResponseData> sync(KafkaRequest request, SyncGroupRequestData data) {
-    Map<String, OpaqueBytes> assignments = new HashMap<>();
+    RoundTrips.of(request).sync(data.memberId(), data.generationId());
+Map<String, OpaqueBytes> assignments = new HashMap<>();
     data.assignments()
         .forEach(each -> assignments.put(each.memberId(), OpaqueBytes.copyOf(each.assignment())));
     Sync sync =

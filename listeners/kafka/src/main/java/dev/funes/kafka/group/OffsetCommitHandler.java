@@ -37,7 +37,7 @@ final class OffsetCommitHandler {
             data.memberId(),
             requireNonNullElse(data.groupInstanceId(), ""),
             data.generationIdOrMemberEpoch(),
-            request.commitConnection());
+            RoundTrips.connectionOf(request));
     CommitPipeline pipeline = CommitPipeline.of(request);
     var source = new CommitPipeline.Source(data.groupId(), committer);
     CompletableFuture<OffsetCommitResponseData> response =

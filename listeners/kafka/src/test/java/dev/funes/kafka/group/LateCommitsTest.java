@@ -1,5 +1,12 @@
 package dev.funes.kafka.group;
 
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -197,6 +204,59 @@ class LateCommitsTest {
     }
   }
 
+  /** Sarama sends a manual commit only once, and keeps one connection to each node. */
+  @ParameterizedTest
+  @CsvSource({"rejoin, other, 3", "heartbeats, sarama, 3", "heartbeat, sarama, 9", "heartbeats, other, 9"})
+  void aLowerCommitOnAnOldConnectionNeedsARoundTripWithThisCoordinator(String requests, String software, long expected) throws Exception {
+    try (var socket = socket()) {
+      var hello = new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("1");
+      socket.call(hello, 3, new ApiVersionsResponseData());
+      JoinGroupResponseData member = join(socket, "");
+      sync(socket, member);
+      socket.send(request(member.memberId(), member.generationId(), 9), VERSION);
+      assertThat(error(socket)).isEqualTo(Errors.NONE);
+      heartbeat(socket, member);
+      int first = coordinator();
+      moveCoordinator(first % 3 + 1);
+      moveCoordinator(first);
+      assertThat(committed()).isEqualTo(9);
+
+      if (requests.equals("rejoin")) {
+        member = join(socket, member.memberId());
+        sync(socket, member);
+      } else {
+        heartbeat(socket, member);
+      }
+      if (requests.equals("heartbeats")) {
+        heartbeat(socket, member);
+      }
+      socket.send(request(member.memberId(), member.generationId(), 3), VERSION);
+
+      if (expected == 3) {
+        assertThat(error(socket)).isEqualTo(Errors.NONE);
+      } else {
+        socket.skipUntilClosed();
+      }
+      assertThat(committed()).isEqualTo(expected);
+    }
+  }
+
+  private JoinGroupResponseData join(KafkaSocket socket, String memberId) {
+    var join = new JoinGroupRequestData().setGroupId(group).setMemberId(memberId).setProtocolType("test").setSessionTimeoutMs(120_000).setRebalanceTimeoutMs(120_000);
+    join.protocols().add(new JoinGroupRequestProtocol().setName("any"));
+    return eventually().until(() -> socket.call(join, 2, new JoinGroupResponseData()), joined -> joined.errorCode() == 0);
+  }
+
+  private void sync(KafkaSocket socket, JoinGroupResponseData member) {
+    var sync = new SyncGroupRequestData().setGroupId(group).setMemberId(member.memberId()).setGenerationId(member.generationId());
+    assertThat(socket.call(sync, 1, new SyncGroupResponseData()).errorCode()).isZero();
+  }
+
+  private void heartbeat(KafkaSocket socket, JoinGroupResponseData member) {
+    var heartbeat = new HeartbeatRequestData().setGroupId(group).setMemberId(member.memberId()).setGenerationId(member.generationId());
+    socket.call(heartbeat, 1, new HeartbeatResponseData());
+  }
+
   @Test
   void aHigherCommitNeedsNoNewConnectionAfterTheCoordinatorHasMoved() throws Exception {
     try (var member = join("consumer");
@@ -287,14 +347,17 @@ class LateCommitsTest {
   }
 
   private OffsetCommitRequestData request(KafkaConsumer<?, ?> member, long offset) {
+    return request(member.groupMetadata().memberId(), member.groupMetadata().generationId(), offset);
+  }
+
+  private OffsetCommitRequestData request(String memberId, int generation, long offset) {
     var offsets =
         new OffsetCommitRequestTopic()
             .setName(partition.topic())
             .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(offset)));
     return new OffsetCommitRequestData()
         .setGroupId(group)
-        .setMemberId(member.groupMetadata().memberId())
-        .setGenerationIdOrMemberEpoch(member.groupMetadata().generationId())
+        .setMemberId(memberId).setGenerationIdOrMemberEpoch(generation)
         .setTopics(List.of(offsets));
   }
 
