@@ -22,8 +22,9 @@ final class CompressionCodec {
   /**
    * Limits the zstd window to 8 MiB, which suffices up to level 19. The decoder allocates the
    * window in native memory before it produces any output, so the sender must not control its size.
+   * {@link ZstdWindow} converts the batches of higher levels.
    */
-  private static final int ZSTD_WINDOW_LOG_MAX = 23;
+  static final int ZSTD_WINDOW_LOG_MAX = 23;
 
   private static final int GZIP_BUFFER_BYTES = 8 * 1024;
 
@@ -82,14 +83,14 @@ final class CompressionCodec {
       case GZIP -> new GZIPInputStream(new BufferInput(source), GZIP_BUFFER_BYTES);
       case SNAPPY -> new SnappyInput(source, bytesMax);
       case LZ4 -> new LZ4FrameInputStream(new BufferInput(source), true);
-      case ZSTD -> decompressZstd(source);
+      case ZSTD -> decompressZstd(source, ZSTD_WINDOW_LOG_MAX);
     };
   }
 
-  private static InputStream decompressZstd(ByteBuffer source) throws IOException {
+  static InputStream decompressZstd(ByteBuffer source, int windowLogMax) throws IOException {
     ZstdInputStreamNoFinalizer stream =
         new ZstdInputStreamNoFinalizer(new BufferInput(source), RecyclingBufferPool.INSTANCE);
-    stream.setLongMax(ZSTD_WINDOW_LOG_MAX);
+    stream.setLongMax(windowLogMax);
     return stream;
   }
 }

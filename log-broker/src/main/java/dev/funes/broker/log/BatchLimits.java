@@ -1,5 +1,6 @@
 package dev.funes.broker.log;
 
+import dev.funes.record.ZstdWindow;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -56,6 +57,21 @@ final class BatchLimits {
   /** False if a request of this size must be validated before another node may get it. */
   boolean mayForward(int requestBytes) {
     return requestBytes <= RecordBatch.UNSPLIT_BYTES_MAX || allowsLargeBatches();
+  }
+
+  /** See {@link ZstdWindow#narrow}. Throws {@link BrokerException}. */
+  ByteBuffer withNarrowWindow(ByteBuffer wide) {
+    ByteBuffer narrow;
+    try {
+      narrow = ZstdWindow.narrow(wide, batchBytesMax);
+    } catch (InvalidBatchException e) {
+      throw new BrokerException(BrokerErrors.of(ErrorCode.CORRUPT_BATCH, String.valueOf(e.getMessage())).withField(e.field()));
+    }
+    if (narrow == null) {
+      String message = "the batch exceeds the limit of %d bytes with a zstd window of 8 MiB, or of %d bytes uncompressed".formatted(batchBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX);
+      throw new BrokerException(BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "batch.length", message, batchBytesMax));
+    }
+    return narrow;
   }
 
   /**

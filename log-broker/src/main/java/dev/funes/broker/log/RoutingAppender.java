@@ -1,5 +1,6 @@
 package dev.funes.broker.log;
 
+import dev.funes.record.ZstdWindow;
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.AppendResult.Failed;
@@ -203,6 +204,12 @@ final class RoutingAppender implements Appender {
     }
     if (request.isMirrored()) {
       return log.limits().validMirrored(topic, batch);
+    }
+    if (ZstdWindow.isWide(batch)) {
+      if (quick) {
+        throw new SlowBatchException();
+      }
+      batch = log.limits().withNarrowWindow(batch);
     }
     boolean requiresKeys =
         topic.isCompacted() && log.replica().view().featureLevel() >= FeatureLevel.COMPACTION;

@@ -153,7 +153,8 @@ public final class OutcomeMapping {
           case BATCH_TOO_LARGE -> ErrorCode.BATCH_TOO_LARGE;
           case RECORD_TOO_LARGE -> ErrorCode.RECORD_TOO_LARGE;
         };
-    return BrokerErrors.overLimit(
-        code, invalid.field(), invalid.field() + ": " + invalid.message(), invalid.limit());
+    String prefix = invalid.field() + ": ";
+    String message = invalid.message().startsWith(prefix) ? invalid.message() : prefix + invalid.message();
+    return BrokerErrors.overLimit(code, invalid.field(), message, invalid.limit());
   }
 }
