@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param transaction null unless the batch is transactional
  * @param mirrorTopicId the id of the mirror that a copier appends to; 0 for any other writer
  * @param ages not null if a copier sends consecutive batches that keep their ages
+ * @param resumesSequence true if the producer will send no earlier batch, so this one may be its
+ *     first whatever its sequence; has no effect on a request that is forwarded
  */
 public record AppendRequest(
     String topic,
@@ -31,7 +33,8 @@ public record AppendRequest(
     boolean correctMaxTimestamp,
     @Nullable TransactionClaim transaction,
     long mirrorTopicId,
-    @Nullable BatchAges ages) {
+    @Nullable BatchAges ages,
+    boolean resumesSequence) {
   /** An unconditional append of a batch that this node has built, outside any transaction. */
   public static AppendRequest ofBuiltBatch(String topic, int partition, ByteBuffer batch) {
     return new AppendRequest(
@@ -44,7 +47,8 @@ public record AppendRequest(
         /* correctMaxTimestamp= */ false,
         /* transaction= */ null,
         /* mirrorTopicId= */ 0,
-        /* ages= */ null);
+        /* ages= */ null,
+        /* resumesSequence= */ false);
   }
 
   /** An unconditional append of a Kafka client's batch, whose maximum timestamp may be wrong. */
@@ -54,7 +58,8 @@ public record AppendRequest(
       Supplier<ByteBuffer> batch,
       boolean anotherFollows,
       int sizeBytes,
-      @Nullable TransactionClaim transaction) {
+      @Nullable TransactionClaim transaction,
+      boolean resumesSequence) {
     return new AppendRequest(
         topic,
         partition,
@@ -65,7 +70,8 @@ public record AppendRequest(
         /* correctMaxTimestamp= */ true,
         transaction,
         /* mirrorTopicId= */ 0,
-        /* ages= */ null);
+        /* ages= */ null,
+        resumesSequence);
   }
 
   /** Returns a copy that builds its batch only once, however often it is read. */
@@ -95,7 +101,8 @@ public record AppendRequest(
         correctMaxTimestamp,
         transaction,
         mirrorTopicId,
-        ages);
+        ages,
+        resumesSequence);
   }
 
   public boolean isMirrored() {

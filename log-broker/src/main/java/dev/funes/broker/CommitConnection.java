@@ -5,7 +5,8 @@ package dev.funes.broker;
  *
  * @param openedNanos the {@link System#nanoTime} at which this node accepted the connection
  * @param answered true if the node had sent a response on it before the commit arrived
- * @param inUseNanos a time after which the client is known to have sent the commit; otherwise {@code openedNanos}
+ * @param inUseNanos a time after which the client is known to have sent the commit; otherwise
+ *     {@code openedNanos}
  */
 public record CommitConnection(long openedNanos, boolean answered, long inUseNanos) {
   /** The field of a RETRY error if the commit can succeed only on a new connection. */

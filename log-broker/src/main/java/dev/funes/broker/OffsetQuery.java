@@ -47,8 +47,7 @@ public record OffsetQuery(String topic, int partition, Position position, Isolat
     }
   }
 
-  /**
-   * A position that is never forwarded, because the gRPC API has no such query. */
+  /** A position that is never forwarded, because the gRPC API has no such query. */
   public sealed interface LocalOnly extends Position {}
 
   /** The first record with the largest timestamp, or else the end offset. */

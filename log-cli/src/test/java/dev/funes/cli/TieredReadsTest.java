@@ -1,6 +1,5 @@
 package dev.funes.cli;
 
-import org.apache.kafka.clients.admin.OffsetSpec;
 import static dev.funes.cli.TieredTopic.PATIENCE;
 import static dev.funes.cli.TieredTopic.numbers;
 import static java.util.stream.Collectors.partitioningBy;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;

@@ -72,6 +72,14 @@ public record ProducerState(short epoch, List<ProducerBatch> batches, long lastT
         epoch, List.of(new ProducerBatch(baseSequence, lastSequence, baseOffset)), timestampMillis);
   }
 
+  /**
+   * The state of a producer that continues at a sequence. Its placeholder batch has an invalid base
+   * sequence, so no batch counts as its duplicate.
+   */
+  public static ProducerState expecting(short epoch, int sequence, long timestampMillis) {
+    return first(epoch, -1, sequence - 1, -1, timestampMillis);
+  }
+
   /** Validates a batch of this producer. */
   public Check check(short epoch, int baseSequence, int lastSequence) {
     if (epoch < this.epoch) {

@@ -18,7 +18,9 @@ public final class Recompression {
    * @throws InvalidBatchException if the records cannot be decompressed
    */
   public static @Nullable ByteBuffer convert(RecordBatch batch, Compression codec, int bytesMax) {
-    try (InputStream in = CompressionCodec.decompress(batch.compression(), batch.payload(), RecordBatch.UNCOMPRESSED_BYTES_MAX)) {
+    try (InputStream in =
+        CompressionCodec.decompress(
+            batch.compression(), batch.payload(), RecordBatch.UNCOMPRESSED_BYTES_MAX)) {
       return convert(batch, in, codec, bytesMax);
     } catch (IOException e) {
       throw new InvalidBatchException("batch.records", "cannot be decompressed: " + e, e);
@@ -26,11 +28,12 @@ public final class Recompression {
   }
 
   /** Also returns null if the records exceed the limit for an uncompressed batch. */
-  static @Nullable ByteBuffer convert(RecordBatch batch, InputStream in, Compression codec, int bytesMax) throws IOException {
+  static @Nullable ByteBuffer convert(
+      RecordBatch batch, InputStream in, Compression codec, int bytesMax) throws IOException {
     GrowingBuffer converted = new GrowingBuffer(batch.sizeBytes());
     converted.resize(RecordBatch.HEADER_BYTES);
     long expanded = 0;
-try (OutputStream out = CompressionCodec.compressing(codec, converted)) {
+    try (OutputStream out = CompressionCodec.compressing(codec, converted)) {
       byte[] step = new byte[STEP_BYTES];
       for (int n = in.read(step); n >= 0 && converted.size() <= bytesMax; n = in.read(step)) {
         expanded += n;

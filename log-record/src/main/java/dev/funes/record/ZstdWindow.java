@@ -7,8 +7,8 @@ import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts a zstd batch whose window exceeds the 8 MiB that readers allow. Levels 20 to 22 declare up to 128 MiB, however small the batch is.
- * RFC 8878 describes the frame header. Thread-safe.
+ * Converts a zstd batch whose window exceeds the 8 MiB that readers allow. Levels 20 to 22 declare
+ * up to 128 MiB, however small the batch is. RFC 8878 describes the frame header. Thread-safe.
  */
 public final class ZstdWindow {
   private static final int NARROW_BYTES = 1 << CompressionCodec.ZSTD_WINDOW_LOG_MAX;
@@ -33,7 +33,8 @@ public final class ZstdWindow {
   /** True if the bytes are one intact batch whose first frame needs {@link #narrow}. */
   public static boolean isWide(ByteBuffer bytes) {
     if (bytes.remaining() < WINDOW + Integer.BYTES
-        || (bytes.getShort(bytes.position() + BatchLayout.ATTRIBUTES) & BatchLayout.CODEC_MASK) != Compression.ZSTD.id()
+        || (bytes.getShort(bytes.position() + BatchLayout.ATTRIBUTES) & BatchLayout.CODEC_MASK)
+            != Compression.ZSTD.id()
         || windowBytes(bytes) <= NARROW_BYTES) {
       return false;
     }
@@ -46,14 +47,18 @@ public final class ZstdWindow {
   }
 
   /**
-   * Returns a copy of a {@linkplain #isWide wide} batch with the same records, which are not validated. Returns null if it would exceed the size, or
-   * if the records exceed the limit for an uncompressed batch.
+   * Returns a copy of a {@linkplain #isWide wide} batch with the same records, which are not
+   * validated. Returns null if it would exceed the size, or if the records exceed the limit for an
+   * uncompressed batch.
    *
    * @throws InvalidBatchException if the window exceeds 128 MiB, or the frame is corrupt
    */
   public static @Nullable ByteBuffer narrow(ByteBuffer wide, int bytesMax) {
     if (windowBytes(wide) > 1L << WIDE_LOG_MAX) {
-      throw new InvalidBatchException("batch.records", "the zstd window has %d bytes; the limit is %d".formatted(windowBytes(wide), 1L << WIDE_LOG_MAX));
+      throw new InvalidBatchException(
+          "batch.records",
+          "the zstd window has %d bytes; the limit is %d"
+              .formatted(windowBytes(wide), 1L << WIDE_LOG_MAX));
     }
     if (wide.remaining() > bytesMax) {
       return null;
@@ -72,14 +77,19 @@ public final class ZstdWindow {
     }
   }
 
-  /** Changes only the declared window, which keeps the compression ratio. Returns null unless all records fit the smaller one. */
+  /**
+   * Changes only the declared window, which keeps the compression ratio. Returns null unless all
+   * records fit the smaller one.
+   */
   private static @Nullable ByteBuffer relabel(ByteBuffer wide) {
     if ((wide.get(wide.position() + DESCRIPTOR) & SINGLE_SEGMENT_BIT) != 0) {
       return null;
     }
     ByteBuffer copy = ByteBuffer.allocate(wide.remaining()).put(wide.duplicate()).flip();
     copy.put(WINDOW, (byte) ((CompressionCodec.ZSTD_WINDOW_LOG_MAX - LOG_MIN) << MANTISSA_BITS));
-    try (InputStream in = CompressionCodec.decompress(Compression.ZSTD, RecordBatch.at(copy, 0).payload(), NARROW_BYTES)) {
+    try (InputStream in =
+        CompressionCodec.decompress(
+            Compression.ZSTD, RecordBatch.at(copy, 0).payload(), NARROW_BYTES)) {
       boolean fits = in.skip(NARROW_BYTES) < NARROW_BYTES && in.read() < 0;
       return fits ? copy.putInt(BatchLayout.CRC, RecordBatch.computeCrc(copy)) : null;
     } catch (IOException e) {
@@ -95,7 +105,9 @@ public final class ZstdWindow {
     }
     int descriptor = bytes.get(DESCRIPTOR);
     if ((descriptor & SINGLE_SEGMENT_BIT) != 0) { // The content size takes the window's place.
-      return (descriptor & LENGTHS_MASK) == FOUR_BYTE_SIZE ? Integer.toUnsignedLong(bytes.getInt(WINDOW)) : 0;
+      return (descriptor & LENGTHS_MASK) == FOUR_BYTE_SIZE
+          ? Integer.toUnsignedLong(bytes.getInt(WINDOW))
+          : 0;
     }
     int window = Byte.toUnsignedInt(bytes.get(WINDOW));
     long base = 1L << (LOG_MIN + (window >> MANTISSA_BITS));

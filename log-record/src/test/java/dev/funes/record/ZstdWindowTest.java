@@ -31,7 +31,8 @@ class ZstdWindowTest {
 
     assertThat(ZstdWindow.isWide(narrow)).isFalse();
     assertThat(narrow.remaining()).isEqualTo(wide.remaining());
-    assertThat(new BatchValidator(LIMIT, LIMIT).validate(narrow)).isInstanceOf(Validation.Valid.class);
+    assertThat(new BatchValidator(LIMIT, LIMIT).validate(narrow))
+        .isInstanceOf(Validation.Valid.class);
     assertThat(uncompressed(narrow)).isEqualTo(SMALL);
   }
 
@@ -46,7 +47,8 @@ class ZstdWindowTest {
       for (byte[] frame : List.of(streamed(content, 1, 27), singleSegment.compress(content))) {
         assertThat(frame.length).isLessThan(150_000);
         assertThat(ZstdWindow.isWide(batch(frame))).isTrue();
-        assertThat(Arrays.mismatch(uncompressed(ZstdWindow.narrow(batch(frame), LIMIT)), content)).isEqualTo(-1);
+        assertThat(Arrays.mismatch(uncompressed(ZstdWindow.narrow(batch(frame), LIMIT)), content))
+            .isEqualTo(-1);
         assertThat(ZstdWindow.narrow(batch(frame), 150_000)).isNull();
       }
     }
@@ -58,17 +60,21 @@ class ZstdWindowTest {
 
     byte[] frame = streamed(SMALL, 1, 27);
     frame[5]++;
-    assertThatThrownBy(() -> ZstdWindow.narrow(batch(frame), LIMIT)).hasMessage("batch.records: the zstd window has 150994944 bytes; the limit is 134217728");
+    assertThatThrownBy(() -> ZstdWindow.narrow(batch(frame), LIMIT))
+        .hasMessage("batch.records: the zstd window has 150994944 bytes; the limit is 134217728");
   }
 
   @Test
   void aCorruptBatchDoesNotGetANewChecksum() throws IOException {
     byte[] frame = streamed(SMALL, 1, 24);
     for (int i = 0; i < frame.length; i++) {
-      assertThat(ZstdWindow.isWide(batch(frame).put(RecordBatch.HEADER_BYTES + i, (byte) ~frame[i]))).isFalse();
+      assertThat(
+              ZstdWindow.isWide(batch(frame).put(RecordBatch.HEADER_BYTES + i, (byte) ~frame[i])))
+          .isFalse();
       ByteBuffer truncated = batch(Arrays.copyOf(frame, i));
       if (ZstdWindow.isWide(truncated)) {
-        assertThatThrownBy(() -> ZstdWindow.narrow(truncated, LIMIT)).isInstanceOf(InvalidBatchException.class);
+        assertThatThrownBy(() -> ZstdWindow.narrow(truncated, LIMIT))
+            .isInstanceOf(InvalidBatchException.class);
       }
     }
   }

@@ -147,6 +147,12 @@ public final class FeatureLevel {
   /** Adds queues that do not count nacks as failed deliveries, and delayed retries. */
   public static final int DELAYED_RETRIES = 13;
 
+  /** Adds Kafka producers whose first stored batch has a sequence above 0. */
+  public static final int RESUMED_SEQUENCES = 13;
+
+  /** Adds the catalog entries of deleted topics whose partitions may still exist. */
+  public static final int DELETED_TOPICS = 13;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = STORED_SEMANTICS;
 

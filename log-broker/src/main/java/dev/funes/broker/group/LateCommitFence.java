@@ -98,7 +98,8 @@ final class LateCommitFence {
         return reconnect("the client has committed offsets on a newer connection");
       }
       long leadingSince = leadingSinceNanos.computeIfAbsent(id, _ -> System.nanoTime());
-      boolean mayBeReplaced = connection.inUseNanos() - leadingSince < 0 || newest.mayHaveForgotten(opened);
+      boolean mayBeReplaced =
+          connection.inUseNanos() - leadingSince < 0 || newest.mayHaveForgotten(opened);
       if (mayBeReplaced && lowers.test(data.state())) {
         return reconnect("it lowers an offset that may have been committed on a newer connection");
       }

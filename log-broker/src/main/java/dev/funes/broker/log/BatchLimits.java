@@ -1,6 +1,5 @@
 package dev.funes.broker.log;
 
-import dev.funes.record.ZstdWindow;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -18,6 +17,7 @@ import dev.funes.record.Filler;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.Recompression;
 import dev.funes.record.RecordBatch;
+import dev.funes.record.ZstdWindow;
 import java.nio.ByteBuffer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +65,17 @@ final class BatchLimits {
     try {
       narrow = ZstdWindow.narrow(wide, batchBytesMax);
     } catch (InvalidBatchException e) {
-      throw new BrokerException(BrokerErrors.of(ErrorCode.CORRUPT_BATCH, String.valueOf(e.getMessage())).withField(e.field()));
+      throw new BrokerException(
+          BrokerErrors.of(ErrorCode.CORRUPT_BATCH, String.valueOf(e.getMessage()))
+              .withField(e.field()));
     }
     if (narrow == null) {
-      String message = "the batch exceeds the limit of %d bytes with a zstd window of 8 MiB, or of %d bytes uncompressed".formatted(batchBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX);
-      throw new BrokerException(BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "batch.length", message, batchBytesMax));
+      String message =
+          "the batch exceeds the limit of %d bytes with a zstd window of 8 MiB, or of %d bytes uncompressed"
+              .formatted(batchBytesMax, RecordBatch.UNCOMPRESSED_BYTES_MAX);
+      throw new BrokerException(
+          BrokerErrors.overLimit(
+              ErrorCode.BATCH_TOO_LARGE, "batch.length", message, batchBytesMax));
     }
     return narrow;
   }

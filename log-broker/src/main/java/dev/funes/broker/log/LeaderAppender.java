@@ -161,18 +161,33 @@ final class LeaderAppender {
       ByteBuffer batch,
       CompletableFuture<?> checked,
       LongSupplier expected) {
-    int partition = request.partition();
-    PartitionId id = topic.partition(partition);
+    PartitionId id = topic.partition(request.partition());
     TransactionClaim claim = request.transaction();
     CompletableFuture<?> ready =
         claim == null ? checked : slot(id, claim, batch).thenCompose(_ -> checked);
     return ready.state() == Future.State.SUCCESS && !held.holds(id)
-        ? log.replica()
-            .append(topic, partition, batch, expected.getAsLong(), request.anotherFollows())
-        : held.hold(
-            id,
-            ready,
-            () -> log.replica().append(topic, partition, batch, expected.getAsLong(), false));
+        ? submit(request, topic, batch, expected.getAsLong(), request.anotherFollows())
+        : held.hold(id, ready, () -> submit(request, topic, batch, expected.getAsLong(), false));
+  }
+
+  private CompletableFuture<Outcome> submit(
+      AppendRequest request, Topic topic, ByteBuffer batch, long expected, boolean anotherFollows) {
+    if (request.resumesSequence()) {
+      resumeSequence(
+          topic.partition(request.partition()), RecordBatch.headerAt(batch, batch.position()));
+    }
+    return log.replica().append(topic, request.partition(), batch, expected, anotherFollows);
+  }
+
+  /** A failure shows in the outcome of the append that follows. */
+  private void resumeSequence(PartitionId id, RecordBatch first) {
+    DataGroup group = log.replica().dataGroup(log.topics().raftGroup(id));
+    if (group != null) {
+      var _ =
+          group.propose(
+              new Command.ResumeSequence(
+                  id, first.producerId(), first.producerEpoch(), first.baseSequence()));
+    }
   }
 
   private CompletableFuture<?> slot(PartitionId id, TransactionClaim claim, ByteBuffer batch) {

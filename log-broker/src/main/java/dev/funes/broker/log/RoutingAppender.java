@@ -1,6 +1,5 @@
 package dev.funes.broker.log;
 
-import dev.funes.record.ZstdWindow;
 import dev.funes.broker.AppendRequest;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.AppendResult.Failed;
@@ -19,6 +18,7 @@ import dev.funes.record.BatchValidator.Reason;
 import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
 import dev.funes.record.MirroredBatches;
+import dev.funes.record.ZstdWindow;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

@@ -91,7 +91,8 @@ final class LocalOffsets {
     if (wasClosed || group.moves().isClosed(id) || !group.id().equals(synced)) {
       return new Failed(BrokerErrors.PARTITION_MOVING);
     }
-    if (query.position() instanceof OffsetQuery.EarliestPendingUpload && (replica.tieredStorage() == null || !topic.localRetention().isOn())) {
+    if (query.position() instanceof OffsetQuery.EarliestPendingUpload
+        && (replica.tieredStorage() == null || !topic.localRetention().isOn())) {
       return new Found(-1);
     }
     if (log == null) { // Nothing was ever written.
@@ -121,7 +122,8 @@ final class LocalOffsets {
       case OffsetQuery.Stable() -> new Found(log.log().stableOffset());
       case OffsetQuery.EarliestLocal() -> new Found(log.log().localStartOffset());
       case OffsetQuery.TierEnd() -> new Found(log.log().tier().endOffset());
-      case OffsetQuery.EarliestPendingUpload() -> new Found(Math.max(log.log().tier().endOffset(), log.log().logStartOffset()));
+      case OffsetQuery.EarliestPendingUpload() ->
+          new Found(Math.max(log.log().tier().endOffset(), log.log().logStartOffset()));
       case OffsetQuery.AtTime(long millis) -> RecordSearch.atTime(log, millis);
       case OffsetQuery.MaxTimestamp() -> RecordSearch.withMaxTimestamp(log);
       case OffsetQuery.AtOffset(long offset) -> RecordSearch.atOffset(log, offset);

@@ -62,8 +62,7 @@ public final class OffsetLookup {
           .thenApply(
               topic -> {
                 PartitionId partition = TopicResolver.partition(topic, query.partition());
-                boolean localOnly =
-                    forwarded || query.position() instanceof OffsetQuery.LocalOnly;
+                boolean localOnly = forwarded || query.position() instanceof OffsetQuery.LocalOnly;
                 return router.target(topics.raftGroup(partition), localOnly);
               });
     } catch (BrokerException e) {

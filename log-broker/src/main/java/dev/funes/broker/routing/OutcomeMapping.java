@@ -154,7 +154,8 @@ public final class OutcomeMapping {
           case RECORD_TOO_LARGE -> ErrorCode.RECORD_TOO_LARGE;
         };
     String prefix = invalid.field() + ": ";
-    String message = invalid.message().startsWith(prefix) ? invalid.message() : prefix + invalid.message();
+    String message =
+        invalid.message().startsWith(prefix) ? invalid.message() : prefix + invalid.message();
     return BrokerErrors.overLimit(code, invalid.field(), message, invalid.limit());
   }
 }

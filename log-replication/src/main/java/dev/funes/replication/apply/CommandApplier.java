@@ -19,6 +19,7 @@ import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.ExpireSlots;
 import dev.funes.replication.command.Command.OpenSlot;
 import dev.funes.replication.command.Command.PutPartition;
+import dev.funes.replication.command.Command.ResumeSequence;
 import dev.funes.replication.command.Command.RowsAfterAppends;
 import dev.funes.replication.command.Command.TrimBefore;
 import dev.funes.replication.command.CompactionCommand;
@@ -154,6 +155,7 @@ final class CommandApplier implements AutoCloseable {
       case PutPartition put -> put(put);
       case DropPartition(PartitionId partition) -> drop(partition);
       case TrimBefore(PartitionId partition, long startOffset) -> trim(partition, startOffset);
+      case ResumeSequence resume -> resume(resume);
       case ExpireProducers(long beforeMillis) -> expire(beforeMillis);
       case OpenSlot open -> slots.open(open, timeMillis);
       case CloseSlot close -> slots.close(close, leaderEpoch(close.partition()), timeMillis);
@@ -354,6 +356,18 @@ final class CommandApplier implements AutoCloseable {
       case ProducerState.Check.Fenced(short newest) -> new Fenced(newest);
       case ProducerState.Check.UnknownProducer() -> new UnknownProducer();
     };
+  }
+
+  private Applied resume(ResumeSequence resume) throws IOException {
+    PartitionId id = resume.partition();
+    if (writable(id) == null) {
+      return rejection(id);
+    }
+    if (changes.now().producer(id.topicId(), id.partition(), resume.producerId()) == null) {
+      var state = ProducerState.expecting(resume.epoch(), resume.sequence(), timeMillis);
+      changes.now().putProducer(id.topicId(), id.partition(), resume.producerId(), state);
+    }
+    return new Done();
   }
 
   private Applied put(PutPartition put) throws IOException {

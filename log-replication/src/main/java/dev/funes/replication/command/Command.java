@@ -34,6 +34,7 @@ public sealed interface Command
           PutPartition,
           DropPartition,
           TrimBefore,
+          ResumeSequence,
           CloseSlot,
           MoveCommand,
           TierCommand.AddRemoteSegment,
@@ -187,6 +188,13 @@ public sealed interface Command
 
   /** Moves the log start offset forward. An offset beyond the end changes nothing. */
   record TrimBefore(PartitionId partition, long startOffset) implements OfPartition {}
+
+  /**
+   * Lets a producer without state in the partition continue at a sequence. It changes no existing
+   * state. Requires feature level 13.
+   */
+  record ResumeSequence(PartitionId partition, long producerId, short epoch, int sequence)
+      implements OfPartition {}
 
   /** Deletes the state of producers whose last append was before this time. */
   record ExpireProducers(long beforeMillis) implements Command {}

@@ -15,6 +15,7 @@ import dev.funes.replication.command.Command.DropPartition;
 import dev.funes.replication.command.Command.ExpireProducers;
 import dev.funes.replication.command.Command.OfSlots;
 import dev.funes.replication.command.Command.PutPartition;
+import dev.funes.replication.command.Command.ResumeSequence;
 import dev.funes.replication.command.Command.RowsAfterAppends;
 import dev.funes.replication.command.Command.TrimBefore;
 import java.nio.ByteBuffer;
@@ -44,6 +45,7 @@ public final class CommandCodec {
   private static final byte APPEND_COPIES = 100;
   private static final byte APPEND_COPIED_PARTS = 101;
   private static final byte DIRECT_APPEND_AFTER_MOVE = 119;
+  private static final byte RESUME_SEQUENCE = 105;
   private static final int PLACE_BYTES = Long.BYTES + Integer.BYTES;
 
   private CommandCodec() {}
@@ -75,6 +77,8 @@ public final class CommandCodec {
           case GroupCommand ofGroup -> GroupCommandCodec.sizeBytes(ofGroup);
           case CompactionCommand compaction -> CompactionCommandCodec.sizeBytes(compaction);
           case TransactionCommand transaction -> TransactionCommandCodec.sizeBytes(transaction);
+          case ResumeSequence _ ->
+              WireFormat.PARTITION_BYTES + Long.BYTES + Short.BYTES + Integer.BYTES;
           case ExpireProducers _ -> Long.BYTES;
           case MoveCommand move -> MoveCommandCodec.sizeBytes(move);
           case TierCommand tier -> TierCommandCodec.sizeBytes(tier);
@@ -154,6 +158,15 @@ public final class CommandCodec {
             out.putLong(startOffset);
             yield TRIM_BEFORE;
           }
+          case ResumeSequence(
+                  PartitionId partition,
+                  long producerId,
+                  short epoch,
+                  int sequence) -> {
+            WireFormat.putPartition(out, partition);
+            out.putLong(producerId).putShort(epoch).putInt(sequence);
+            yield RESUME_SEQUENCE;
+          }
           case ExpireProducers(long beforeMillis) -> {
             out.putLong(beforeMillis);
             yield EXPIRE_PRODUCERS;
@@ -218,6 +231,12 @@ public final class CommandCodec {
           case DROP_PARTITION -> new DropPartition(WireFormat.readPartition(body));
           case TRIM_BEFORE ->
               new TrimBefore(WireFormat.readPartition(body), WireFormat.readLong(body));
+          case RESUME_SEQUENCE ->
+              new ResumeSequence(
+                  WireFormat.readPartition(body),
+                  WireFormat.readNonNegative(body),
+                  WireFormat.readShort(body),
+                  WireFormat.readInt(body));
           case EXPIRE_PRODUCERS -> new ExpireProducers(WireFormat.readLong(body));
           default -> decodeOther(type, body);
         };

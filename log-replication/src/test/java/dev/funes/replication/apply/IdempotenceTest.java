@@ -163,6 +163,16 @@ class IdempotenceTest {
   }
 
   @Test
+  void onlyAnUnknownProducerResumesAndNoEarlierBatchCountsAsWritten() throws IOException {
+    apply(new Command.ResumeSequence(PARTITION, PRODUCER, (short) 0, 3));
+    assertThat(send(0, 2, "a")).isEqualTo(new OutOfOrder(3, 2));
+    assertThat(send(0, 3, "b")).isEqualTo(new Appended(0, false));
+
+    apply(new Command.ResumeSequence(PARTITION, PRODUCER, (short) 0, 3));
+    assertThat(send(0, 3, "b")).isEqualTo(new Appended(0, true));
+  }
+
+  @Test
   void anIdleProducerExpiresByTheLeadersClock() throws IOException {
     timeMillis = 1_000;
     send(0, 0, "a");

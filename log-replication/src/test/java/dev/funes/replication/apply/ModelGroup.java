@@ -81,6 +81,7 @@ final class ModelGroup {
           Command.BatchPart _,
           Command.AppendParts _,
           Command.AppendCopies _,
+          Command.ResumeSequence _,
           AppendShared _,
           Command.RowsAfterAppends _,
           Command.AppendInTerm _ ->

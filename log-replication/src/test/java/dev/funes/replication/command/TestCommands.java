@@ -68,7 +68,7 @@ public final class TestCommands {
 
   public static Command random(Random random) {
     PartitionId id = new PartitionId(1 + random.nextInt(3), random.nextInt(3));
-    return switch (random.nextInt(10)) {
+    return switch (random.nextInt(11)) {
       case 0 -> new Command.Append(id, batch(values(random, 1 + random.nextInt(4), 50)));
       case 1 -> new Command.PutPartition(id, "topic-" + id.topicId(), SMALL);
       case 2 -> new Command.DropPartition(id);
@@ -83,6 +83,7 @@ public final class TestCommands {
               "topic-" + id.topicId(),
               new AppendPlace(random.nextInt(1_000), random.nextInt(1_000)),
               batch("a").slice(0, RecordBatch.HEADER_BYTES));
+      case 9 -> new Command.ResumeSequence(id, random.nextInt(100), (short) 2, random.nextInt(100));
       default -> new Command.ExpireProducers(random.nextLong());
     };
   }

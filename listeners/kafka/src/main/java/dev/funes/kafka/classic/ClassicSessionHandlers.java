@@ -1,11 +1,11 @@
 package dev.funes.kafka.classic;
 
-import dev.funes.kafka.group.RoundTrips;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClassicGroupApi.Identity;
 import dev.funes.broker.ClassicGroupApi.Status;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.group.CoordinatorCalls;
+import dev.funes.kafka.group.RoundTrips;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -28,8 +28,8 @@ final class ClassicSessionHandlers {
   CompletableFuture<HeartbeatResponseData> heartbeat(
       KafkaRequest request, HeartbeatRequestData data) {
     String software = request.context().connection().identity().software();
-RoundTrips.of(request).heartbeat(software, data.memberId(), data.generationId());
-Identity member = ClassicFields.identity(data.memberId(), data.groupInstanceId());
+    RoundTrips.of(request).heartbeat(software, data.memberId(), data.generationId());
+    Identity member = ClassicFields.identity(data.memberId(), data.groupInstanceId());
     return CoordinatorCalls.<Short>call(
             request,
             context ->

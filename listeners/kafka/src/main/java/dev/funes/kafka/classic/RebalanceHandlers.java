@@ -1,6 +1,5 @@
 package dev.funes.kafka.classic;
 
-import dev.funes.kafka.group.RoundTrips;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.funes.broker.BrokerError;
@@ -17,6 +16,7 @@ import dev.funes.group.OpaqueBytes;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.group.CoordinatorCalls;
 import dev.funes.kafka.group.RejectedJoinLog;
+import dev.funes.kafka.group.RoundTrips;
 import dev.funes.kafka.share.ShareAdmin;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -65,14 +65,17 @@ final class RebalanceHandlers {
                 .toList(),
             request.version() >= TWO_STEP_VERSION,
             request.version() >= SKIP_ASSIGNMENT_VERSION);
- RoundTrips trips = RoundTrips.of(request);
+    RoundTrips trips = RoundTrips.of(request);
     return CoordinatorCalls.call(
         request,
         context ->
-            groups.join(context, data.groupId(), join).thenApply(joined -> {
-trips.joined(joined.memberId(), joined.generation());
-return response(joined);
-}),
+            groups
+                .join(context, data.groupId(), join)
+                .thenApply(
+                    joined -> {
+                      trips.joined(joined.memberId(), joined.generation());
+                      return response(joined);
+                    }),
         error -> {
           explain(error);
           return new JoinGroupResponseData()
@@ -112,7 +115,7 @@ return response(joined);
 
   CompletableFuture<SyncGroupResponseData> sync(KafkaRequest request, SyncGroupRequestData data) {
     RoundTrips.of(request).sync(data.memberId(), data.generationId());
-Map<String, OpaqueBytes> assignments = new HashMap<>();
+    Map<String, OpaqueBytes> assignments = new HashMap<>();
     data.assignments()
         .forEach(each -> assignments.put(each.memberId(), OpaqueBytes.copyOf(each.assignment())));
     Sync sync =

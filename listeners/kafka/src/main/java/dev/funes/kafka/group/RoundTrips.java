@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when a client last used its connection for certain. If a request follows from the response
- * to an earlier one, it and all later requests were sent after that one arrived, however long the network held them.
- * See ADR 111. Call it only from a handler method, except for {@link #joined}.
+ * to an earlier one, it and all later requests were sent after that one arrived, however long the
+ * network held them. See ADR 111. Call it only from a handler method, except for {@link #joined}.
  */
 public final class RoundTrips implements AutoCloseable {
   /** It awaits each heartbeat's response. Other clients may send several in a row. */
@@ -24,7 +24,8 @@ public final class RoundTrips implements AutoCloseable {
   }
 
   public static RoundTrips of(KafkaRequest request) {
-    return request.state(RoundTrips.class, () -> new RoundTrips(request.commitConnection().openedNanos()));
+    return request.state(
+        RoundTrips.class, () -> new RoundTrips(request.commitConnection().openedNanos()));
   }
 
   /** Describes the connection of a commit that has just arrived. */
@@ -51,7 +52,10 @@ public final class RoundTrips implements AutoCloseable {
   }
 
   private void follows(@Nullable Arrival earlier, String memberId, int generation) {
-    if (earlier != null && earlier.memberId.equals(memberId) && earlier.generation == generation && earlier.nanos - inUseNanos > 0) {
+    if (earlier != null
+        && earlier.memberId.equals(memberId)
+        && earlier.generation == generation
+        && earlier.nanos - inUseNanos > 0) {
       inUseNanos = earlier.nanos;
     }
   }

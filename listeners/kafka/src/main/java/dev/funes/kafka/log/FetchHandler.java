@@ -158,14 +158,17 @@ final class FetchHandler {
   }
 
   /**
-   * kafka-go can deliver a marker at any offset. It sends a log start offset, which Kafka's consumer and kafka-python leave unset.
-   * kafka-python 2.0 only drops records before its position; the releases with fetch sessions skip markers.
+   * kafka-go can deliver a marker at any offset. It sends a log start offset, which Kafka's
+   * consumer and kafka-python leave unset. kafka-python 2.0 only drops records before its position;
+   * the releases with fetch sessions skip markers.
    */
   private static PollSpec.EndMarker endMarker(int version, FetchRequestData data) {
     if (version >= SKIPS_MARKERS_VERSION) {
       return PollSpec.EndMarker.IN_GAP;
     }
-    if (data.topics().stream().flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.logStartOffset() >= 0)) {
+    if (data.topics().stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .anyMatch(partition -> partition.logStartOffset() >= 0)) {
       return PollSpec.EndMarker.NONE;
     }
     return data.sessionEpoch() >= 0 ? PollSpec.EndMarker.IN_GAP : PollSpec.EndMarker.BEFORE_GAP;

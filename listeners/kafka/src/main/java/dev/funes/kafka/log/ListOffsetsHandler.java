@@ -76,16 +76,19 @@ final class ListOffsetsHandler {
     if (timestamp == ListOffsetsRequest.EARLIEST_TIMESTAMP) {
       return new OffsetQuery.Earliest();
     }
-    if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP && version >= EARLIEST_LOCAL_VERSION) {
- return new OffsetQuery.EarliestLocal();
-}
-if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP && version >= LATEST_TIERED_VERSION) {
- return new OffsetQuery.TierEnd();
-}
-if (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP && version >= PENDING_UPLOAD_VERSION) {
- return new OffsetQuery.EarliestPendingUpload();
-}
-return timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_VERSION
+    if (timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP
+        && version >= EARLIEST_LOCAL_VERSION) {
+      return new OffsetQuery.EarliestLocal();
+    }
+    if (timestamp == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP
+        && version >= LATEST_TIERED_VERSION) {
+      return new OffsetQuery.TierEnd();
+    }
+    if (timestamp == ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP
+        && version >= PENDING_UPLOAD_VERSION) {
+      return new OffsetQuery.EarliestPendingUpload();
+    }
+    return timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP_VERSION
         ? new OffsetQuery.MaxTimestamp()
         : null;
   }
@@ -101,7 +104,8 @@ return timestamp == ListOffsetsRequest.MAX_TIMESTAMP && version >= MAX_TIMESTAMP
           response.setOffset(offset).setTimestamp(timestamp.getAsLong());
         } else if (position instanceof OffsetQuery.TierEnd) {
           response.setOffset(offset - 1);
-        } else if (!(position instanceof OffsetQuery.AtTime || position instanceof OffsetQuery.MaxTimestamp)) {
+        } else if (!(position instanceof OffsetQuery.AtTime
+            || position instanceof OffsetQuery.MaxTimestamp)) {
           response.setOffset(offset);
         }
       }

@@ -32,7 +32,8 @@ public final class LogApis {
             QuotaThrottling.fetch(new FetchHandler(node.broker())::handle)),
         KafkaApi.of(
             ApiKeys.LIST_OFFSETS,
-            1, 11,
+            1,
+            11,
             ListOffsetsRequestData.class,
             new ListOffsetsHandler(log)::handle),
         KafkaApi.of(

@@ -9,6 +9,7 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.KafkaRequest;
@@ -63,6 +64,15 @@ final class ProduceHandler {
     return produce.done;
   }
 
+  private ProducePipeline openPipeline(RequestContext context) {
+    return new ProducePipeline(
+        broker.log().openAppender(context),
+        context,
+        executor,
+        nanos,
+        () -> broker.view().featureLevel() >= FeatureLevel.RESUMED_SEQUENCES);
+  }
+
   /** One request in flight. */
   private final class Produce {
     private final KafkaRequest request;
@@ -83,10 +93,7 @@ final class ProduceHandler {
       RequestContext local = request.context().withoutForwarding();
       this.request = request;
       this.context = local;
-      this.pipeline =
-          request.state(
-              ProducePipeline.class,
-              () -> new ProducePipeline(broker.log().openAppender(local), local, executor, nanos));
+      this.pipeline = request.state(ProducePipeline.class, () -> openPipeline(local));
       pipeline.use(local);
       this.acknowledged = data.acks() != 0;
       // Half of the timeout, so that the error arrives before the client gives up.

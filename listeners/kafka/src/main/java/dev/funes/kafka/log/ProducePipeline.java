@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class ProducePipeline implements AutoCloseable {
     private final CompletableFuture<AppendResult> done = new CompletableFuture<>();
     private @Nullable AppendResult result; // Null while in flight.
     private int retries;
+    private boolean resumesSequence;
 
     Attempt(ProducedBatch batch, long retryUntilNanos) {
       this.batch = batch;
@@ -62,13 +64,20 @@ final class ProducePipeline implements AutoCloseable {
   private volatile RequestContext context;
   private volatile boolean closed;
 
+  /**
+   * @param canResume true if the feature level lets a producer start above sequence 0
+   */
   ProducePipeline(
-      Appender appender, RequestContext context, Executor executor, LongSupplier nanos) {
+      Appender appender,
+      RequestContext context,
+      Executor executor,
+      LongSupplier nanos,
+      BooleanSupplier canResume) {
     this.appender = appender;
     this.context = context;
     this.executor = executor;
     this.nanos = nanos;
-    this.gaps = new SequenceGaps(nanos);
+    this.gaps = new SequenceGaps(nanos, canResume);
   }
 
   /**
@@ -104,6 +113,8 @@ final class ProducePipeline implements AutoCloseable {
       Lane lane = lanes.computeIfAbsent(attempt.batch.partition(), _ -> new Lane());
       drained = lane.drained;
       if (drained == null) {
+        // A batch in flight may be an earlier one of the same producer.
+        attempt.resumesSequence = lane.attempts.isEmpty() && gaps.resumesSequence(attempt.batch);
         lane.attempts.add(attempt);
       }
     }
@@ -130,7 +141,8 @@ final class ProducePipeline implements AutoCloseable {
             batch::single,
             anotherFollows,
             batch.bytes().remaining(),
-            batch.transaction());
+            batch.transaction(),
+            attempt.resumesSequence);
     var _ =
         appender.append(context, request, queued).thenAccept(result -> onResult(attempt, result));
   }

@@ -2,10 +2,12 @@ package dev.funes.kafka.log;
 
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.record.RecordBatch;
 import java.util.LinkedHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 
@@ -13,6 +15,10 @@ import org.apache.kafka.common.TopicPartition;
  * Remembers the batches of one connection that failed with a retriable error. The batches behind
  * one are out of sequence, and get the same error instead of a sequence error, on which librdkafka
  * starts a new epoch and may write duplicates, and kafkajs gives up.
+ *
+ * <p>A batch above sequence 0 from an unknown producer gets a retriable error too. A producer
+ * retries its oldest batch first, so if it repeats this one, no earlier batch remains that it could
+ * overtake.
  *
  * <p>Not thread-safe. It must see the results of a partition in the order of the requests.
  */
@@ -22,6 +28,10 @@ final class SequenceGaps {
 
   private static final int GAPS_MAX = 10_000;
 
+  private static final BrokerError REPEAT_FIRST =
+      BrokerErrors.retry(
+          "the partition does not know the producer, which must repeat its oldest batch", 0);
+
   private record Source(TopicPartition partition, long producerId, short epoch) {}
 
   /** The producer has yet to resend the sequences from first to last. */
@@ -29,14 +39,26 @@ final class SequenceGaps {
 
   private final LinkedHashMap<Source, Gap> gaps = new LinkedHashMap<>();
   private final LongSupplier nanos;
+  private final BooleanSupplier canResume;
 
-  SequenceGaps(LongSupplier nanos) {
+  SequenceGaps(LongSupplier nanos, BooleanSupplier canResume) {
+    this.canResume = canResume;
     this.nanos = nanos;
   }
 
   static boolean isSequenceError(BrokerError error) {
     return error.code() == ErrorCode.OUT_OF_ORDER_SEQUENCE
         || error.code() == ErrorCode.UNKNOWN_PRODUCER;
+  }
+
+  /** True if an unknown producer repeats its oldest batch, as it was asked to. */
+  boolean resumesSequence(ProducedBatch batch) {
+    RecordBatch header = gaps.isEmpty() ? null : batch.idempotentHeader();
+    if (header == null) {
+      return false;
+    }
+    Gap gap = gaps.get(new Source(batch.partition(), header.producerId(), header.producerEpoch()));
+    return gap != null && gap.error.equals(REPEAT_FIRST) && gap.first == header.baseSequence();
   }
 
   /** Returns the result to report. */
@@ -71,6 +93,9 @@ final class SequenceGaps {
     } else if (gap != null && behindGap && isSequenceError(error)) {
       put(source, new Gap(gap.first, last, gap.error, gap.failedNanos));
       return new AppendResult.Failed(gap.error);
+    } else if (error.code() == ErrorCode.UNKNOWN_PRODUCER && canResume.getAsBoolean()) {
+      put(source, new Gap(first, last, REPEAT_FIRST, nanos.getAsLong()));
+      return new AppendResult.Failed(REPEAT_FIRST);
     }
     return result;
   }

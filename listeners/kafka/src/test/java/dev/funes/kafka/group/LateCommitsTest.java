@@ -1,12 +1,5 @@
 package dev.funes.kafka.group;
 
-import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
-import org.apache.kafka.common.message.HeartbeatResponseData;
-import org.apache.kafka.common.message.HeartbeatRequestData;
-import org.apache.kafka.common.message.SyncGroupResponseData;
-import org.apache.kafka.common.message.SyncGroupRequestData;
-import org.apache.kafka.common.message.JoinGroupResponseData;
-import org.apache.kafka.common.message.JoinGroupRequestData;
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,10 +24,17 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
+import org.apache.kafka.common.message.HeartbeatRequestData;
+import org.apache.kafka.common.message.HeartbeatResponseData;
+import org.apache.kafka.common.message.JoinGroupRequestData;
+import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProtocol;
+import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
 import org.apache.kafka.common.message.OffsetCommitResponseData;
+import org.apache.kafka.common.message.SyncGroupRequestData;
+import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -206,10 +206,19 @@ class LateCommitsTest {
 
   /** Sarama sends a manual commit only once, and keeps one connection to each node. */
   @ParameterizedTest
-  @CsvSource({"rejoin, other, 3", "heartbeats, sarama, 3", "heartbeat, sarama, 9", "heartbeats, other, 9"})
-  void aLowerCommitOnAnOldConnectionNeedsARoundTripWithThisCoordinator(String requests, String software, long expected) throws Exception {
+  @CsvSource({
+    "rejoin, other, 3",
+    "heartbeats, sarama, 3",
+    "heartbeat, sarama, 9",
+    "heartbeats, other, 9"
+  })
+  void aLowerCommitOnAnOldConnectionNeedsARoundTripWithThisCoordinator(
+      String requests, String software, long expected) throws Exception {
     try (var socket = socket()) {
-      var hello = new ApiVersionsRequestData().setClientSoftwareName(software).setClientSoftwareVersion("1");
+      var hello =
+          new ApiVersionsRequestData()
+              .setClientSoftwareName(software)
+              .setClientSoftwareVersion("1");
       socket.call(hello, 3, new ApiVersionsResponseData());
       JoinGroupResponseData member = join(socket, "");
       sync(socket, member);
@@ -242,18 +251,35 @@ class LateCommitsTest {
   }
 
   private JoinGroupResponseData join(KafkaSocket socket, String memberId) {
-    var join = new JoinGroupRequestData().setGroupId(group).setMemberId(memberId).setProtocolType("test").setSessionTimeoutMs(120_000).setRebalanceTimeoutMs(120_000);
+    var join =
+        new JoinGroupRequestData()
+            .setGroupId(group)
+            .setMemberId(memberId)
+            .setProtocolType("test")
+            .setSessionTimeoutMs(120_000)
+            .setRebalanceTimeoutMs(120_000);
     join.protocols().add(new JoinGroupRequestProtocol().setName("any"));
-    return eventually().until(() -> socket.call(join, 2, new JoinGroupResponseData()), joined -> joined.errorCode() == 0);
+    return eventually()
+        .until(
+            () -> socket.call(join, 2, new JoinGroupResponseData()),
+            joined -> joined.errorCode() == 0);
   }
 
   private void sync(KafkaSocket socket, JoinGroupResponseData member) {
-    var sync = new SyncGroupRequestData().setGroupId(group).setMemberId(member.memberId()).setGenerationId(member.generationId());
+    var sync =
+        new SyncGroupRequestData()
+            .setGroupId(group)
+            .setMemberId(member.memberId())
+            .setGenerationId(member.generationId());
     assertThat(socket.call(sync, 1, new SyncGroupResponseData()).errorCode()).isZero();
   }
 
   private void heartbeat(KafkaSocket socket, JoinGroupResponseData member) {
-    var heartbeat = new HeartbeatRequestData().setGroupId(group).setMemberId(member.memberId()).setGenerationId(member.generationId());
+    var heartbeat =
+        new HeartbeatRequestData()
+            .setGroupId(group)
+            .setMemberId(member.memberId())
+            .setGenerationId(member.generationId());
     socket.call(heartbeat, 1, new HeartbeatResponseData());
   }
 
@@ -347,7 +373,8 @@ class LateCommitsTest {
   }
 
   private OffsetCommitRequestData request(KafkaConsumer<?, ?> member, long offset) {
-    return request(member.groupMetadata().memberId(), member.groupMetadata().generationId(), offset);
+    return request(
+        member.groupMetadata().memberId(), member.groupMetadata().generationId(), offset);
   }
 
   private OffsetCommitRequestData request(String memberId, int generation, long offset) {
@@ -357,7 +384,8 @@ class LateCommitsTest {
             .setPartitions(List.of(new OffsetCommitRequestPartition().setCommittedOffset(offset)));
     return new OffsetCommitRequestData()
         .setGroupId(group)
-        .setMemberId(memberId).setGenerationIdOrMemberEpoch(generation)
+        .setMemberId(memberId)
+        .setGenerationIdOrMemberEpoch(generation)
         .setTopics(List.of(offsets));
   }
 

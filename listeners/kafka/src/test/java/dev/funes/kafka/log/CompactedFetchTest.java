@@ -1,6 +1,5 @@
 package dev.funes.kafka.log;
 
-import org.apache.kafka.common.message.FetchRequestData;
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static dev.funes.kafka.log.Messages.fetchRequest;
 import static dev.funes.kafka.log.Messages.fetched;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.junit.jupiter.api.AfterEach;
@@ -86,7 +86,8 @@ class CompactedFetchTest {
     assertThat(batches(0, KAFKA_GO_VERSION, 1 << 20)).containsExactly("0: 1 records");
     assertThat(batches(1, 11, 1 << 20)).containsExactly("1: marker");
     // kafka-python 2.3, with and without a fetch session.
-    assertThat(batches(fetchRequest(topic, 1 << 20, 1).setSessionEpoch(0), 10)).containsExactly("1: marker");
+    assertThat(batches(fetchRequest(topic, 1 << 20, 1).setSessionEpoch(0), 10))
+        .containsExactly("1: marker");
     for (int version = 4; version <= 10; version++) {
       assertThat(batches(fetchRequest(topic, 1 << 20, 1), version)).containsExactly("0: marker");
     }

@@ -1,8 +1,5 @@
 package dev.funes.kafka.log;
 
-import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP;
-import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIERED_TIMESTAMP;
-import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP;
 import static dev.funes.kafka.log.LogFixture.eventually;
 import static dev.funes.kafka.log.Messages.FETCH_VERSION;
 import static dev.funes.kafka.log.Messages.LIST_OFFSETS_VERSION;
@@ -14,7 +11,10 @@ import static dev.funes.kafka.log.Messages.listOffset;
 import static dev.funes.kafka.log.Messages.produce;
 import static dev.funes.kafka.log.Messages.record;
 import static dev.funes.kafka.log.Messages.valuesOf;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_PENDING_UPLOAD_TIMESTAMP;
 import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_TIMESTAMP;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIERED_TIMESTAMP;
 import static org.apache.kafka.common.requests.ListOffsetsRequest.LATEST_TIMESTAMP;
 import static org.apache.kafka.common.requests.ListOffsetsRequest.MAX_TIMESTAMP;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -44,8 +44,10 @@ class ProducePipelineTest {
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
   private long nanos;
   private int queued;
+  private boolean canResume;
   private final ProducePipeline pipeline =
-      new ProducePipeline(new RecordingAppender(), context(), tasks::add, () -> nanos);
+      new ProducePipeline(
+          new RecordingAppender(), context(), tasks::add, () -> nanos, () -> canResume);
 
   @Test
   void retriesABusyBatchAndThoseBehindItInOrderWhileNewOnesWait() throws InterruptedException {
@@ -85,6 +87,29 @@ class ProducePipelineTest {
       assertThat(first).isCompletedWithValue(BUSY);
       assertThat(second).isCompletedWithValue(later);
     }
+  }
+
+  @Test
+  void anUnknownProducerCannotResumeBelowTheFeatureLevel() {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      var result = append(sequence(3));
+      complete(attempt, failed(ErrorCode.UNKNOWN_PRODUCER));
+
+      assertThat(result).isCompletedWithValue(failed(ErrorCode.UNKNOWN_PRODUCER));
+    }
+    assertThat(calls).noneMatch(call -> call.request.resumesSequence());
+  }
+
+  @Test
+  void aRepeatedBatchDoesNotResumeWhileAnEarlierOneIsInFlight() {
+    canResume = true;
+    var _ = append(sequence(1));
+    complete(0, failed(ErrorCode.UNKNOWN_PRODUCER));
+
+    var _ = append(sequence(0));
+    var _ = append(sequence(1));
+
+    assertThat(calls).hasSize(3).noneMatch(call -> call.request.resumesSequence());
   }
 
   @Test

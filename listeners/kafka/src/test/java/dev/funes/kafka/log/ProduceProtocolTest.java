@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
@@ -184,9 +185,8 @@ class ProduceProtocolTest {
     long id = initProducerId(new InitProducerIdRequestData().setTransactionalId(null)).producerId();
 
     if (TestBroker.isFunes()) { // Kafka accepts any first sequence.
-      PartitionProduceResponse unknown = produce(socket, topic, idempotent(id, 0, 3));
-      assertThat(error(unknown)).isEqualTo(Errors.UNKNOWN_PRODUCER_ID);
-      assertThat(unknown.logStartOffset()).isZero();
+      assertThat(error(produce(socket, topic, idempotent(id, 0, 1))))
+          .isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
     }
     assertThat(produce(socket, topic, idempotent(id, 0, 0)).baseOffset()).isZero();
     assertThat(produce(socket, topic, idempotent(id, 0, 1)).baseOffset()).isEqualTo(1);
@@ -199,6 +199,68 @@ class ProduceProtocolTest {
     assertThat(error(produce(socket, topic, idempotent(id, 0, 2))))
         .isEqualTo(Errors.INVALID_PRODUCER_EPOCH);
     assertThat(valuesOf(fetch(socket, topic, 0))).containsExactly("s0", "s1", "s0");
+  }
+
+  /** aiokafka and Sarama never start a new epoch for this. */
+  @Test
+  void aProducerContinuesAfterARejectedFirstBatchAndInARecreatedTopic() {
+    long id = initProducerId(new InitProducerIdRequestData().setTransactionalId(null)).producerId();
+    String small = BROKER.topic(1, Map.of("max.message.bytes", "2000")).name();
+    produce(socket, small, batch("old"));
+    var large =
+        MemoryRecords.withIdempotentRecords(
+            Compression.NONE, id, (short) 0, 0, record(1, "x".repeat(5_000)));
+    assertThat(error(produce(socket, small, large))).isEqualTo(Errors.MESSAGE_TOO_LARGE);
+
+    assertThat(produceWithOneRetry(small, idempotent(id, 0, 1))).isEqualTo(1);
+    assertThat(produce(socket, small, idempotent(id, 0, 2)).baseOffset()).isEqualTo(2);
+    assertThat(produce(socket, small, idempotent(id, 0, 1)).baseOffset())
+        .as("a duplicate")
+        .isEqualTo(1);
+    assertThat(error(produce(socket, small, idempotent(id, 0, 0))))
+        .isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+
+    BROKER.deleteTopic(small);
+    BROKER.topic(small, 1, Map.of());
+    produce(socket, small, batch("new"));
+    assertThat(produceWithOneRetry(small, idempotent(id, 0, 3))).isEqualTo(1);
+  }
+
+  private long produceWithOneRetry(String name, MemoryRecords batch) {
+    var first = produce(socket, name, batch);
+    return (error(first) == Errors.NOT_ENOUGH_REPLICAS ? produce(socket, name, batch) : first)
+        .baseOffset();
+  }
+
+  @Test
+  void onlyTheOldestBatchThatAConnectionRepeatsStartsASequence() throws IOException {
+    TestBroker.onlyFunes("Kafka lets a later batch overtake the first");
+    try (var other = fixture.socket(1)) {
+      assertThat(error(produce(other, topic, idempotent(7, 0, 5))))
+          .isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+    }
+    for (int sequence : new int[] {5, 6, 6, 4, 5}) {
+      assertThat(error(produce(socket, topic, idempotent(7, 0, sequence))))
+          .isEqualTo(Errors.NOT_ENOUGH_REPLICAS);
+    }
+
+    for (int sequence = 4; sequence <= 6; sequence++) {
+      socket.send(produceRequest(topic, idempotent(7, 0, sequence)), PRODUCE_VERSION);
+    }
+    for (long offset = 0; offset < 3; offset++) {
+      assertThat(produced(socket, PRODUCE_VERSION).getFirst().baseOffset()).isEqualTo(offset);
+    }
+    assertThat(valuesOf(fetch(socket, topic, 0))).containsExactly("s4", "s5", "s6");
+  }
+
+  @Test
+  void storesABatchOfAZstdLevelWithALargeWindow() throws Exception {
+    try (var producer =
+        BROKER.producer(Map.of("compression.type", "zstd", "compression.zstd.level", 20))) {
+      producer.send(new ProducerRecord<>(topic, 0, "k", "value")).get();
+    }
+
+    assertThat(valuesOf(fetch(socket, topic, 0))).containsExactly("value");
   }
 
   @Test

@@ -80,7 +80,8 @@ public final class OffsetMessages {
       // An older node ignores shift_from. Its logs have no gaps, so its result is the same.
       case OffsetQuery.Shift shift ->
           message.setOffset(shift.withoutGaps()).setShiftFrom(shift.offset());
-      case OffsetQuery.LocalOnly position -> throw new IllegalArgumentException(position + " cannot be forwarded");
+      case OffsetQuery.LocalOnly position ->
+          throw new IllegalArgumentException(position + " cannot be forwarded");
     }
     return message.build();
   }

@@ -34,7 +34,8 @@ public final class ProduceMessages {
             ? null
             : new TransactionClaim(request.getTransactionalId(), /* adds= */ true),
         request.getMirrorTopicId(),
-        request.hasAges() ? request.getAges() : null);
+        request.hasAges() ? request.getAges() : null,
+        /* resumesSequence= */ false);
   }
 
   public static AppendResult decode(ProduceResponse response) {
