@@ -1,0 +1,2 @@
+/** Tests that all protocols enforce the same access, with their real clients. */
+package dev.funes.access;
