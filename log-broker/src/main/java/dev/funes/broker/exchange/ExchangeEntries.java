@@ -94,6 +94,14 @@ public final class ExchangeEntries {
     return catalog.scan(CatalogKind.BINDING, topic + "/");
   }
 
+  /** Returns the bindings that differ from this one at most in their destination. */
+  public static List<CatalogEntry> bindingsLike(Catalog catalog, String topic, Binding binding) {
+    String suffix = "/" + ResourceNames.hash(identity(binding));
+    return bindingsFrom(catalog, topic).stream()
+        .filter(entry -> entry.name().endsWith(suffix))
+        .toList();
+  }
+
   /** Returns the bindings and SNS subscriptions that name a queue as their destination. */
   public static List<CatalogEntry> bindingsToQueue(Catalog catalog, String queue) {
     String destination = "/" + Binding.DestinationType.QUEUE_VALUE + "/" + queue + "/";

@@ -5,6 +5,7 @@ import static dev.funes.gateway.ConsumerSubscription.CREDIT_MAX;
 import dev.funes.broker.PrintableText;
 import dev.funes.gateway.ConsumerSubscription;
 import dev.funes.gateway.Disposition;
+import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
@@ -23,6 +24,7 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
   private static final int OVERHEAD_BYTES = 128;
   private static final int TAG_CHARS_MAX = 200;
 
+  private final GatewayClient gateway;
   private final StompDeliveries deliveries;
   private @Nullable ConsumerSubscription subscription;
   private boolean cancelled;
@@ -31,8 +33,10 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
   /** Credit that has not led to a delivery yet. */
   private int expected;
 
-  QueueSubscriber(SessionContext context, Options options, StompDeliveries deliveries) {
+  QueueSubscriber(
+      SessionContext context, GatewayClient gateway, Options options, StompDeliveries deliveries) {
     super(context, options);
+    this.gateway = gateway;
     this.deliveries = deliveries;
   }
 
@@ -108,7 +112,7 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
   @Override
   CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
     messages.forEach(deliveries.held::remove);
-    CompletableFuture<Void> settled = context.gateway().settle(messages, disposition);
+    CompletableFuture<Void> settled = gateway.settle(messages, disposition);
     int count = messages.size();
     if (disposition == Disposition.REQUEUE) {
       // Earlier credit would let a later message overtake the requeued ones.
@@ -137,7 +141,7 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
 
   private void send(List<ReceivedMessage> received, List<Message> messages) {
     if (cancelled || !context.output().isOpen()) {
-      var _ = context.gateway().settle(received, Disposition.RETURN);
+      var _ = gateway.settle(received, Disposition.RETURN);
       return;
     }
     List<ReceivedMessage> sent = new ArrayList<>(received.size());
@@ -148,7 +152,7 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
       }
       if (options.mode() != AckMode.AUTO) {
         if (deliveries.held.room() == 0) { // Other subscriptions had credit for the same room.
-          var _ = context.gateway().settle(List.of(each), Disposition.RETURN);
+          var _ = gateway.settle(List.of(each), Disposition.RETURN);
           continue;
         }
         deliveries.held.add(each);

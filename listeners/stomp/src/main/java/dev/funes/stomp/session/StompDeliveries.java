@@ -1,5 +1,6 @@
 package dev.funes.stomp.session;
 
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.HeldMessages;
 import dev.funes.gateway.Message;
@@ -9,11 +10,13 @@ import dev.funes.stomp.frame.StompVersion;
 import dev.funes.stomp.message.HeaderMapping;
 import dev.funes.stomp.message.StompDestination;
 import io.netty.handler.codec.stomp.StompCommand;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Sends the MESSAGE frames of a connection, and applies its ACK and NACK frames. */
@@ -108,10 +111,16 @@ final class StompDeliveries {
     if (subscriber == null) {
       return FrameProgress.DONE;
     }
-    List<Long> covered = subscriber.coveredBy(delivery);
-    covered.forEach(unacked::remove);
-    context.meters().count(event, covered.size());
-    return FrameProgress.pipelined(subscriber.release(covered, disposition));
+    List<CompletableFuture<Void>> settled = new ArrayList<>(1);
+    for (StompSubscriber<?> source : subscriber.sources) {
+      List<Long> covered = source.coveredBy(delivery);
+      if (!covered.isEmpty()) {
+        covered.forEach(unacked::remove);
+        context.meters().count(event, covered.size());
+        settled.add(source.release(covered, disposition));
+      }
+    }
+    return FrameProgress.pipelined(Futures.all(settled));
   }
 
   private long number(String id) {

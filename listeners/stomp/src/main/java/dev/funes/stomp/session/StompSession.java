@@ -1,11 +1,13 @@
 package dev.funes.stomp.session;
 
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Executes the frames of a connected client. Only the event loop calls it. */
 public final class StompSession {
@@ -15,10 +17,11 @@ public final class StompSession {
   private final StompSends sends;
   private final StompTransactions transactions;
 
-  public StompSession(SessionContext context) {
+  /** The former host is null unless the name of the virtual host looks like an address. */
+  public StompSession(SessionContext context, GatewayCaller caller, @Nullable FormerHost former) {
     this.context = context;
     this.deliveries = new StompDeliveries(context);
-    this.subscriptions = new StompSubscriptions(context, deliveries);
+    this.subscriptions = new StompSubscriptions(context, deliveries, caller, former);
     this.sends = new StompSends(context, subscriptions);
     this.transactions = new StompTransactions(context, this::prepare);
   }
@@ -65,9 +68,9 @@ public final class StompSession {
   /** Discards open transactions, and requeues unacknowledged messages. Never fails. */
   public CompletableFuture<Void> close() {
     context.output().stopDeliveries();
-    subscriptions.forget();
+    CompletableFuture<Void> ended = subscriptions.close();
     transactions.clear();
     deliveries.clear();
-    return context.gateway().close();
+    return context.gateway().close().thenCompose(_ -> ended);
   }
 }

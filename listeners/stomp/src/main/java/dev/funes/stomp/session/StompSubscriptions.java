@@ -1,11 +1,10 @@
 package dev.funes.stomp.session;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.concurrent.Futures;
-import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.ConsumerOptions;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
@@ -17,10 +16,10 @@ import dev.funes.stomp.frame.StompRejections;
 import dev.funes.stomp.frame.StompVersion;
 import dev.funes.stomp.message.QueueHeaders;
 import dev.funes.stomp.message.StompDestination;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,18 +29,25 @@ final class StompSubscriptions {
   private static final int COUNT_MAX = 1_000;
   private static final int HEAP_BYTES = 1_000;
   private static final String QUEUE_NAME = "x-queue-name";
-  private static final String DURABLE_PREFIX = "stomp-subscription-";
 
   /**
    * One subscription.
    *
-   * @param durableQueue the queue that outlives it; null unless it is a durable one
+   * @param durableQueues the queues that outlive it; empty unless it is a durable one
    */
-  private record Entry(StompSubscriber<?> subscriber, @Nullable String durableQueue) {}
+  private record Entry(StompSubscriber<?> subscriber, List<DurableQueue> durableQueues) {}
+
+  private record DurableQueue(GatewayClient client, String name) {
+    CompletableFuture<Long> delete() {
+      return client.deleteQueue(name, false, false);
+    }
+  }
 
   private final SessionContext context;
   private final GatewayClient gateway;
   private final StompDeliveries deliveries;
+  private final GatewayCaller caller;
+  private final @Nullable FormerHost former;
   private final Map<String, Entry> byId = new HashMap<>();
 
   /** The addresses of temporary queues, by the id of their subscription. */
@@ -49,10 +55,16 @@ final class StompSubscriptions {
 
   private boolean closed;
 
-  StompSubscriptions(SessionContext context, StompDeliveries deliveries) {
+  StompSubscriptions(
+      SessionContext context,
+      StompDeliveries deliveries,
+      GatewayCaller caller,
+      @Nullable FormerHost former) {
     this.context = context;
     this.gateway = context.gateway();
     this.deliveries = deliveries;
+    this.caller = caller;
+    this.former = former;
   }
 
   CompletableFuture<?> subscribe(ClientFrame frame) {
@@ -81,10 +93,11 @@ final class StompSubscriptions {
     }
     replyAddresses.remove(id);
     context.meters().subscriptions.decrementAndGet();
-    CompletableFuture<Void> cancelled = entry.subscriber().cancel();
-    String queue = entry.durableQueue();
-    return deletesQueue && queue != null
-        ? cancelled.thenCompose(_ -> gateway.deleteQueue(queue, false, false))
+    CompletableFuture<Void> cancelled =
+        Futures.all(entry.subscriber().sources.stream().map(StompSubscriber::cancel).toList());
+    return deletesQueue
+        ? cancelled.thenCompose(
+            _ -> Futures.all(entry.durableQueues().stream().map(DurableQueue::delete).toList()))
         : cancelled;
   }
 
@@ -102,17 +115,18 @@ final class StompSubscriptions {
                           StompSubscriber.AckMode.AUTO,
                           StompSubscriber.Options.UNLIMITED,
                           ConsumerOptions.of(true));
-                  var subscriber = add(new QueueSubscriber(context, options, deliveries), null);
+                  var subscriber =
+                      add(new QueueSubscriber(context, gateway, options, deliveries), null);
                   return subscriber.start(gateway.subscribeToReplies(subscriber));
                 }));
   }
 
   void resume() {
-    byId.values().forEach(entry -> entry.subscriber().resume());
+    byId.values().forEach(entry -> entry.subscriber().sources.forEach(StompSubscriber::resume));
   }
 
   void tick() {
-    byId.values().forEach(entry -> entry.subscriber().tick());
+    byId.values().forEach(entry -> entry.subscriber().sources.forEach(StompSubscriber::tick));
   }
 
   long heapBytes() {
@@ -120,43 +134,67 @@ final class StompSubscriptions {
   }
 
   /** Call this before closing the gateway client, which ends the subscriptions. */
-  void forget() {
+  CompletableFuture<Void> close() {
     closed = true;
     context.meters().subscriptions.addAndGet(-byId.size());
     byId.clear();
+    return former == null ? SessionContext.DONE : former.close();
   }
 
   private CompletableFuture<?> subscribeToExchange(
       ClientFrame frame, StompSubscriber.Options options) {
-    StompDestination from = options.destination();
-    boolean durable = isDurable(frame);
-    String name = frame.headers().getOrDefault(QUEUE_NAME, durable ? durableName(options) : "");
+    String name = frame.headers().getOrDefault(QUEUE_NAME, "");
     QueueArguments arguments = QueueHeaders.arguments(frame);
-    if (from.type() == StompDestination.Type.TOPIC && name.isEmpty() && arguments.isEmpty()) {
+    if (!name.isEmpty()) {
+      return consumeNamed(frame, options, SubscriptionQueue.named(name));
+    }
+    if (isDurable(frame) && frame.header(QUEUE_NAME) == null) {
+      return new DurableSubscription(caller, options)
+          .find()
+          .thenComposeAsync(queue -> consumeNamed(frame, options, queue), context.loop())
+          .thenComposeAsync(_ -> resumeInFormerHost(options), context.loop());
+    }
+    if (options.destination().type() == StompDestination.Type.TOPIC && arguments.isEmpty()) {
       return add(new TopicSubscriber(context, options, deliveries), null).start();
     }
-    boolean exclusive = name.isEmpty() || frame.flag("exclusive", false);
-    boolean autoDelete = name.isEmpty() || frame.flag("auto-delete", !durable);
-    var queue = new QueueSpec(name, durable, exclusive, autoDelete, arguments);
-    return consume(options, durable ? name : null, () -> declareAndBind(queue, from));
+    SubscriptionQueue queue = SubscriptionQueue.temporary(caller);
+    var spec = new QueueSpec(queue.name(), false, true, true, arguments);
+    return consume(options, null, () -> queue.declareAndBind(gateway, spec, options.destination()));
   }
 
-  private CompletableFuture<String> declareAndBind(QueueSpec queue, StompDestination from) {
-    return gateway
-        .checkExchange(from.exchange())
-        .thenCompose(_ -> gateway.declareQueue(queue))
-        .thenCompose(
-            declared ->
-                gateway
-                    .bind(
-                        new BindingSpec(
-                            from.exchange(),
-                            declared.name(),
-                            false,
-                            from.key(),
-                            Map.of(),
-                            Set.of()))
-                    .thenApply(_ -> declared.name()));
+  private CompletableFuture<?> consumeNamed(
+      ClientFrame frame, StompSubscriber.Options options, SubscriptionQueue queue) {
+    boolean durable = isDurable(frame);
+    var spec =
+        new QueueSpec(
+            queue.name(),
+            durable,
+            frame.flag("exclusive", false),
+            frame.flag("auto-delete", !durable),
+            QueueHeaders.arguments(frame));
+    return consume(
+        options,
+        durable ? queue.name() : null,
+        () -> queue.declareAndBind(gateway, spec, options.destination()));
+  }
+
+  private CompletableFuture<?> resumeInFormerHost(StompSubscriber.Options options) {
+    Entry entry = byId.get(options.id());
+    String queue = former == null ? null : former.queueOf(options).orElse(null);
+    if (former == null || queue == null || entry == null) {
+      return SessionContext.DONE;
+    }
+    return former
+        .client()
+        .thenComposeAsync(
+            client -> {
+              var second = new QueueSubscriber(context, client, options, deliveries);
+              second.sources = List.of(entry.subscriber(), second);
+              entry.subscriber().sources = second.sources;
+              entry.durableQueues().add(new DurableQueue(client, queue));
+              return second.start(client.subscribe(queue, options.consumer(), second));
+            },
+            context.loop());
   }
 
   /** Uses an existing queue as it is, unless the client has asked for particular settings. */
@@ -178,7 +216,7 @@ final class StompSubscriptions {
       StompSubscriber.Options options,
       @Nullable String durableQueue,
       Supplier<CompletableFuture<String>> queue) {
-    var subscriber = add(new QueueSubscriber(context, options, deliveries), durableQueue);
+    var subscriber = add(new QueueSubscriber(context, gateway, options, deliveries), durableQueue);
     return subscriber.start(
         queue.get().thenCompose(name -> gateway.subscribe(name, options.consumer(), subscriber)));
   }
@@ -189,7 +227,11 @@ final class StompSubscriptions {
     }
     String id = subscriber.options.id();
     GatewayLimits.require("the subscriptions of a connection", byId.size() + 1L, COUNT_MAX);
-    if (byId.putIfAbsent(id, new Entry(subscriber, durableQueue)) != null) {
+    var entry = new Entry(subscriber, new ArrayList<>());
+    if (durableQueue != null) {
+      entry.durableQueues().add(new DurableQueue(gateway, durableQueue));
+    }
+    if (byId.putIfAbsent(id, entry) != null) {
       throw StompRejections.invalid(
           "the subscription " + StompRejections.quoted(id) + " already exists");
     }
@@ -206,17 +248,5 @@ final class StompSubscriptions {
 
   private static boolean isDurable(ClientFrame frame) {
     return frame.flag("durable", frame.flag("persistent", false));
-  }
-
-  /** Includes the user, because many clients number their subscriptions from 0. */
-  private String durableName(StompSubscriber.Options options) {
-    String destination = options.destination().text();
-    // The names of stored queues were derived with this slash.
-    boolean bare =
-        options.destination().type() == StompDestination.Type.EXCHANGE
-            && options.destination().key().isEmpty();
-    String identity =
-        String.join("\0", context.user(), options.id(), destination + (bare ? "/" : ""));
-    return DURABLE_PREFIX + UUID.nameUUIDFromBytes(identity.getBytes(UTF_8));
   }
 }

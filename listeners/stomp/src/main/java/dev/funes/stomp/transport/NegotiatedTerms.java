@@ -1,7 +1,5 @@
 package dev.funes.stomp.transport;
 
-import dev.funes.listener.HostAuthority;
-import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolConnection;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
@@ -14,16 +12,16 @@ import java.util.Map;
 /**
  * What the listener agrees to in response to a CONNECT frame.
  *
+ * @param host the header of that name; empty if there is none
  * @param sendMillis the interval of the listener's heartbeats; 0 for none
  * @param expectMillis the interval of the client's heartbeats; 0 for none
  */
-record NegotiatedTerms(
-    StompVersion version, String virtualHost, long sendMillis, long expectMillis) {
+record NegotiatedTerms(StompVersion version, String host, long sendMillis, long expectMillis) {
   /** In the order of preference. */
   static final List<StompVersion> VERSIONS = List.of(StompVersion.values()).reversed();
 
   /** Throws if the frame is no valid CONNECT. */
-  static NegotiatedTerms of(ClientFrame connect, KnownHosts hosts) {
+  static NegotiatedTerms of(ClientFrame connect) {
     if (connect.command() != StompCommand.CONNECT && connect.command() != StompCommand.STOMP) {
       throw StompRejections.invalid("the first frame must be CONNECT, was " + connect.command());
     }
@@ -44,8 +42,7 @@ record NegotiatedTerms(
     }
     String[] intervals = heartbeat.split(",", 2);
     String host = connect.headers().getOrDefault("host", "");
-    return new NegotiatedTerms(
-        version, virtualHost(host, hosts), interval(intervals[1]), interval(intervals[0]));
+    return new NegotiatedTerms(version, host, interval(intervals[1]), interval(intervals[0]));
   }
 
   Map<String, String> connected(String session) {
@@ -58,19 +55,6 @@ record NegotiatedTerms(
         session,
         "server",
         "Funes");
-  }
-
-  /**
-   * Most clients send the address that they connect to. Every virtual host exists, so taking that
-   * for one would silently separate them from all other clients.
-   */
-  private static String virtualHost(String host, KnownHosts hosts) {
-    boolean isAddress =
-        host.isEmpty()
-            || host.contains(".")
-            || host.contains(":")
-            || HostAuthority.parse(host).filter(hosts::contains).isPresent();
-    return isAddress ? "/" : host;
   }
 
   private static long interval(String requested) {

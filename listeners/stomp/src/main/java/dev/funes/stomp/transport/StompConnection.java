@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.RequestContext;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.listener.AcceptedClient;
@@ -15,6 +16,7 @@ import dev.funes.security.Principal;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.FrameReader;
 import dev.funes.stomp.frame.FrameWriter;
+import dev.funes.stomp.session.FormerHost;
 import dev.funes.stomp.session.FrameProgress;
 import dev.funes.stomp.session.SessionContext;
 import dev.funes.stomp.session.StompSession;
@@ -133,7 +135,7 @@ final class StompConnection extends ProtocolConnection {
 
   private FrameProgress start(ClientFrame frame) {
     if (session == null) {
-      return FrameProgress.blocking(connect(frame, NegotiatedTerms.of(frame, server.hosts())));
+      return FrameProgress.blocking(connect(frame, NegotiatedTerms.of(frame)));
     }
     if (frame.command() != StompCommand.DISCONNECT) {
       return session.execute(frame);
@@ -158,12 +160,23 @@ final class StompConnection extends ProtocolConnection {
       throw new GatewayException(GatewayException.Kind.LIMIT, limit.message());
     }
     return server
-        .gateway()
-        .connect(RequestContext.ofClient(user, client.connection()), agreed.virtualHost())
-        .thenAcceptAsync(gateway -> open(gateway, user, agreed), this);
+        .hosts()
+        .select(agreed.host(), user)
+        .thenCompose(
+            host ->
+                server
+                    .gateway()
+                    .connect(RequestContext.ofClient(user, client.connection()), host)
+                    .thenAcceptAsync(gateway -> open(gateway, user, host, agreed), this));
   }
 
-  private void open(GatewayClient gateway, Principal user, NegotiatedTerms agreed) {
+  private GatewayCaller caller(Principal user, String virtualHost) {
+    return new GatewayCaller(
+        server.broker(), RequestContext.ofClient(user, client.connection()), virtualHost);
+  }
+
+  private void open(
+      GatewayClient gateway, Principal user, String virtualHost, NegotiatedTerms agreed) {
     if (ending) {
       var _ = gateway.close();
       return;
@@ -185,7 +198,11 @@ final class StompConnection extends ProtocolConnection {
                 server.meters(),
                 server.clock(),
                 server.ignoresDelay(),
-                server.holding()));
+                server.holding()),
+            caller(user, virtualHost),
+            server.hosts().mayBeAddress(virtualHost)
+                ? new FormerHost(server.gateway(), caller(user, HostSelector.DEFAULT))
+                : null);
     input.use(agreed.version());
     output.use(agreed.version());
     silence.reset();

@@ -20,7 +20,7 @@ public record StompServer(
     Broker broker,
     Gateway gateway,
     InstantSource clock,
-    KnownHosts hosts,
+    HostSelector hosts,
     StompMeters meters,
     boolean ignoresDelay,
     HoldingLimits holding) {
@@ -37,7 +37,7 @@ public record StompServer(
             node.broker(),
             node.component(Gateway.class),
             node.clock(),
-            new KnownHosts(address),
+            new HostSelector(node.broker(), new KnownHosts(address)),
             meters,
             address.hasOption(MessageTimes.IGNORE_DELAY_OPTION),
             HoldingLimits.of(address));

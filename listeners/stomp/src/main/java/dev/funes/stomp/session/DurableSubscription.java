@@ -1,0 +1,182 @@
+package dev.funes.stomp.session;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.Catalog;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.gateway.GatewayCaller;
+import dev.funes.gateway.HostAdmission;
+import dev.funes.proto.v1.Binding;
+import dev.funes.proto.v1.BindingRequest;
+import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Operation;
+import dev.funes.security.Principal;
+import dev.funes.security.Resource;
+import dev.funes.stomp.message.StompDestination;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the queue of a durable subscription. Each user has its own, because many clients number
+ * their subscriptions from 0. A user that has none takes over that of a user who has lost access to
+ * the virtual host. Thread-safe.
+ *
+ * <p>The author of the binding is the owner, and its argument is a hash of the owner, the id and
+ * the destination. A binding from before feature level {@value FeatureLevel#SESSION_HOSTS} has
+ * none, and is recognized by the name of its queue.
+ */
+final class DurableSubscription {
+  private static final String ARGUMENT = "x-stomp-subscription";
+
+  private final GatewayCaller caller;
+  private final Broker broker;
+  private final String user;
+  private final String id;
+  private final StompDestination from;
+
+  private record Owned(String owner, Binding binding) {
+    String queue() {
+      return binding.getDestination();
+    }
+  }
+
+  DurableSubscription(GatewayCaller caller, StompSubscriber.Options options) {
+    this.caller = caller;
+    this.broker = caller.broker();
+    this.user = caller.context().principal().name();
+    this.id = options.id();
+    this.from = options.destination();
+  }
+
+  CompletableFuture<SubscriptionQueue> find() {
+    if (broker.view().featureLevel() < FeatureLevel.SESSION_HOSTS) {
+      return completedFuture(SubscriptionQueue.named(queueOf(user)));
+    }
+    Optional<SubscriptionQueue> known = own(broker.catalog().current());
+    return known.isPresent()
+        ? completedFuture(known.get())
+        : broker
+            .catalog()
+            .sync()
+            .thenApply(catalog -> own(catalog).orElseGet(() -> acquire(catalog)));
+  }
+
+  /** Returns the user's queue if its binding has no arguments, and the user may read it. */
+  Optional<String> legacyQueue() {
+    return Optional.of(queueOf(user))
+        .filter(queue -> isBound(broker.catalog().current(), Map.of()) && mayRead(queue));
+  }
+
+  private Optional<SubscriptionQueue> own(Catalog catalog) {
+    if (isBound(catalog, Map.of())) {
+      return Optional.of(SubscriptionQueue.named(queueOf(user)));
+    }
+    Optional<String> queue =
+        isBound(catalog, arguments(user))
+            ? Optional.of(queueOf(user))
+            : ExchangeEntries.bindingsLike(catalog, exchangeTopic(), binding(arguments(user)))
+                .stream()
+                .map(ExchangeEntries::binding)
+                // Any AMQP client can give a binding these arguments.
+                .filter(stored -> owner(stored).equals(Optional.of(user)))
+                .map(stored -> stored.getBinding().getDestination())
+                .findFirst();
+    return queue.map(name -> new SubscriptionQueue(name, arguments(user), null));
+  }
+
+  private SubscriptionQueue acquire(Catalog catalog) {
+    List<Owned> others = broker.nodeSecurity().isEmpty() ? List.of() : ofAllUsers(catalog);
+    Set<String> inUse =
+        others.stream()
+            .filter(each -> canReturn(each.owner()))
+            .map(Owned::queue)
+            .collect(Collectors.toSet());
+    for (Owned each : others) {
+      if (!inUse.contains(each.queue()) && mayRead(each.queue())) {
+        return new SubscriptionQueue(
+            each.queue(), arguments(user), each.binding().getArgumentsMap());
+      }
+    }
+    String name = queueOf(user);
+    while (inUse.contains(name)) { // Another user has taken over this user's earlier queue.
+      name = queueOf(name);
+    }
+    return new SubscriptionQueue(name, arguments(user), null);
+  }
+
+  private List<Owned> ofAllUsers(Catalog catalog) {
+    return ExchangeEntries.bindingsFrom(catalog, exchangeTopic()).stream()
+        .filter(entry -> entry.name().contains(SubscriptionQueue.PREFIX))
+        .map(ExchangeEntries::binding)
+        .filter(stored -> stored.getBinding().getRoutingKey().equals(from.key()))
+        .flatMap(
+            stored -> owner(stored).map(owner -> new Owned(owner, stored.getBinding())).stream())
+        .toList();
+  }
+
+  /** Empty unless the binding is that of a subscription with this id and destination. */
+  private Optional<String> owner(StoredBinding stored) {
+    Binding binding = stored.getBinding();
+    String author = stored.getAuthor().getPrincipal();
+    String owner = author.isEmpty() ? Principal.ANONYMOUS.name() : author;
+    return binding.getArgumentsMap().equals(arguments(owner))
+            || binding.getDestination().equals(queueOf(owner))
+        ? Optional.of(owner)
+        : Optional.empty();
+  }
+
+  private boolean canReturn(String owner) {
+    return owner.equals(Principal.ANONYMOUS.name())
+        ? broker.nodeSecurity().orElseThrow().tls().mode().acceptsPlaintext()
+        : HostAdmission.admits(broker, owner, caller.virtualHost());
+  }
+
+  private boolean mayRead(String queue) {
+    return caller.allows(Operation.READ, Resource.group(caller.queueResource(queue)));
+  }
+
+  private boolean isBound(Catalog catalog, Map<String, String> arguments) {
+    BindingRequest request =
+        BindingRequest.newBuilder()
+            .setExchange(from.exchange())
+            .setBinding(binding(arguments))
+            .build();
+    return catalog.get(ExchangeEntries.key(caller.virtualHost(), request)) != null;
+  }
+
+  private Binding binding(Map<String, String> arguments) {
+    return Binding.newBuilder()
+        .setDestinationType(Binding.DestinationType.QUEUE)
+        .setDestination(queueOf(user))
+        .setRoutingKey(from.key())
+        .putAllArguments(arguments)
+        .build();
+  }
+
+  private Map<String, String> arguments(String owner) {
+    return Map.of(ARGUMENT, hash(owner));
+  }
+
+  private String exchangeTopic() {
+    return caller.exchangeTopic(from.exchange());
+  }
+
+  private String queueOf(String creator) {
+    return SubscriptionQueue.PREFIX + hash(creator);
+  }
+
+  private String hash(String creator) {
+    // The names of stored queues were derived with this slash.
+    boolean bare = from.type() == StompDestination.Type.EXCHANGE && from.key().isEmpty();
+    String identity = String.join("\0", creator, id, from.text() + (bare ? "/" : ""));
+    return UUID.nameUUIDFromBytes(identity.getBytes(UTF_8)).toString();
+  }
+}
