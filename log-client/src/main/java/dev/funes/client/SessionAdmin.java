@@ -19,41 +19,51 @@ public final class SessionAdmin {
   }
 
   /**
-   * Returns the sessions that have a client id, unsorted. The stream reads them page by page, so
+   * Returns the sessions of the virtual host {@code /} that have a client id, unsorted. The stream reads them page by page, so
    * consume it before closing the client. Needs DESCRIBE on the cluster.
    */
-  public Stream<SessionInfo> list() {
+  public Stream<SessionInfo> list() { return list("/"); }
+
+/** Like {@link #list()}, for any virtual host. */
+public Stream<SessionInfo> list(String virtualHost) {
     return Stream.iterate(
-            page(""),
+            page(virtualHost, ""),
             page -> !page.isEmpty(),
-            page -> page(page.get(page.size() - 1).getClientId()))
+            page -> page(virtualHost, page.get(page.size() - 1).getClientId()))
         .flatMap(List::stream)
-        .map(SessionInfo::new);
+        .map(SessionInfo::new)
+// An older node ignores the virtual host.
+.filter(each -> each.virtualHost().equals(virtualHost));
   }
 
   /**
-   * Deletes a session with its subscriptions, and closes its connection. Needs ALTER on the
+   * Deletes a session of the virtual host {@code /} with its subscriptions, and closes its connection. Needs ALTER on the
    * cluster.
    *
    * @return false if the session did not exist
    */
-  public boolean delete(String clientId) {
+  public boolean delete(String clientId) { return delete("/", clientId); }
+
+/** Like {@link #delete(String)}, for any virtual host. */
+public boolean delete(String virtualHost, String clientId) {
+var request = DeleteSessionRequest.newBuilder();
+if (virtualHost.equals("/")) { request.setClientId(clientId); } else { request.getHostedBuilder().setVirtualHost(virtualHost).setClientId(clientId); }
     var result =
         calls.executeOnce(
             SessionServiceGrpc.getDeleteSessionMethod(),
-            DeleteSessionRequest.newBuilder().setClientId(clientId).build());
+            request.build());
     if (result.value() == null) {
       throw explained(result.exception());
     }
     return result.value().getDeleted();
   }
 
-  private List<SessionSummary> page(String after) {
+  private List<SessionSummary> page(String virtualHost, String after) {
     try {
       return calls
           .callSlow(
               SessionServiceGrpc.getListSessionsMethod(),
-              ListSessionsRequest.newBuilder().setAfterClientId(after).build())
+              ListSessionsRequest.newBuilder().setVirtualHost(virtualHost).setAfterClientId(after).build())
           .getSessionsList();
     } catch (FunesException e) {
       throw explained(e);

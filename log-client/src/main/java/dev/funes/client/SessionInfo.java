@@ -18,7 +18,10 @@ public final class SessionInfo {
     return summary.getClientId();
   }
 
-  /** The user that owns the session. */
+  /** The virtual host, within which the client id is unique. */
+public String virtualHost() { return summary.getVirtualHost().isEmpty() ? "/" : summary.getVirtualHost(); }
+
+/** The user that owns the session. */
   public String user() {
     return summary.getUser();
   }

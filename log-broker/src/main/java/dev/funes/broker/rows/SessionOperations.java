@@ -34,13 +34,10 @@ public final class SessionOperations implements SessionApi {
   /** Every row counts more than 64 bytes, so a page has fewer than 1,000. */
   private static final int PAGE_BYTES_MAX = 64_000;
 
-  private static final int CLIENT_ID_BYTES_MAX = 255;
+  private static final int NAME_BYTES_MAX = 255;
   private static final int DELETE_ATTEMPTS_MAX = 20;
 
-  /** The names of sessions without a client id start with a zero byte. */
-  private static final ByteString FIRST = SessionKeys.key(SessionKeys.HEAD, "\1");
-
-  private static final ByteString END = SessionKeys.key((char) (SessionKeys.HEAD + 1), "");
+  
 
   private final RowApi rows;
   private final HolderApi holders;
@@ -61,21 +58,22 @@ public final class SessionOperations implements SessionApi {
     return authorizer
         .require(context, Operation.DESCRIBE, Resource.CLUSTER)
         .thenCompose(
-            _ ->
-                after.isEmpty()
-                    ? page(0, FIRST)
-                    : page(
-                        rows.shardOf(after),
-                        SessionKeys.key(
-                            SessionKeys.HEAD, checked("after_client_id", after) + "\0")));
+            _ -> {
+String host = host(request.getVirtualHost());
+if (after.isEmpty()) { return page(host, 0, heads(host)); }
+String last = SessionKeys.name(host, checked("after_client_id", after));
+return page(host, rows.shardOf(last), heads(host).setFrom(SessionKeys.key(SessionKeys.HEAD, last + "\0")));
+});
   }
 
   @Override
   public CompletableFuture<DeleteSessionResponse> delete(
       RequestContext context, DeleteSessionRequest request) {
+String clientId = request.hasHosted() ? request.getHosted().getClientId() : request.getClientId();
+String host = request.getHosted().getVirtualHost();
     return authorizer
         .require(context, Operation.ALTER, Resource.CLUSTER)
-        .thenApply(_ -> checked("client_id", request.getClientId()))
+        .thenApply(_ -> SessionKeys.name(host(host), checked("client_id", clientId)))
         .thenCompose(
             name ->
                 delete(name, DELETE_ATTEMPTS_MAX)
@@ -84,13 +82,21 @@ public final class SessionOperations implements SessionApi {
                             audit.adminCall(
                                 context,
                                 "DeleteSession",
-                                Resource.CLUSTER,
-                                name,
+                                Resource.CLUSTER, host.isEmpty() ? clientId : clientId + " in vhost " + host,
                                 failure == null ? "ok" : BrokerErrors.from(failure).code().name())))
         .thenApply(deleted -> DeleteSessionResponse.newBuilder().setDeleted(deleted).build());
   }
 
-  /** Deletes first, so that a client that reconnects at once gets a new session. */
+  @Override
+public CompletableFuture<Boolean> deletePage(String virtualHost) {
+ return page(virtualHost, 0, heads(virtualHost)).thenCompose(page ->
+   CompletableFuture.allOf(page.getSessionsList().stream()
+     .map(each -> SessionKeys.name(virtualHost, each.getClientId()))
+     .map(name -> delete(name, DELETE_ATTEMPTS_MAX)).toArray(CompletableFuture<?>[]::new))
+   .thenApply(_ -> page.getSessionsCount() > 0));
+}
+
+/** Deletes first, so that a client that reconnects at once gets a new session. */
   private CompletableFuture<Boolean> delete(String name, int attempts) {
     int shard = rows.shardOf(name);
     var get = AccessRowsRequest.Get.newBuilder().addKeys(SessionKeys.key(SessionKeys.HEAD, name));
@@ -124,28 +130,42 @@ public final class SessionOperations implements SessionApi {
         : completedFuture(true);
   }
 
-  private CompletableFuture<ListSessionsResponse> page(int shard, ByteString from) {
-    var scan =
-        AccessRowsRequest.Scan.newBuilder().setFrom(from).setTo(END).setBytesMax(PAGE_BYTES_MAX);
+  private CompletableFuture<ListSessionsResponse> page(String host, int shard, AccessRowsRequest.Scan.Builder scan) {
     return rows.access(request(shard).setScan(scan).build())
         .thenCompose(
             found ->
                 found.getRowsCount() == 0 && shard + 1 < rows.shardCount()
-                    ? page(shard + 1, FIRST)
+                    ? page(host, shard + 1, heads(host))
                     : completedFuture(
                         ListSessionsResponse.newBuilder()
                             .addAllSessions(
                                 found.getRowsList().stream()
-                                    .map(SessionOperations::summary)
+                                    .map(row -> summary(host, row))
                                     .toList())
                             .build()));
   }
 
-  private static SessionSummary summary(TableRow row) {
+  private static AccessRowsRequest.Scan.Builder heads(String host) {
+return SessionKeys.range(SessionKeys.HEAD, host).setBytesMax(PAGE_BYTES_MAX);
+}
+
+private static String host(String requested) {
+ String host = requested.isEmpty() ? "/" : requested;
+ if (!isName(host)) {
+  throw new BrokerException(BrokerErrors.invalid("virtual_host", "a virtual host must be text of at most " + NAME_BYTES_MAX + " bytes"));
+ }
+ return host;
+}
+
+private static boolean isName(String text) {
+ return !text.isEmpty() && text.charAt(0) >= ' ' && ByteString.copyFromUtf8(text).size() <= NAME_BYTES_MAX;
+}
+
+private static SessionSummary summary(String host, TableRow row) {
     StoredSession head = parse(row);
     var summary =
         SessionSummary.newBuilder()
-            .setClientIdBytes(row.getKey().substring(1))
+            .setVirtualHost(host).setClientId(SessionKeys.clientId(row.getKey().substring(1).toStringUtf8()))
             .setUser(head.getPrincipal())
             .setExpiryMillis(head.getExpiryMillis())
             .setHasWill(head.hasWillDelayMillis());
@@ -156,12 +176,10 @@ public final class SessionOperations implements SessionApi {
   }
 
   private static String checked(String field, String clientId) {
-    if (clientId.isEmpty()
-        || clientId.charAt(0) == 0
-        || ByteString.copyFromUtf8(clientId).size() > CLIENT_ID_BYTES_MAX) {
+    if (!isName(clientId)) {
       throw new BrokerException(
           BrokerErrors.invalid(
-              field, "a client id must be text of 1 to " + CLIENT_ID_BYTES_MAX + " bytes"));
+              field, "a client id must be text of 1 to " + NAME_BYTES_MAX + " bytes"));
     }
     return clientId;
   }

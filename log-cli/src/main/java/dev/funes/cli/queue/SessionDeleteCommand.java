@@ -45,7 +45,10 @@ final class SessionDeleteCommand implements Callable<Integer> {
       description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
 
-  @Override
+  @Option(names = "--vhost", paramLabel = "NAME", defaultValue = "/", description = "The virtual host. Default: /.")
+private String virtualHost;
+
+@Override
   public Integer call() throws IOException {
     List<String> missing = new ArrayList<>();
     try (Admin admin = connection.admin()) {
@@ -58,7 +61,7 @@ final class SessionDeleteCommand implements Callable<Integer> {
               "This deletes session '%s' with its subscriptions."
                   .formatted(Terminal.printable(id)));
         }
-        if (admin.sessions().delete(id)) {
+        if (admin.sessions().delete(virtualHost, id)) {
           QueueActions.print(
               spec, format, "deleted session " + id, json -> json.writeStringField("clientId", id));
         } else {

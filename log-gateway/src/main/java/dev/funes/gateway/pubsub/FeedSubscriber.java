@@ -261,8 +261,7 @@ public final class FeedSubscriber {
     Delivery repeated = outbox.inFlight.nextRetainedResend();
     if (repeated != null) {
       return () ->
-          node.retained
-              .get(repeated.getRetainedKey())
+          node.retained(caller.virtualHost()).get(repeated.getRetainedKey())
               .thenAccept(found -> change(() -> outbox.retainedReread(repeated, found)));
     }
     RetainedScan scan = outbox.dueScan();
@@ -294,8 +293,7 @@ public final class FeedSubscriber {
 
   private CompletableFuture<Void> read(SharedFeed current, RetainedScan scan) {
     long offset = current.retainedEnd(scan.getUntilOffset());
-    return node.retained
-        .scan(words(scan.getPattern()), scan.getFrom(), current.topicId(), offset)
+    return node.retained(caller.virtualHost()).scan(words(scan.getPattern()), scan.getFrom(), current.topicId(), offset)
         .thenAccept(found -> retainedRead(scan, found));
   }
 
@@ -331,7 +329,7 @@ public final class FeedSubscriber {
 
   private synchronized void activate(List<TopicSubscription> added, long endOffset) {
     int before = outbox.subscriptions.size();
-    boolean hasRetained = caller.virtualHost().equals(RetainedMessages.VIRTUAL_HOST);
+    boolean hasRetained = node.storesRows(caller.virtualHost());
     added.forEach(each -> outbox.subscribe(each, endOffset, hasRetained));
     node.meters.subscriptions.addAndGet(closed ? 0 : outbox.subscriptions.size() - before);
   }

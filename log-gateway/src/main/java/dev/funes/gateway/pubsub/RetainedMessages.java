@@ -24,13 +24,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the retained messages, which are the rows of one shard. One more row has the offset up to
+ * Reads the retained messages of one virtual host, which are rows. One more row has the offset up to
  * which {@link RetainedWriter} has stored them. Thread-safe.
  */
 public final class RetainedMessages {
-  public static final String VIRTUAL_HOST = "/";
+  
 
-  /** Clients cannot add retained messages beyond this size. */
+  /** Clients cannot add retained messages beyond this size, of all virtual hosts together. */
   static final long BYTES_MAX = 1L << 30;
 
   /**
@@ -38,7 +38,7 @@ public final class RetainedMessages {
    */
   static final int MESSAGE_BYTES_MAX = (2 << 20) - (64 << 10);
 
-  static final int SHARD = 0;
+  
   static final ByteString POSITION_KEY = ByteString.copyFromUtf8("p");
 
   private static final int PAGE_BYTES_MAX = 32 << 10;
@@ -52,7 +52,7 @@ public final class RetainedMessages {
    */
   record Found(List<TopicRecord> records, @Nullable ByteString next) {}
 
-  final RowTableClient rows;
+  final RetainedRows rows;
   final BooleanSupplier storesParts;
   private final RetainedParts parts;
   private final SharedCall<RetainedPosition> position = new SharedCall<>(this::readPosition);
@@ -60,10 +60,10 @@ public final class RetainedMessages {
   private volatile long knownBytes;
   private volatile long askedNanos = System.nanoTime() - SIZE_AGE_NANOS_MAX;
 
-  RetainedMessages(RowApi api, Supplier<@Nullable TopicLog> log, BooleanSupplier storesParts) {
+  RetainedMessages(RetainedRows rows, RetainedParts parts, Supplier<@Nullable TopicLog> log, BooleanSupplier storesParts) {
     this.progress = new RetainedProgress(position::call, log);
-    this.rows = new RowTableClient(api, RowTable.ROW_TABLE_RETAINED);
-    this.parts = new RetainedParts(rows);
+    this.rows = rows;
+    this.parts = parts;
     this.storesParts = storesParts;
   }
 
@@ -101,7 +101,7 @@ public final class RetainedMessages {
 
   /** Returns only the placeholder of a large message. */
   CompletableFuture<Found> getRow(String routingKey) {
-    return rows.get(SHARD, List.of(key(routingKey))).thenApply(RetainedMessages::found);
+    return rows.get(key(routingKey)).thenApply(RetainedMessages::found);
   }
 
   /**
@@ -122,8 +122,7 @@ public final class RetainedMessages {
         .thenCompose(
             _ ->
                 rows.scan(
-                    SHARD,
-                    RowTableClient.range(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX)))
+                    from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX))
         .thenCompose(page -> withParts(found(page), record -> matches(pattern, record)));
   }
 
@@ -135,7 +134,7 @@ public final class RetainedMessages {
         records.add(record);
       } else if (wanted.test(record)) {
         return parts
-            .read(record)
+            .read(rows, record)
             .thenApply(
                 large -> {
                   large.ifPresent(records::add);
@@ -156,7 +155,7 @@ public final class RetainedMessages {
   }
 
   CompletableFuture<RetainedPosition> readPosition() {
-    return rows.get(SHARD, List.of(POSITION_KEY))
+    return rows.get(POSITION_KEY)
         .thenApply(
             response -> {
               knownBytes = response.getShardBytes();

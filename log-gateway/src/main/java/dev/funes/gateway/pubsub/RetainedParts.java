@@ -1,5 +1,6 @@
 package dev.funes.gateway.pubsub;
 
+import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -34,7 +35,7 @@ final class RetainedParts {
   /** More than the largest record needs. */
   private static final int PARTS_MAX = 128;
 
-  private final RowTableClient rows;
+  
 
   /** One message is read at a time, which limits the memory for them. Guarded by this. */
   private CompletableFuture<Void> idle = completedFuture(null);
@@ -42,9 +43,7 @@ final class RetainedParts {
   /** Lets the subscribers that ask for a message together share it. */
   private volatile WeakReference<TopicRecord> last = new WeakReference<>(null);
 
-  RetainedParts(RowTableClient rows) {
-    this.rows = rows;
-  }
+  private volatile @Nullable RetainedRows lastRows;
 
   /** No other stored message is empty, because an empty one deletes its row. */
   static boolean isPlaceholder(TopicRecord stored) {
@@ -98,25 +97,24 @@ final class RetainedParts {
   }
 
   /** Returns the message of a placeholder; nothing if it has been replaced meanwhile. */
-  synchronized CompletableFuture<Optional<TopicRecord>> read(TopicRecord placeholder) {
+  synchronized CompletableFuture<Optional<TopicRecord>> read(RetainedRows rows, TopicRecord placeholder) {
     CompletableFuture<Optional<TopicRecord>> result =
         idle.thenComposeAsync(
             _ -> {
               TopicRecord known = last.get();
-              return known != null
+              return known != null && rows.equals(lastRows)
                       && known.offset() == placeholder.offset()
                       && known.timestampMillis() == placeholder.timestampMillis()
                   ? completedFuture(Optional.of(known))
-                  : read(placeholder.offset(), 0, ByteString.EMPTY);
+                  : read(rows, placeholder.offset(), 0, ByteString.EMPTY);
             });
     idle = Futures.ended(result);
     return result;
   }
 
-  private CompletableFuture<Optional<TopicRecord>> read(long offset, int part, ByteString before) {
+  private CompletableFuture<Optional<TopicRecord>> read(RetainedRows rows, long offset, int part, ByteString before) {
     return rows.scan(
-            RetainedMessages.SHARD,
-            RowTableClient.range(partKey(offset, part), key(PARTS, offset + 1), 1))
+            partKey(offset, part), key(PARTS, offset + 1), 1)
         .thenCompose(
             page -> {
               if (page.getRowsCount() == 0) {
@@ -124,12 +122,12 @@ final class RetainedParts {
               }
               ByteString bytes = before.concat(page.getRows(0).getValue());
               if (page.hasNext()) {
-                return read(offset, part + 1, bytes);
+                return read(rows, offset, part + 1, bytes);
               }
               TopicRecord record =
                   TopicRecord.of(
                       RowTableClient.parse(Record.parser(), RowTableClient.put(PARTS, bytes)));
-              last = new WeakReference<>(record);
+              last = new WeakReference<>(record); lastRows = rows;
               return completedFuture(Optional.of(record));
             });
   }

@@ -1,7 +1,7 @@
 package dev.funes.gateway.pubsub;
 
 import static dev.funes.gateway.forward.BlockingCalls.await;
-import static dev.funes.gateway.pubsub.RetainedMessages.SHARD;
+import static dev.funes.gateway.pubsub.RetainedRows.SHARD;
 
 import com.google.protobuf.ByteString;
 import dev.funes.cluster.FeatureLevel;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the topic while this node leads the shard of the retained messages, and stores them
+ * Follows the topic of a virtual host while this node leads the shard of the retained messages, and stores them
  * together with its offset. Each change expects the previous offset, so two writers cannot
  * interfere. Not thread-safe.
  */
@@ -49,7 +49,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final SharedFeeds node;
-  private final RowTableClient rows;
+  private final String virtualHost; private final RetainedMessages messages; private final RetainedRows rows;
   private RetainedPosition stored = RetainedPosition.getDefaultInstance();
 
   /** The routing keys of the messages that have parts, by offset. */
@@ -62,21 +62,21 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private long skippedSinceMillis;
   private long expiredNanos = System.nanoTime();
 
-  RetainedWriter(SharedFeeds node) {
-    this.node = node;
-    this.rows = node.retained.rows;
-  }
+  RetainedWriter(SharedFeeds node, String virtualHost) { this.node = node; this.virtualHost = virtualHost; this.messages = node.retained(virtualHost); this.rows = messages.rows; }
 
   @Override
   public void run() throws InterruptedException {
-    TopicLog log = node.log(RetainedMessages.VIRTUAL_HOST);
-    if (log == null || !leads()) {
-      return;
-    }
-    stored = await(node.retained.readPosition());
-    readIndexOfParts();
-    deleteUnusedParts(_ -> true);
-    long topicId = log.topic().topicId();
+    stored = await(messages.readPosition());
+if (node.log(virtualHost) == null) { await(node.broker.catalog().sync()); }
+TopicLog log = node.log(virtualHost);
+readIndexOfParts();
+if (log == null) {
+ deleteIf(_ -> true);
+ await(rows.change(stored.toByteString(), List.of(RowTableClient.delete(RetainedMessages.POSITION_KEY)), Long.MAX_VALUE));
+ return;
+}
+deleteUnusedParts(_ -> true);
+long topicId = log.topic().topicId();
     if (stored.getTopicId() != topicId) {
       deleteIf(_ -> true); // They were deleted with their topic.
       write(stored.toBuilder().setTopicId(topicId).setOffset(0), List.of());
@@ -103,12 +103,13 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   }
 
   private boolean leads() {
-    return node.broker.view().featureLevel() >= FeatureLevel.PROTOCOLS && rows.api().leads(SHARD);
+    return node.broker.rows().leads(SHARD);
   }
 
   /** Returns null if this node no longer leads. */
   private @Nullable FeedPage next(TopicLog log) throws InterruptedException {
-    CompletableFuture<FeedPage> read = log.read(offset, node.meters.skipped);
+    // A topic can be older than the retained messages of its virtual host.
+CompletableFuture<FeedPage> read = log.read(offset, offset == 0 ? null : node.meters.skipped);
     try {
       while (leads()) {
         if (offset > stored.getOffset()
@@ -158,7 +159,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   /** Returns false if the message does not fit. Readers see it only after its last part. */
   private boolean storeInParts(TopicRecord record, long next) throws InterruptedException {
     TableRow whole = row(record);
-    if (whole.getSerializedSize() <= ROWS_BYTES_MAX || !node.retained.storesParts.getAsBoolean()) {
+    if (rows.bytes(whole) <= ROWS_BYTES_MAX || !messages.storesParts.getAsBoolean()) {
       return false;
     }
     inParts.put(record.offset(), record.message().routingKey());
@@ -177,7 +178,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
     ByteString from = RetainedParts.INDEX;
     ByteString to = RowTableClient.endOf(from);
     while (from != null) {
-      var page = await(rows.scan(SHARD, RowTableClient.range(from, to, CHANGE_BYTES_MAX)));
+      var page = await(rows.scan(from, to, CHANGE_BYTES_MAX));
       page.getRowsList()
           .forEach(row -> inParts.put(RetainedParts.offsetOf(row), row.getValue().toStringUtf8()));
       from = page.hasNext() ? page.getNext() : null;
@@ -189,7 +190,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
     for (var entry : Map.copyOf(inParts).entrySet()) {
       long partsOffset = entry.getKey();
       if (keys.test(entry.getValue())
-          && await(node.retained.getRow(entry.getValue())).records().stream()
+          && await(messages.getRow(entry.getValue())).records().stream()
               .noneMatch(current -> current.offset() == partsOffset)) {
         write(stored.toBuilder(), RetainedParts.deletes(partsOffset));
         inParts.remove(partsOffset);
@@ -208,7 +209,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
     while (from != null) {
       var page =
           RetainedMessages.found(
-              await(rows.scan(SHARD, RowTableClient.range(from, to, CHANGE_BYTES_MAX))));
+              await(rows.scan(from, to, CHANGE_BYTES_MAX)));
       List<TableRow> deletes =
           page.records().stream()
               .filter(obsolete)
@@ -223,24 +224,24 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   }
 
   /** Returns false if the messages do not fit. */
-  private boolean write(RetainedPosition.Builder position, List<TableRow> messages)
+  private boolean write(RetainedPosition.Builder position, List<TableRow> changed)
       throws InterruptedException {
 
-    if (messages.stream().mapToLong(TableRow::getSerializedSize).sum() > ROWS_BYTES_MAX) {
+    if (changed.stream().mapToLong(rows::bytes).sum() > ROWS_BYTES_MAX) {
       return false;
     }
     // A random sequence, so that this change is never mistaken for a repetition of another
     // writer's.
     RetainedPosition next =
         position.setSequence(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE)).build();
-    List<TableRow> all = new ArrayList<>(messages);
+    List<TableRow> all = new ArrayList<>(changed);
     all.addFirst(RowTableClient.put(RetainedMessages.POSITION_KEY, next.toByteString()));
     long bytesMax =
-        messages.stream().anyMatch(TableRow::hasValue) ? SHARD_BYTES_MAX : Long.MAX_VALUE;
+        changed.stream().anyMatch(TableRow::hasValue) ? SHARD_BYTES_MAX : Long.MAX_VALUE;
     Result result =
         await(
             rows.change(
-                SHARD, stored.getSequence() == 0 ? null : stored.toByteString(), all, bytesMax));
+                stored.getSequence() == 0 ? null : stored.toByteString(), all, bytesMax));
     if (result == Result.CONFLICT) {
       throw new GatewayException(
           GatewayException.Kind.UNAVAILABLE, "another node stores the retained messages");

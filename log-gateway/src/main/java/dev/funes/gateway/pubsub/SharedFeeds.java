@@ -1,5 +1,13 @@
 package dev.funes.gateway.pubsub;
 
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogKey;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import dev.funes.cluster.CatalogEntry;
+import java.util.Collections;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.cluster.CatalogUpdate;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
@@ -34,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedFeeds implements AutoCloseable {
   final Broker broker;
   final InstantSource clock;
-  final RetainedMessages retained;
+  
   final SubscriberMeters meters;
   final AtomicLong bufferedBytes = new AtomicLong();
   final AtomicLong patternWords = new AtomicLong();
@@ -46,6 +54,10 @@ public final class SharedFeeds implements AutoCloseable {
 
   private final RequestContext own;
   private final DefinitionWriter definitions;
+private final RetainedParts parts = new RetainedParts();
+
+/** For each virtual host that has the exchange. */
+private final Map<String, RetainedMessages> retained = new ConcurrentHashMap<>();
 
   /** By topic id. Confined to the thread. */
   private final Map<Long, SharedFeed> running = new HashMap<>();
@@ -61,11 +73,7 @@ public final class SharedFeeds implements AutoCloseable {
     this.own = own;
     this.definitions = definitions;
     this.clock = clock;
-    this.retained =
-        new RetainedMessages(
-            broker.rows(),
-            () -> log(RetainedMessages.VIRTUAL_HOST),
-            () -> broker.view().featureLevel() >= FeatureLevel.MQTT_TOPICS);
+    
     this.meters = new SubscriberMeters(broker.metrics().registry(), bufferedBytes);
     Capacity.RETAINED_BYTES.register(
         broker.metrics().registry(),
@@ -73,20 +81,30 @@ public final class SharedFeeds implements AutoCloseable {
         () -> broker.rows().largestShardBytes(RowTable.ROW_TABLE_RETAINED));
     Capacity.FILTER_LEVELS.register(
         broker.metrics().registry(), SessionSubscriptions.NODE_WORDS_MAX, patternWords::get);
-    thread.setRemoveOnCancelPolicy(true);
+    broker.catalog().addListener(this::apply);
+thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     broker
         .holders()
         .onFindSubscribers(request -> CompletableFuture.supplyAsync(() -> find(request), thread));
   }
 
-  public RetainedMessages retained() {
-    return retained;
-  }
+  public RetainedMessages retained(String virtualHost) {
+RetainedMessages known = retained.get(virtualHost);
+return known != null ? known : new RetainedMessages(new RetainedRows(broker.rows(), virtualHost), parts, () -> log(virtualHost), () -> broker.view().featureLevel() >= FeatureLevel.MQTT_TOPICS);
+}
+
+/** The virtual hosts in which the exchange has been used. */
+public Set<String> virtualHosts() { return Collections.unmodifiableSet(retained.keySet()); }
+
+/** False if the feature level allows no sessions or retained messages in the virtual host. */
+public boolean storesRows(String virtualHost) {
+return virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST) || broker.view().featureLevel() >= FeatureLevel.SESSION_HOSTS;
+}
 
   /** Returns the task that stores retained messages, which the caller runs again when it ends. */
-  public ForwardingWorkers.Task retainedWriter() {
-    return new RetainedWriter(this);
+  public ForwardingWorkers.Task retainedWriter(String virtualHost) {
+    return new RetainedWriter(this, virtualHost);
   }
 
   @Override
@@ -126,7 +144,20 @@ public final class SharedFeeds implements AutoCloseable {
             thread);
   }
 
-  private static SharedFeed join(SharedFeed feed, FeedSubscriber subscriber) {
+  private void apply(CatalogUpdate update) {
+for (CatalogKey key : update.keys()) {
+ if (key.kind() == CatalogKind.EXCHANGE && ResourceNames.isSubscribed(key.name())) {
+  CatalogEntry after = update.after().get(key);
+  CatalogEntry before = update.before().get(key);
+  if (after != null) {
+   String host = ExchangeEntries.exchange(after).getVirtualHost();
+   retained.put(host, retained(host));
+  } else if (before != null) { retained.remove(ExchangeEntries.exchange(before).getVirtualHost()); }
+ }
+}
+}
+
+private static SharedFeed join(SharedFeed feed, FeedSubscriber subscriber) {
     feed.add(subscriber, List.of());
     return feed;
   }

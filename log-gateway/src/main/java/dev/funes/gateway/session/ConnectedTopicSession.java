@@ -1,5 +1,6 @@
 package dev.funes.gateway.session;
 
+import dev.funes.broker.SessionKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -82,8 +83,8 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
     this.isPersistent = !spec.name().isEmpty() && spec.expiry().isPositive();
     this.subscriber = new FeedSubscriber(node.feeds, caller, spec, self, sink, this);
     this.publisher =
-        new SessionPublisher(caller, client, node.feeds.retained(), this, isPersistent);
-    this.state = new SessionState(spec.name(), subscriber, publisher);
+        new SessionPublisher(caller, client, node.feeds.retained(caller.virtualHost()), this, isPersistent);
+    this.state = new SessionState(SessionKeys.name(caller.virtualHost(), spec.name()), subscriber, publisher);
   }
 
   static GatewayException takenOver() {

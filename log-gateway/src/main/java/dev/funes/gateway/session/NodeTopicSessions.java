@@ -1,5 +1,8 @@
 package dev.funes.gateway.session;
 
+import dev.funes.gateway.pubsub.RetainedWriters;
+import dev.funes.broker.SessionKeys;
+import dev.funes.cluster.FeatureLevel;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -83,8 +86,7 @@ public final class NodeTopicSessions implements AutoCloseable {
         counter(registry, "sessions.takeovers", "Sessions that were taken from another connection");
     var wills =
         new WillMessages(
-            node.dispatcher()
-                .open(new GatewayCaller(broker, node.own(), RetainedMessages.VIRTUAL_HOST), 0),
+            host -> node.dispatcher().open(new GatewayCaller(broker, node.own(), host), 0),
             node.routes(),
             clock,
             counter(registry, "sessions.wills", "Wills that this node has published"),
@@ -105,7 +107,7 @@ public final class NodeTopicSessions implements AutoCloseable {
     var _ = workers.repeat("sweep sessions", sweeper::sweepLedShards);
     var _ = workers.repeat("check sessions", sweeper::checkOwn);
     var _ = workers.repeat("end shared subscriptions", shares::sweep);
-    Runnable retain = workers.repeat("store retained messages", feeds.retainedWriter());
+    Runnable retain = workers.repeat("assign retained messages", new RetainedWriters(feeds, workers));
     broker
         .catalog()
         .addListener(
@@ -148,14 +150,14 @@ public final class NodeTopicSessions implements AutoCloseable {
       TopicSink sink,
       BooleanSupplier abandoned) {
     GatewayLimits.requireName("the name of a session", spec.name());
-    if (spec.name().isEmpty() && spec.will().isEmpty()) {
+    boolean needsRows = !spec.name().isEmpty() || spec.will().isPresent();
+if ((needsRows || spec.dialect() == SessionSpec.Dialect.MQTT) && !feeds.storesRows(caller.virtualHost())) {
+throw new GatewayException(GatewayException.Kind.UNSUPPORTED, "a session outside the virtual host '/' needs feature level " + FeatureLevel.SESSION_HOSTS + "; see 'funes cluster upgrade'");
+}
+if (!needsRows) {
       return completedFuture(create(caller, publisher, spec, sink));
     }
-    if (!caller.virtualHost().equals(RetainedMessages.VIRTUAL_HOST)) {
-      throw new GatewayException(
-          GatewayException.Kind.UNSUPPORTED,
-          "only the virtual host '/' has named sessions and wills");
-    }
+    
     SessionAcquisition takeover = takeover(caller, spec, abandoned);
     return spec.will()
         .map(will -> departures.wills().authorize(caller, TopicAddress.resolve(will.message())))
@@ -174,11 +176,11 @@ public final class NodeTopicSessions implements AutoCloseable {
             .setExpiryMillis(spec.name().isEmpty() ? 0 : millis(spec.expiry()));
     spec.will().ifPresent(will -> head.setWillDelayMillis(millis(will.delay())));
     // No client can choose a name with a control character.
-    String name = spec.name().isEmpty() ? "\0" + holder : spec.name();
+    String name = spec.name().isEmpty() ? "\0" + holder : SessionKeys.name(caller.virtualHost(), spec.name());
     StoredWill will =
         spec.will()
             .map(WillMessages::encode)
-            .map(stored -> stored.toBuilder().setAuthor(caller.author()).build())
+            .map(stored -> WillMessages.from(caller, stored))
             .orElse(StoredWill.getDefaultInstance());
     return new SessionAcquisition(
         departures, broker.holders(), takeovers, name, spec.clean(), head.build(), will, abandoned);

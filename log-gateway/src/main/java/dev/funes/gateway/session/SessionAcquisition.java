@@ -109,7 +109,7 @@ record SessionAcquisition(
     if (!owner.equals(head.getPrincipal()) && !owner.equals(Principal.ANONYMOUS.name())) {
       throw new GatewayException(
           GatewayException.Kind.ACCESS_DENIED,
-          "session '%s' belongs to another user".formatted(GatewayException.shown(name)));
+          "session '%s' belongs to another user".formatted(GatewayException.shown(SessionKeys.clientId(name))));
     }
     return stored.head();
   }

@@ -1,5 +1,7 @@
 package dev.funes.gateway.session;
 
+import dev.funes.broker.exchange.ResourceNames;
+import java.util.function.Function;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
@@ -27,20 +29,22 @@ import org.slf4j.LoggerFactory;
 final class WillMessages {
   private static final Logger LOG = LoggerFactory.getLogger(WillMessages.class);
 
-  private final ClientPublisher publisher;
+  /** Opens a publisher with the node's authority in a virtual host. */
+private final Function<String, ClientPublisher> publishers;
+
   private final RoutingTable routes;
   private final InstantSource clock;
   private final Counter published;
   private final Counter dropped;
 
   WillMessages(
-      ClientPublisher publisher,
+      Function<String, ClientPublisher> publishers,
       RoutingTable routes,
       InstantSource clock,
       Counter published,
       Counter dropped) {
     this.dropped = dropped;
-    this.publisher = publisher;
+    this.publishers = publishers;
     this.routes = routes;
     this.clock = clock;
     this.published = published;
@@ -55,7 +59,13 @@ final class WillMessages {
     return stored.build();
   }
 
-  /** Fails unless the client could publish the message itself. */
+  /** Returns the will with the client's author and virtual host. */
+static StoredWill from(GatewayCaller caller, StoredWill will) {
+String host = caller.virtualHost();
+return will.toBuilder().setAuthor(caller.author()).setVirtualHost(host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST) ? "" : host).build();
+}
+
+/** Fails unless the client could publish the message itself. */
   CompletableFuture<Void> authorize(GatewayCaller caller, Message message) {
     String key = message.routingKey();
     GatewayLimits.requireKey("the routing key of a will", key, message.exchange());
@@ -113,7 +123,8 @@ final class WillMessages {
                 MessageHeaders.EXPIRES_AT,
                 Long.toString(clock.millis() + will.getTimeToLiveMillis()))
             : message;
-    return Futures.call(() -> publisher.publishToEach(timed, will.getAuthor()))
+    String host = will.getVirtualHost().isEmpty() ? ResourceNames.DEFAULT_VIRTUAL_HOST : will.getVirtualHost();
+return Futures.call(() -> publishers.apply(host).publishToEach(timed, will.getAuthor()))
         .handle(
             (_, failure) -> {
               GatewayException cause = failure == null ? null : GatewayException.from(failure);

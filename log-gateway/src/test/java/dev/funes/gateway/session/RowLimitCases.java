@@ -104,7 +104,7 @@ abstract class RowLimitCases {
         eventually(
             () ->
                 feeds
-                    .retained()
+                    .retained("/")
                     .admit(message("full.c", "new", 1, true))
                     .handle(
                         (_, failure) ->
@@ -113,9 +113,9 @@ abstract class RowLimitCases {
                                     .getMessage()
                                     .contains("all retained messages"))
                     .join());
-        feeds.retained().admit(message("full.a", "replaces", 1, true)).join();
-        feeds.retained().admit(message("full.c", "", 1, true)).join();
-        feeds.retained().admit(message("full.c", "not retained", 1, false)).join();
+        feeds.retained("/").admit(message("full.a", "replaces", 1, true)).join();
+        feeds.retained("/").admit(message("full.c", "", 1, true)).join();
+        feeds.retained("/").admit(message("full.c", "not retained", 1, false)).join();
 
         retain(client, "full.c", "accepted earlier");
         retain(client, "full.a", "a value that no longer fits");
@@ -132,7 +132,7 @@ abstract class RowLimitCases {
   private static void write(SharedFeeds feeds) {
     while (!Thread.currentThread().isInterrupted()) {
       try {
-        feeds.retainedWriter().run();
+        feeds.retainedWriter("/").run();
       } catch (InterruptedException stopped) {
         return;
       } catch (GatewayException e) {

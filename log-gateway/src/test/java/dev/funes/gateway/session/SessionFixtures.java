@@ -50,7 +50,7 @@ final class SessionFixtures {
     Counter unused = new SimpleMeterRegistry().counter("unused");
     var wills =
         new WillMessages(
-            dispatcher.open(new GatewayCaller(broker, own, "/"), 0),
+            host -> dispatcher.open(new GatewayCaller(broker, own, host), 0),
             routes,
             parts.clock(),
             unused,
