@@ -61,18 +61,12 @@ class MqttSecurityTest {
 
   private static Admin admin;
 
-  private final List<RawClient> clients = new ArrayList<>();
+  @RegisterExtension final TlsClients clients = new TlsClients(cluster);
 
   @BeforeAll
   static void openAdmin() {
     admin =
-        Admin.open(
-            ClientConfig.builder()
-                .servers(cluster.addresses())
-                .tls(cluster.caFile())
-                .certificate(cluster.certificateFile("admin"), cluster.keyFile("admin"))
-                .requestTimeout(RawClient.PATIENCE)
-                .build());
+        TlsClients.admin(cluster);
   }
 
   @AfterAll
@@ -80,16 +74,13 @@ class MqttSecurityTest {
     admin.close();
   }
 
-  @AfterEach
-  void disconnect() {
-    clients.forEach(RawClient::close);
-  }
+  
 
   @Test
   void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws Exception {
     admin.security().createUser("paula", PASSWORD);
     allow("paula", Operation.READ, "other");
-    SSLSocketFactory tls = tls(SslContextBuilder.forClient());
+    SSLSocketFactory tls = clients.withoutCertificate();
     try (RawClient plaintext = new RawClient(cluster.address("mqtt", 1))) {
       assertThat(plaintext.send(login(PASSWORD).build()).rest()).isEmpty();
     }
@@ -434,23 +425,11 @@ Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
   }
 
   private RawClient socket(SSLSocketFactory tls) throws IOException {
-    URI uri = URI.create("tcp://" + cluster.address("mqtt", 1));
-    clients.add(new RawClient(tls.createSocket(uri.getHost(), uri.getPort())));
-    return clients.getLast();
-  }
+    return clients.socket(tls); }
 
-  private static SSLSocketFactory certificate(String user) throws IOException {
-    return tls(
-        SslContextBuilder.forClient()
-            .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile()));
-  }
+private SSLSocketFactory certificate(String user) throws IOException { return clients.certificate(user); }
 
-  private static SSLSocketFactory tls(SslContextBuilder builder) throws IOException {
-    builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
-    return ((JdkSslContext) builder.build()).context().getSocketFactory();
-  }
-
-  private static AccessRule onTopics(String user, String filter) {
+private static AccessRule onTopics(String user, String filter) {
     return AccessRule.allow(user, Operation.ALL, ResourceType.MQTT_TOPIC, filter);
   }
 

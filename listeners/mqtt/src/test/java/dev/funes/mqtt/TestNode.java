@@ -1,5 +1,8 @@
 package dev.funes.mqtt;
 
+import dev.funes.broker.host.VirtualHosts;
+import dev.funes.proto.v1.VirtualHost;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
 import dev.funes.broker.Broker;
 import dev.funes.client.ClientConfig;
 import dev.funes.server.NodeBrokers;
@@ -86,7 +89,16 @@ final class TestNode implements BeforeAllCallback, AfterEachCallback {
         .build();
   }
 
-  /** Opens a socket, without a CONNECT. */
+  /** Stores a virtual host that no other test uses. */
+String virtualHost() {
+String name = unique();
+VirtualHosts.put(broker(), NodeBrokers.unrestricted(broker()), VirtualHost.newBuilder().setName(name).build()).join();
+return name;
+}
+
+RawClient client(String virtualHost, ConnectBuilder connect) { return socket().connected(connect.username(virtualHost + ":guest")); }
+
+/** Opens a socket, without a CONNECT. */
   RawClient socket() {
     clients.add(new RawClient(address()));
     return clients.getLast();

@@ -1,5 +1,7 @@
 package dev.funes.server;
 
+import dev.funes.security.Principal;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.Broker;
 
 /** Gives tests the broker of a node. */
@@ -9,4 +11,6 @@ public final class NodeBrokers {
   public static Broker of(FunesNode node) {
     return node.broker();
   }
+
+public static RequestContext unrestricted(Broker broker) { return RequestContext.ofClient(Principal.ANONYMOUS, broker.connect("test", "")); }
 }

@@ -1,5 +1,6 @@
 package dev.funes.server.config;
 
+import dev.funes.broker.host.VirtualHosts;
 import dev.funes.broker.ListenerAddress;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that only one listener reads. Each is a list or a duration in a node's entry of the
+ * The settings that only one listener reads. Each is a list, a name or a duration in a node's entry of the
  * configuration file, under the key {@code LISTENER-NAME}. See {@link ListenerAddress#setting}.
  */
 public final class ListenerSettings {
@@ -31,7 +32,10 @@ public final class ListenerSettings {
               "https?://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:.]+\\])(:\\d{1,5})?(/[\\w~-][\\w.~-]*)*/?")
           .asMatchPredicate();
 
-  private static final List<Setting> ALL =
+  private static final String VIRTUAL_HOST = "virtual-host";
+private static final Predicate<String> IS_HOST_AND_USER = Pattern.compile("[^:\\p{Cc}]{1,255}:\\P{Cc}+").asMatchPredicate();
+
+private static final List<Setting> ALL =
       List.of(
           new Setting(
               "aws",
@@ -42,7 +46,8 @@ public final class ListenerSettings {
           option("stomp", "ignore-x-delay"),
           option("http", "report-stream-queue"),
           option("aws", "accept-unenforced-attributes"),
-          new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
+          option("mqtt", "ignore-colons-in-username"),
+new Setting("mqtt", "certificate-virtual-hosts", IS_HOST_AND_USER, "pairs of a virtual host and a user, such as shop:pump"),new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
           new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));
 
   private ListenerSettings() {}
@@ -62,7 +67,14 @@ public final class ListenerSettings {
       long millis = node.millis(timeout, 1_000, Duration.ofDays(3_650).toMillis(), 0);
       settings.put(CONSUMER_TIMEOUT, List.of(Long.toString(millis)));
     }
-    return settings;
+    String hostKey = listener + "-" + VIRTUAL_HOST;
+if (listener.equals("mqtt") && node.has(hostKey)) {
+requirePort(node, listener, hostKey);
+String problem = VirtualHosts.nameProblem("the name", node.text(hostKey));
+if (problem != null) { throw node.problem(hostKey, "is invalid: " + problem); }
+settings.put(VIRTUAL_HOST, List.of(node.text(hostKey)));
+}
+return settings;
   }
 
   /** Returns what is wrong with an entry of a setting, or null if it is valid. */
@@ -87,9 +99,7 @@ public final class ListenerSettings {
     return entries;
   }
 
-  private static Setting option(String listener, String value) {
-    return new Setting(listener, "options", value::equals, value);
-  }
+  private static Setting option(String listener, String... values) { return new Setting(listener, "options", List.of(values)::contains, String.join(" or ", values)); }
 
   private static void requirePort(ConfigSection node, String listener, String key) {
     if (!node.has(listener + "-port")) {

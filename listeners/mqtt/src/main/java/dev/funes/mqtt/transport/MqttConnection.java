@@ -57,7 +57,7 @@ final class MqttConnection extends ProtocolConnection {
   }
 
   private final MqttServer server;
-  private final ClientLogin logins;
+  private final MqttLogin login;
   private final PacketCodec codec = new PacketCodec();
   private final int packetBytesMax;
   private final MqttInput input;
@@ -79,7 +79,7 @@ final class MqttConnection extends ProtocolConnection {
     this.server = server;
     this.packetBytesMax = MqttLimits.publishBytesMax(server.broker().limits().recordBytesMax());
     this.input = new MqttInput(codec, packetBytesMax);
-    this.logins = new ClientLogin(server.broker(), client);
+    this.login = new MqttLogin(server, client);
     this.output = new MqttOutput(outputContext(), codec);
   }
 
@@ -132,8 +132,7 @@ final class MqttConnection extends ProtocolConnection {
       fail(
           ReasonCode.KEEP_ALIVE_TIMEOUT.error(
               "it sent nothing for 1.5 times its keep-alive of " + keepAliveSeconds + " s"));
-    } else if (principal != null && logins.isRevoked(principal)) {
-      fail(ReasonCode.NOT_AUTHORIZED.error("the credential has expired or was revoked"));
+    } else if (principal != null ) { login.revocation(principal).ifPresent(this::fail);
     }
   }
 
@@ -229,7 +228,7 @@ final class MqttConnection extends ProtocolConnection {
     state = State.OPENING;
     keepAliveSeconds = connect.keepAliveSeconds();
     opened =
-        logIn(packet.payload())
+        login.verify(packet.payload())
             .thenComposeAsync(this::admit, this)
             .thenComposeAsync(gateway -> openSession(gateway, connect.session()), this)
             .handleAsync(
@@ -244,36 +243,19 @@ final class MqttConnection extends ProtocolConnection {
                 this);
   }
 
-  /** Many clients send a user name together with their certificate. */
-  private CompletableFuture<Principal> logIn(MqttConnectPayload credentials) {
-    byte[] password = credentials.passwordInBytes();
-    CompletableFuture<Principal> login =
-        password == null && client.hasCertificate()
-            ? logins.passwordOrCertificate(null, null)
-            : logins.passwordOrCertificate(
-                credentials.userName(), password == null ? null : new String(password, UTF_8));
-    return login.exceptionally(
-        failure -> {
-          GatewayException cause = GatewayException.from(failure);
-          throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
-              ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
-              : cause;
-        });
-  }
-
-  private CompletableFuture<GatewayClient> admit(Principal verified) {
+  private CompletableFuture<GatewayClient> admit(MqttLogin.Verified verified) {
     if (state != State.OPENING) {
       throw ReasonCode.SERVER_UNAVAILABLE.error("the connection has ended");
     }
     client.connection().identity().named(clientId);
-    BrokerError limit = client.admit(verified);
+    BrokerError limit = client.admit(verified.principal());
     if (limit != null) {
       throw ReasonCode.QUOTA_EXCEEDED.error(limit.message());
     }
-    principal = verified;
+    principal = verified.principal();
     return server
         .gateway()
-        .connect(RequestContext.ofClient(verified, client.connection()), "/", clientId);
+        .connect(RequestContext.ofClient(principal, client.connection()), verified.virtualHost(), clientId);
   }
 
   private CompletableFuture<MqttSession> openSession(GatewayClient gateway, SessionSpec spec) {

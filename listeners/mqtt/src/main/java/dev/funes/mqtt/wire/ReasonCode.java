@@ -24,7 +24,8 @@ public enum ReasonCode {
   PACKET_TOO_LARGE(0x95),
   QUOTA_EXCEEDED(0x97),
 
-  PAYLOAD_FORMAT_INVALID(0x99);
+  PAYLOAD_FORMAT_INVALID(0x99),
+MAXIMUM_CONNECT_TIME(0xA0);
 
   private final int code;
 

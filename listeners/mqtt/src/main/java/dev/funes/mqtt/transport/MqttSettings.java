@@ -1,0 +1,23 @@
+package dev.funes.mqtt.transport;
+
+import java.util.Map;
+import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.exchange.ResourceNames;
+import java.util.HashMap;
+/**
+ * The listener's part of the node's configuration.
+ *
+ * @param virtualHost for a client that selects none
+ * @param certificateHosts the virtual hosts of certificate logins, by user
+ */
+public record MqttSettings(String virtualHost, Map<String, String> certificateHosts, boolean ignoresColons) {
+static MqttSettings of(ListenerAddress address) {
+ Map<String, String> certificateHosts = new HashMap<>();
+ for (String entry : address.setting("certificate-virtual-hosts")) {
+  int colon = entry.indexOf(':');
+  certificateHosts.put(entry.substring(colon + 1), entry.substring(0, colon));
+ }
+ return new MqttSettings(address.setting("virtual-host").stream().findFirst().orElse(ResourceNames.DEFAULT_VIRTUAL_HOST),
+  Map.copyOf(certificateHosts), address.hasOption("ignore-colons-in-username"));
+}
+}

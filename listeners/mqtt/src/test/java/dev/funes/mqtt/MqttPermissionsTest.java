@@ -1,0 +1,78 @@
+package dev.funes.mqtt;
+
+import dev.funes.proto.v1.AccountSettings;
+import java.io.IOException;
+import dev.funes.server.NodeBrokers;
+import dev.funes.security.Principal;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import io.netty.handler.codec.mqtt.MqttVersion;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
+import dev.funes.broker.RequestContext;
+import org.junit.jupiter.api.Test;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import dev.funes.broker.Broker;
+import java.util.Map;
+import dev.funes.server.testing.FunesCluster;
+import dev.funes.proto.v1.VirtualHostPermission;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import java.util.List;
+import dev.funes.proto.v1.AccountUpdate;
+import org.junit.jupiter.api.Tag;
+import static dev.funes.mqtt.RawClient.connect;
+import static dev.funes.mqtt.RawClient.persistent;
+import static dev.funes.mqtt.RawClient.withWill;
+import static dev.funes.mqtt.RawClient.message;
+import static org.awaitility.Awaitility.await;
+/** Users with RabbitMQ's permissions, on a node whose default virtual host is {@code iot}. */
+@Tag("cluster")
+class MqttPermissionsTest {
+@RegisterExtension
+static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("mqtt", Map.of("virtual-host", List.of("iot"), "certificate-virtual-hosts", List.of("shop:till")));
+
+private static final String PASSWORD = "a long enough password";
+
+@RegisterExtension final TlsClients clients = new TlsClients(cluster);
+
+@Test
+void theLoginOrTheCertificateOrTheSettingSelectsTheVirtualHost() throws Exception {
+ permit("till", "shop");
+ permit("urn:meter", "iot");
+ permit("clerk", "shop", "iot");
+ RawClient shop = client("shop:clerk", connect("")).subscribe(1, "where");
+ RawClient iot = client("clerk", connect("")).subscribe(1, "where");
+
+ client("urn:meter", connect("")).publish("where", "colon");
+ clients.socket(clients.certificate("till")).connected(connect("")).publish("where", "mapped");
+ client("iot:clerk", connect("")).publish("where", "named");
+
+ assertThat(shop.bodies(1)).containsExactly("mapped");
+ assertThat(iot.bodies(2)).containsExactly("colon", "named");
+ assertThat(tryConnect("till", connect("t").protocolVersion(MqttVersion.MQTT_3_1_1))).isEqualTo("05");
+}
+
+private RawClient client(String login, ConnectBuilder connect) throws IOException {
+ return clients.socket(clients.withoutCertificate()).connected(as(login, connect));
+}
+
+private String tryConnect(String login, ConnectBuilder connect) throws IOException {
+ return clients.socket(clients.withoutCertificate()).tryConnect(as(login, connect));
+}
+
+private static ConnectBuilder as(String login, ConnectBuilder connect) { return connect.username(login).password(PASSWORD.getBytes(UTF_8)); }
+
+private static void permit(String user, String... hosts) {
+ alter(user, AccountUpdate.newBuilder().setPut(AccountSettings.newBuilder().setPassword(PASSWORD)));
+ for (String host : hosts) { alter(user, AccountUpdate.newBuilder().setGrant(permission(host, ".*").setConfigure(".*"))); }
+}
+
+private static VirtualHostPermission.Builder permission(String host, String expression) {
+ return VirtualHostPermission.newBuilder().setVirtualHost(host).setRead(expression).setWrite(expression);
+}
+
+private static void alter(String user, AccountUpdate.Builder update) {
+ Broker broker = NodeBrokers.of(cluster.node(1));
+ var admin = new Principal("admin", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+ broker.security().alterAccounts(RequestContext.ofClient(admin, broker.connect("test", "")), AlterAccountsRequest.newBuilder().addUpdates(update.setUser(user)).build()).join();
+}
+}
