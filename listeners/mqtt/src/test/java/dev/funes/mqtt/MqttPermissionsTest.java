@@ -1,5 +1,10 @@
 package dev.funes.mqtt;
 
+import dev.funes.client.Admin;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.client.AccessRule;
 import dev.funes.proto.v1.AccountSettings;
 import java.io.IOException;
 import dev.funes.server.NodeBrokers;
@@ -51,6 +56,20 @@ void theLoginOrTheCertificateOrTheSettingSelectsTheVirtualHost() throws Exceptio
  assertThat(tryConnect("till", connect("t").protocolVersion(MqttVersion.MQTT_3_1_1))).isEqualTo("05");
 }
 
+@Test
+void aDeniedMessageOfMqtt3IsNotAcknowledged() throws Exception {
+ confine("valve", "^valve");
+ for (int qos = 1; qos <= 2; qos++) {
+  RawClient valve = client("valve", connect("v").protocolVersion(MqttVersion.MQTT_3_1_1));
+  valve.send(message("core", "denied", 0, false, 0)).publish("valve", "allowed");
+
+  valve.send(message("core", "denied", qos, false, 7));
+
+  MqttMessageType response = qos == 1 ? MqttMessageType.PUBACK : MqttMessageType.PUBREC;
+  assertThatThrownBy(() -> valve.next(response)).hasMessageStartingWith("closed before");
+ }
+}
+
 private RawClient client(String login, ConnectBuilder connect) throws IOException {
  return clients.socket(clients.withoutCertificate()).connected(as(login, connect));
 }
@@ -64,6 +83,15 @@ private static ConnectBuilder as(String login, ConnectBuilder connect) { return 
 private static void permit(String user, String... hosts) {
  alter(user, AccountUpdate.newBuilder().setPut(AccountSettings.newBuilder().setPassword(PASSWORD)));
  for (String host : hosts) { alter(user, AccountUpdate.newBuilder().setGrant(permission(host, ".*").setConfigure(".*"))); }
+}
+
+private static void confine(String user, String topics) {
+permit(user, "iot");
+alter(user, AccountUpdate.newBuilder().setGrant(permission("iot", topics).setExchange("amq.topic")));
+}
+
+private static void allow(String user, AccessRule.ResourceType type, String name) {
+try (Admin admin = TlsClients.admin(cluster)) { admin.security().addRules(List.of(AccessRule.allow(user, AccessRule.Operation.ALL, type, name))); }
 }
 
 private static VirtualHostPermission.Builder permission(String host, String expression) {

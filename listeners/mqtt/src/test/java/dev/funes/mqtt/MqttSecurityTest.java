@@ -1,5 +1,6 @@
 package dev.funes.mqtt;
 
+import java.util.Map;
 import static dev.funes.mqtt.RawClient.connect;
 import static dev.funes.mqtt.RawClient.message;
 import static dev.funes.mqtt.RawClient.persistent;
@@ -54,7 +55,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class MqttSecurityTest {
   @RegisterExtension
-  static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("mqtt");
+  static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("mqtt", Map.of("options", List.of("discard-denied")));
 
   private static final String PASSWORD = "a long enough password";
   private static final String TOPICS = "exchange.amq.topic";
@@ -248,7 +249,7 @@ class MqttSecurityTest {
   }
 
   @Test
-  void aDeniedMessageIsDiscardedWhereNoPacketCanReportIt() throws Exception {
+  void anOptionDiscardsADeniedMessageWhereNoPacketCanReportIt() throws Exception {
     admin.security().addRules(List.of(onTopics("edge", "edge/#")));
     var meters = NodeBrokers.of(cluster.node(1)).metrics().registry();
     var discarded = meters.counter("mqtt.messages", "event", "discarded");
@@ -270,6 +271,7 @@ class MqttSecurityTest {
 
     assertThat(watcher.bodies(2)).containsExactly("3.1.1", "5");
     assertThat(discarded.count() - before).isEqualTo(4);
+assertThat(meters.counter("mqtt.dropped", "reason", "denied").count()).isEqualTo(4);
   }
 
   @Test

@@ -46,7 +46,7 @@ private static final List<Setting> ALL =
           option("stomp", "ignore-x-delay"),
           option("http", "report-stream-queue"),
           option("aws", "accept-unenforced-attributes"),
-          option("mqtt", "ignore-colons-in-username"),
+          option("mqtt", "discard-denied", "ignore-colons-in-username"),
 new Setting("mqtt", "certificate-virtual-hosts", IS_HOST_AND_USER, "pairs of a virtual host and a user, such as shop:pump"),new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
           new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));
 

@@ -1,5 +1,6 @@
 package dev.funes.mqtt.session;
 
+import java.util.List;
 import dev.funes.mqtt.wire.ReasonCode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -42,6 +43,7 @@ public final class MqttMeters {
               .register(registry));
     }
     errors(ReasonCode.UNSPECIFIED_ERROR); // So that the metric exists before the first error.
+List.of("denied", "invalid", "too_large").forEach(this::dropped);
   }
 
   public void countError(ReasonCode reason) {
@@ -52,7 +54,13 @@ public final class MqttMeters {
     Objects.requireNonNull(messages.get(event)).increment();
   }
 
-  private Counter errors(ReasonCode reason) {
+  void countDiscarded(ReasonCode reason) { count(Event.DISCARDED); dropped(reason == ReasonCode.NOT_AUTHORIZED ? "denied" : "invalid").increment(); }
+
+void countTooLarge() { count(Event.DROPPED); dropped("too_large").increment(); }
+
+private Counter dropped(String reason) { return Counter.builder("mqtt.dropped").description("MQTT messages that were dropped without an error").tag("reason", reason).register(registry); }
+
+private Counter errors(ReasonCode reason) {
     return Counter.builder("mqtt.errors")
         .description("Connections, messages and topic filters that were rejected")
         .tag("code", reason.name())

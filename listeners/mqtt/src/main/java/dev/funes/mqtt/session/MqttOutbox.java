@@ -147,7 +147,7 @@ final class MqttOutbox {
           next.payload == null ? next.delivery : withPayload(next.delivery, next.payload.take());
       release(next);
       if (!link.output().publish(delivery.publication, delivery.packetId, delivery.duplicate)) {
-        link.meters().count(MqttMeters.Event.DROPPED);
+        link.meters().countTooLarge();
         delivery.ended.accept(Result.REJECTED);
         continue;
       }

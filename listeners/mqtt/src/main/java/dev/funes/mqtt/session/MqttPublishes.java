@@ -47,7 +47,7 @@ final class MqttPublishes {
 
   private final MqttSessionContext link;
   private final TopicSession session;
-  private final boolean isBridge;
+  private final DiscardRule rule;
   private final Map<Long, String> aliases = new HashMap<>();
   private final Deque<Pending> pending = new ArrayDeque<>(1);
 
@@ -58,8 +58,8 @@ final class MqttPublishes {
   private int releasing;
   private boolean hasWarned;
 
-  MqttPublishes(MqttSessionContext link, TopicSession session, boolean isBridge) {
-    this.isBridge = isBridge;
+  MqttPublishes(MqttSessionContext link, TopicSession session, DiscardRule rule) {
+    this.rule = rule;
     this.link = link;
     this.session = session;
   }
@@ -86,7 +86,7 @@ final class MqttPublishes {
     } catch (MqttException e) {
       return () -> {
         add(new Pending(qos, packetId, failedFuture(e)));
-        return canReject(qos, e) || discards(e) ? room() : idle;
+        return canReject(qos, e) || rule.discards(qos, e) ? room() : idle;
       };
     }
   }
@@ -210,7 +210,7 @@ final class MqttPublishes {
             : null;
     link.meters().count(error == null ? MqttMeters.Event.PUBLISHED : MqttMeters.Event.FAILED);
     if (error != null && !canReject(message.qos, error)) {
-      if (discards(message.stored.exceptionNow())) {
+      if (rule.discards(message.qos, message.stored.exceptionNow())) {
         discard(message, error);
       } else {
         link.fail(error);
@@ -224,22 +224,8 @@ final class MqttPublishes {
     }
   }
 
-  /**
-   * True if a message is dropped when no packet can report this failure. A client that is
-   * disconnected sends the message again, so it would never get past it. A bridge cannot correct an
-   * invalid message either.
-   */
-  private boolean discards(Throwable failure) {
-    return switch (MqttFailures.of(failure).reason()) {
-      case NOT_AUTHORIZED ->
-          GatewayException.from(failure).kind() == GatewayException.Kind.ACCESS_DENIED;
-      case IMPLEMENTATION_SPECIFIC_ERROR, TOPIC_NAME_INVALID -> isBridge;
-      default -> false;
-    };
-  }
-
   private void discard(Pending message, MqttException error) {
-    link.meters().count(MqttMeters.Event.DISCARDED);
+    link.meters().countDiscarded(error.reason());
     link.meters().countError(error.reason());
     if (!hasWarned) {
       hasWarned = true;

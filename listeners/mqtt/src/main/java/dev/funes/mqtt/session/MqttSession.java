@@ -41,7 +41,7 @@ public final class MqttSession {
       TopicSession session,
       MqttOutbox outbox,
       TopicFeed topics,
-      boolean isBridge) {
+      DiscardRule rule) {
     this.link = link;
     this.persistent = persistent;
     this.session = session;
@@ -49,22 +49,22 @@ public final class MqttSession {
     this.topics = topics;
     this.queues = new QueueFeeds(link, session, outbox);
     this.commands = new MqttCommandQueue(link);
-    this.publishes = new MqttPublishes(link, session, isBridge);
-    this.subscriptions = new MqttSubscriptions(link, session, queues, isBridge);
+    this.publishes = new MqttPublishes(link, session, rule);
+    this.subscriptions = new MqttSubscriptions(link, session, queues, rule == DiscardRule.BRIDGE);
     link.meters().sessions.incrementAndGet();
     outbox.whenReady(this::resume);
   }
 
   /** Opens the gateway's session. Any thread. */
   public static CompletableFuture<MqttSession> open(
-      MqttSessionContext link, SessionSpec spec, boolean isBridge) {
+      MqttSessionContext link, SessionSpec spec, DiscardRule rule) {
     MqttOutbox outbox = new MqttOutbox(link, spec.inFlightMax());
     TopicFeed topics = new TopicFeed(link, outbox);
     return link.gateway()
         .openSession(spec, topics)
         .thenApply(
             opened ->
-                new MqttSession(link, !spec.expiry().isZero(), opened, outbox, topics, isBridge));
+                new MqttSession(link, !spec.expiry().isZero(), opened, outbox, topics, rule));
   }
 
   public boolean isResumed() {

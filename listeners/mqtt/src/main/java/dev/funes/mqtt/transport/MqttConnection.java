@@ -1,5 +1,6 @@
 package dev.funes.mqtt.transport;
 
+import dev.funes.mqtt.session.DiscardRule;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
@@ -265,7 +266,8 @@ final class MqttConnection extends ProtocolConnection {
     }
     MqttSessionContext link =
         new MqttSessionContext(gateway, output, this, server.clock(), server.meters(), this::fail);
-    return MqttSession.open(link, spec, input.isBridge())
+    DiscardRule discards = input.isBridge() ? DiscardRule.BRIDGE : server.settings().discards();
+return MqttSession.open(link, spec, discards)
         .exceptionallyCompose(failure -> gateway.close().thenCompose(_ -> failedFuture(failure)));
   }
 

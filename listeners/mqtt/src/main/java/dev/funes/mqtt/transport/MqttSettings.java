@@ -1,5 +1,6 @@
 package dev.funes.mqtt.transport;
 
+import dev.funes.mqtt.session.DiscardRule;
 import java.util.Map;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.exchange.ResourceNames;
@@ -9,8 +10,9 @@ import java.util.HashMap;
  *
  * @param virtualHost for a client that selects none
  * @param certificateHosts the virtual hosts of certificate logins, by user
+ * @param discards for a client that is not a bridge
  */
-public record MqttSettings(String virtualHost, Map<String, String> certificateHosts, boolean ignoresColons) {
+public record MqttSettings(String virtualHost, Map<String, String> certificateHosts, boolean ignoresColons, DiscardRule discards) {
 static MqttSettings of(ListenerAddress address) {
  Map<String, String> certificateHosts = new HashMap<>();
  for (String entry : address.setting("certificate-virtual-hosts")) {
@@ -18,6 +20,6 @@ static MqttSettings of(ListenerAddress address) {
   certificateHosts.put(entry.substring(colon + 1), entry.substring(0, colon));
  }
  return new MqttSettings(address.setting("virtual-host").stream().findFirst().orElse(ResourceNames.DEFAULT_VIRTUAL_HOST),
-  Map.copyOf(certificateHosts), address.hasOption("ignore-colons-in-username"));
+  Map.copyOf(certificateHosts), address.hasOption("ignore-colons-in-username"), address.hasOption("discard-denied") ? DiscardRule.DENIED : DiscardRule.UNACKNOWLEDGED);
 }
 }

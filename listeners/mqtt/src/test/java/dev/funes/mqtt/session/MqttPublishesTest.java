@@ -45,8 +45,7 @@ class MqttPublishesTest {
                   TopicSession.class.getClassLoader(),
                   new Class<?>[] {TopicSession.class},
                   (_, method, _) ->
-                      method.getName().equals("capacity") ? MqttSessionContext.DONE : commit),
-          false);
+                      method.getName().equals("capacity") ? MqttSessionContext.DONE : commit), DiscardRule.UNACKNOWLEDGED);
 
   @AfterEach
   void close() {
