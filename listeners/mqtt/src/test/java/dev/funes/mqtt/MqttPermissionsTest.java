@@ -70,6 +70,36 @@ void aDeniedMessageOfMqtt3IsNotAcknowledged() throws Exception {
  }
 }
 
+@Test
+void aTopicPermissionAlsoConfinesQueues() throws Exception {
+ permit("billing", "iot");
+ RawClient billing = client("billing", connect("")).subscribe(1, "$queue/invoices");
+ confine("lamp", "^(devices|\\$queue)\\.{username}");
+ RawClient lamp = client("lamp", connect(""));
+
+ assertThat(lamp.trySubscribe(1, "$queue/invoices", "$queue/new", "$share/g/#", "$queue/lamp", "$share/g/devices/lamp")).containsExactly(0x87, 0x87, 0x87, 1, 1);
+ assertThat(lamp.tryPublish("$queue/invoices", "forged", false)).startsWith("87");
+ assertThat(tryConnect("lamp", withWill(connect(""), "$queue/invoices"))).startsWith("87");
+ assertThat(billing.tryPublish("$queue/new", "", false)).startsWith("90 no queue");
+ assertThat(lamp.publish("$queue/lamp", "own").bodies(1)).containsExactly("own");
+
+ confine("lamp", "^devices");
+ billing.publish("$queue/lamp", "secret");
+ assertThat(lamp.rest()).map(RawClient::outcome).singleElement().asString().startsWith("87");
+}
+
+@Test
+void anAccessRuleAllowsAQueueThatTheTopicPermissionDoesNot() throws Exception {
+ confine("worker", "^devices");
+ String queue = ResourceNames.queue("iot", "jobs");
+ allow("worker", AccessRule.ResourceType.GROUP, queue);
+ allow("worker", AccessRule.ResourceType.TOPIC, queue);
+
+ RawClient worker = client("worker", connect("")).subscribe(1, "$queue/jobs");
+
+ assertThat(worker.publish("$queue/jobs", "job").bodies(1)).containsExactly("job");
+}
+
 private RawClient client(String login, ConnectBuilder connect) throws IOException {
  return clients.socket(clients.withoutCertificate()).connected(as(login, connect));
 }

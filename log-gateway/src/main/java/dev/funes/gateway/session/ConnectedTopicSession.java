@@ -179,7 +179,9 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
         Operation.READ, EXCHANGE, RoutingKeyAccess.filterOf(bindingKey), Scope.EVERY);
   }
 
-  @Override
+  @Override public CompletableFuture<Void> authorizeQueue(String queue) { return QueueTopics.requireRead(caller, queue); }
+
+@Override
   public CompletableFuture<Void> joinShared(
       String queue,
       String bindingKey,

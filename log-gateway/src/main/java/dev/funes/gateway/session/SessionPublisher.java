@@ -194,9 +194,7 @@ final class SessionPublisher {
             .thenCompose(_ -> saved)
             .thenCompose(
                 _ ->
-                    message.exchange().equals(TopicSession.EXCHANGE)
-                        ? retained.admit(message)
-                        : DONE)
+                    admit(message))
             .thenApply(_ -> new Started(publisher.publishToEach(message)));
     var _ =
         started.whenCompleteAsync(
@@ -217,7 +215,11 @@ final class SessionPublisher {
         .whenComplete((_, _) -> finish());
   }
 
-  private void finish() {
+  private CompletableFuture<Void> admit(Message message) {
+return switch (message.exchange()) { case TopicSession.EXCHANGE -> retained.admit(message); case "" -> QueueTopics.requireWrite(caller, message.routingKey()); default -> DONE; };
+}
+
+private void finish() {
     if (pending.decrementAndGet() == 0) {
       drained.complete(null);
     }

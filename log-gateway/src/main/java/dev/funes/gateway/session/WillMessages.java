@@ -77,8 +77,7 @@ return will.toBuilder().setAuthor(caller.author()).setVirtualHost(host.equals(Re
           GatewayException.Kind.INVALID, "a will must not go to a reply address");
     }
     String resource = caller.queueResource(key);
-    return routes
-        .find(() -> routes.catalog().get(CatalogKind.QUEUE, resource))
+    return QueueTopics.requireWrite(caller, key).thenCompose(_ -> routes.find(() -> routes.catalog().get(CatalogKind.QUEUE, resource)))
         .thenCompose(
             queue ->
                 caller
