@@ -13,6 +13,8 @@ public interface SessionApi {
   CompletableFuture<DeleteSessionResponse> delete(
       RequestContext context, DeleteSessionRequest request);
 
-/** Deletes some sessions of a virtual host, without checking permissions. False if it had none. */
-CompletableFuture<Boolean> deletePage(String virtualHost);
+  /**
+   * Deletes some sessions of a virtual host, without checking permissions. False if it had none.
+   */
+  CompletableFuture<Boolean> deletePage(String virtualHost);
 }

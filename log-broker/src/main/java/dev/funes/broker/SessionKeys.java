@@ -26,25 +26,28 @@ public final class SessionKeys {
   public static final int INDEX_PREFIX_BYTES = 1 + Long.BYTES;
 
   /** No client can choose a name with a control character. */
-private static final String HOST_MARK = "\1";
+  private static final String HOST_MARK = "\1";
 
-private SessionKeys() {}
+  private SessionKeys() {}
 
-/** Returns the name under which a client's session is stored. */
-public static String name(String virtualHost, String clientId) {
- return virtualHost.equals("/") ? clientId : HOST_MARK + virtualHost + HOST_MARK + clientId;
-}
+  /** Returns the name under which a client's session is stored. */
+  public static String name(String virtualHost, String clientId) {
+    return virtualHost.equals("/") ? clientId : HOST_MARK + virtualHost + HOST_MARK + clientId;
+  }
 
-public static String clientId(String name) {
- return name.substring(name.lastIndexOf(HOST_MARK) + 1);
-}
+  public static String clientId(String name) {
+    return name.substring(name.lastIndexOf(HOST_MARK) + 1);
+  }
 
-/** Returns the range of one kind of rows, for the sessions of a virtual host that have a client id. */
-public static AccessRowsRequest.Scan.Builder range(char kind, String virtualHost) {
- return AccessRowsRequest.Scan.newBuilder()
-   .setFrom(key(kind, name(virtualHost, " ")))
-   .setTo(key(kind, name(virtualHost, "")).concat(ByteString.copyFrom(new byte[] {-1})));
-}
+  /**
+   * Returns the range of one kind of rows, for the sessions of a virtual host that have a client
+   * id.
+   */
+  public static AccessRowsRequest.Scan.Builder range(char kind, String virtualHost) {
+    return AccessRowsRequest.Scan.newBuilder()
+        .setFrom(key(kind, name(virtualHost, " ")))
+        .setTo(key(kind, name(virtualHost, "")).concat(ByteString.copyFrom(new byte[] {-1})));
+  }
 
   public static ByteString key(char kind, String name) {
     return ByteString.copyFromUtf8(kind + name);

@@ -19,39 +19,45 @@ public final class SessionAdmin {
   }
 
   /**
-   * Returns the sessions of the virtual host {@code /} that have a client id, unsorted. The stream reads them page by page, so
-   * consume it before closing the client. Needs DESCRIBE on the cluster.
+   * Returns the sessions of the virtual host {@code /} that have a client id, unsorted. The stream
+   * reads them page by page, so consume it before closing the client. Needs DESCRIBE on the
+   * cluster.
    */
-  public Stream<SessionInfo> list() { return list("/"); }
+  public Stream<SessionInfo> list() {
+    return list("/");
+  }
 
-/** Like {@link #list()}, for any virtual host. */
-public Stream<SessionInfo> list(String virtualHost) {
+  /** Like {@link #list()}, for any virtual host. */
+  public Stream<SessionInfo> list(String virtualHost) {
     return Stream.iterate(
             page(virtualHost, ""),
             page -> !page.isEmpty(),
             page -> page(virtualHost, page.get(page.size() - 1).getClientId()))
         .flatMap(List::stream)
         .map(SessionInfo::new)
-// An older node ignores the virtual host.
-.filter(each -> each.virtualHost().equals(virtualHost));
+        // An older node ignores the virtual host.
+        .filter(each -> each.virtualHost().equals(virtualHost));
   }
 
   /**
-   * Deletes a session of the virtual host {@code /} with its subscriptions, and closes its connection. Needs ALTER on the
-   * cluster.
+   * Deletes a session of the virtual host {@code /} with its subscriptions, and closes its
+   * connection. Needs ALTER on the cluster.
    *
    * @return false if the session did not exist
    */
-  public boolean delete(String clientId) { return delete("/", clientId); }
+  public boolean delete(String clientId) {
+    return delete("/", clientId);
+  }
 
-/** Like {@link #delete(String)}, for any virtual host. */
-public boolean delete(String virtualHost, String clientId) {
-var request = DeleteSessionRequest.newBuilder();
-if (virtualHost.equals("/")) { request.setClientId(clientId); } else { request.getHostedBuilder().setVirtualHost(virtualHost).setClientId(clientId); }
-    var result =
-        calls.executeOnce(
-            SessionServiceGrpc.getDeleteSessionMethod(),
-            request.build());
+  /** Like {@link #delete(String)}, for any virtual host. */
+  public boolean delete(String virtualHost, String clientId) {
+    var request = DeleteSessionRequest.newBuilder();
+    if (virtualHost.equals("/")) {
+      request.setClientId(clientId);
+    } else {
+      request.getHostedBuilder().setVirtualHost(virtualHost).setClientId(clientId);
+    }
+    var result = calls.executeOnce(SessionServiceGrpc.getDeleteSessionMethod(), request.build());
     if (result.value() == null) {
       throw explained(result.exception());
     }
@@ -63,7 +69,10 @@ if (virtualHost.equals("/")) { request.setClientId(clientId); } else { request.g
       return calls
           .callSlow(
               SessionServiceGrpc.getListSessionsMethod(),
-              ListSessionsRequest.newBuilder().setVirtualHost(virtualHost).setAfterClientId(after).build())
+              ListSessionsRequest.newBuilder()
+                  .setVirtualHost(virtualHost)
+                  .setAfterClientId(after)
+                  .build())
           .getSessionsList();
     } catch (FunesException e) {
       throw explained(e);

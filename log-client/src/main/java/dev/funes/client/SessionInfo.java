@@ -19,9 +19,11 @@ public final class SessionInfo {
   }
 
   /** The virtual host, within which the client id is unique. */
-public String virtualHost() { return summary.getVirtualHost().isEmpty() ? "/" : summary.getVirtualHost(); }
+  public String virtualHost() {
+    return summary.getVirtualHost().isEmpty() ? "/" : summary.getVirtualHost();
+  }
 
-/** The user that owns the session. */
+  /** The user that owns the session. */
   public String user() {
     return summary.getUser();
   }

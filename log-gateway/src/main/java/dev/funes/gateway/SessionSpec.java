@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * How a connection opens a {@link TopicSession}.
  *
- * @param name unique in the virtual host: it takes the session over from any other connection of the
- *     same principal. A session with an empty name is not persistent, and stores only its will
+ * @param name unique in the virtual host: it takes the session over from any other connection of
+ *     the same principal. A session with an empty name is not persistent, and stores only its will
  * @param clean discards a stored session of that name
  * @param expiry how long the session outlives the connection. It is persistent unless this is zero
  * @param inFlightMax the unacknowledged deliveries; more than {@link #IN_FLIGHT_MAX} count as that

@@ -40,8 +40,8 @@ public interface TopicSession {
    */
   CompletableFuture<Void> authorizeShared(String bindingKey);
 
-/** Fails with ACCESS_DENIED if a topic permission keeps the client from reading this queue. */
-CompletableFuture<Void> authorizeQueue(String queue);
+  /** Fails with ACCESS_DENIED if a topic permission keeps the client from reading this queue. */
+  CompletableFuture<Void> authorizeQueue(String queue);
 
   /**
    * Makes the session a member of a shared subscription, whose queue is deleted when it has no

@@ -87,13 +87,17 @@ class NodeAddressConfigTest {
         .hasMessageContaining("requires 'mqtt-port'");
   }
 
-@Test
-void mqttGetsItsVirtualHosts() throws Exception {
-String node = "host: a, mqtt-port: 1883, mqtt-virtual-host: iot, mqtt-certificate-virtual-hosts: ";
+  @Test
+  void mqttGetsItsVirtualHosts() throws Exception {
+    String node =
+        "host: a, mqtt-port: 1883, mqtt-virtual-host: iot, mqtt-certificate-virtual-hosts: ";
 
-assertThat(load("", node + "['shop:pump']", "host: b").listeners().getFirst().settings()).containsEntry("virtual-host", List.of("iot")).containsEntry("certificate-virtual-hosts", List.of("shop:pump"));
-assertThatThrownBy(() -> load("", node + "[pump]", "host: b")).hasMessageContainingAll("mqtt-certificate-virtual-hosts", "entry 1");
-}
+    assertThat(load("", node + "['shop:pump']", "host: b").listeners().getFirst().settings())
+        .containsEntry("virtual-host", List.of("iot"))
+        .containsEntry("certificate-virtual-hosts", List.of("shop:pump"));
+    assertThatThrownBy(() -> load("", node + "[pump]", "host: b"))
+        .hasMessageContainingAll("mqtt-certificate-virtual-hosts", "entry 1");
+  }
 
   @Test
   void aConsumerTimeoutIsADuration() throws Exception {

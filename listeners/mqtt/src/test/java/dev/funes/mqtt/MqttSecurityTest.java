@@ -1,6 +1,5 @@
 package dev.funes.mqtt;
 
-import java.util.Map;
 import static dev.funes.mqtt.RawClient.connect;
 import static dev.funes.mqtt.RawClient.message;
 import static dev.funes.mqtt.RawClient.persistent;
@@ -15,7 +14,6 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
-import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.SessionInfo;
 import dev.funes.proto.v1.Author;
@@ -28,24 +26,20 @@ import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttVersion;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.paho.client.mqttv3.MqttClient;
 import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
 import org.eclipse.paho.client.mqttv3.persist.MemoryPersistence;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +49,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class MqttSecurityTest {
   @RegisterExtension
-  static final FunesCluster cluster = FunesCluster.ofNodes(1).withSecurity().withListener("mqtt", Map.of("options", List.of("discard-denied")));
+  static final FunesCluster cluster =
+      FunesCluster.ofNodes(1)
+          .withSecurity()
+          .withListener("mqtt", Map.of("options", List.of("discard-denied")));
 
   private static final String PASSWORD = "a long enough password";
   private static final String TOPICS = "exchange.amq.topic";
@@ -66,16 +63,13 @@ class MqttSecurityTest {
 
   @BeforeAll
   static void openAdmin() {
-    admin =
-        TlsClients.admin(cluster);
+    admin = TlsClients.admin(cluster);
   }
 
   @AfterAll
   static void closeAdmin() {
     admin.close();
   }
-
-  
 
   @Test
   void aPasswordWorksOnlyOverTlsAndUntilItsUserIsDeleted() throws Exception {
@@ -271,7 +265,7 @@ class MqttSecurityTest {
 
     assertThat(watcher.bodies(2)).containsExactly("3.1.1", "5");
     assertThat(discarded.count() - before).isEqualTo(4);
-assertThat(meters.counter("mqtt.dropped", "reason", "denied").count()).isEqualTo(4);
+    assertThat(meters.counter("mqtt.dropped", "reason", "denied").count()).isEqualTo(4);
   }
 
   @Test
@@ -427,11 +421,14 @@ Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r
   }
 
   private RawClient socket(SSLSocketFactory tls) throws IOException {
-    return clients.socket(tls); }
+    return clients.socket(tls);
+  }
 
-private SSLSocketFactory certificate(String user) throws IOException { return clients.certificate(user); }
+  private SSLSocketFactory certificate(String user) throws IOException {
+    return clients.certificate(user);
+  }
 
-private static AccessRule onTopics(String user, String filter) {
+  private static AccessRule onTopics(String user, String filter) {
     return AccessRule.allow(user, Operation.ALL, ResourceType.MQTT_TOPIC, filter);
   }
 

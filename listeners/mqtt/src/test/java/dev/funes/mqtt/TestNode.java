@@ -1,12 +1,12 @@
 package dev.funes.mqtt;
 
-import dev.funes.broker.host.VirtualHosts;
-import dev.funes.proto.v1.VirtualHost;
-import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
 import dev.funes.broker.Broker;
+import dev.funes.broker.host.VirtualHosts;
 import dev.funes.client.ClientConfig;
+import dev.funes.proto.v1.VirtualHost;
 import dev.funes.server.NodeBrokers;
 import dev.funes.server.testing.FunesCluster;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders.ConnectBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -90,15 +90,21 @@ final class TestNode implements BeforeAllCallback, AfterEachCallback {
   }
 
   /** Stores a virtual host that no other test uses. */
-String virtualHost() {
-String name = unique();
-VirtualHosts.put(broker(), NodeBrokers.unrestricted(broker()), VirtualHost.newBuilder().setName(name).build()).join();
-return name;
-}
+  String virtualHost() {
+    String name = unique();
+    VirtualHosts.put(
+            broker(),
+            NodeBrokers.unrestricted(broker()),
+            VirtualHost.newBuilder().setName(name).build())
+        .join();
+    return name;
+  }
 
-RawClient client(String virtualHost, ConnectBuilder connect) { return socket().connected(connect.username(virtualHost + ":guest")); }
+  RawClient client(String virtualHost, ConnectBuilder connect) {
+    return socket().connected(connect.username(virtualHost + ":guest"));
+  }
 
-/** Opens a socket, without a CONNECT. */
+  /** Opens a socket, without a CONNECT. */
   RawClient socket() {
     clients.add(new RawClient(address()));
     return clients.getLast();

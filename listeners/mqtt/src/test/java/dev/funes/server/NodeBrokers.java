@@ -1,8 +1,8 @@
 package dev.funes.server;
 
-import dev.funes.security.Principal;
-import dev.funes.broker.RequestContext;
 import dev.funes.broker.Broker;
+import dev.funes.broker.RequestContext;
+import dev.funes.security.Principal;
 
 /** Gives tests the broker of a node. */
 public final class NodeBrokers {
@@ -12,5 +12,7 @@ public final class NodeBrokers {
     return node.broker();
   }
 
-public static RequestContext unrestricted(Broker broker) { return RequestContext.ofClient(Principal.ANONYMOUS, broker.connect("test", "")); }
+  public static RequestContext unrestricted(Broker broker) {
+    return RequestContext.ofClient(Principal.ANONYMOUS, broker.connect("test", ""));
+  }
 }

@@ -37,8 +37,6 @@ public final class SessionOperations implements SessionApi {
   private static final int NAME_BYTES_MAX = 255;
   private static final int DELETE_ATTEMPTS_MAX = 20;
 
-  
-
   private final RowApi rows;
   private final HolderApi holders;
   private final Authorizer authorizer;
@@ -59,18 +57,24 @@ public final class SessionOperations implements SessionApi {
         .require(context, Operation.DESCRIBE, Resource.CLUSTER)
         .thenCompose(
             _ -> {
-String host = host(request.getVirtualHost());
-if (after.isEmpty()) { return page(host, 0, heads(host)); }
-String last = SessionKeys.name(host, checked("after_client_id", after));
-return page(host, rows.shardOf(last), heads(host).setFrom(SessionKeys.key(SessionKeys.HEAD, last + "\0")));
-});
+              String host = host(request.getVirtualHost());
+              if (after.isEmpty()) {
+                return page(host, 0, heads(host));
+              }
+              String last = SessionKeys.name(host, checked("after_client_id", after));
+              return page(
+                  host,
+                  rows.shardOf(last),
+                  heads(host).setFrom(SessionKeys.key(SessionKeys.HEAD, last + "\0")));
+            });
   }
 
   @Override
   public CompletableFuture<DeleteSessionResponse> delete(
       RequestContext context, DeleteSessionRequest request) {
-String clientId = request.hasHosted() ? request.getHosted().getClientId() : request.getClientId();
-String host = request.getHosted().getVirtualHost();
+    String clientId =
+        request.hasHosted() ? request.getHosted().getClientId() : request.getClientId();
+    String host = request.getHosted().getVirtualHost();
     return authorizer
         .require(context, Operation.ALTER, Resource.CLUSTER)
         .thenApply(_ -> SessionKeys.name(host(host), checked("client_id", clientId)))
@@ -82,21 +86,26 @@ String host = request.getHosted().getVirtualHost();
                             audit.adminCall(
                                 context,
                                 "DeleteSession",
-                                Resource.CLUSTER, host.isEmpty() ? clientId : clientId + " in vhost " + host,
+                                Resource.CLUSTER,
+                                host.isEmpty() ? clientId : clientId + " in vhost " + host,
                                 failure == null ? "ok" : BrokerErrors.from(failure).code().name())))
         .thenApply(deleted -> DeleteSessionResponse.newBuilder().setDeleted(deleted).build());
   }
 
   @Override
-public CompletableFuture<Boolean> deletePage(String virtualHost) {
- return page(virtualHost, 0, heads(virtualHost)).thenCompose(page ->
-   CompletableFuture.allOf(page.getSessionsList().stream()
-     .map(each -> SessionKeys.name(virtualHost, each.getClientId()))
-     .map(name -> delete(name, DELETE_ATTEMPTS_MAX)).toArray(CompletableFuture<?>[]::new))
-   .thenApply(_ -> page.getSessionsCount() > 0));
-}
+  public CompletableFuture<Boolean> deletePage(String virtualHost) {
+    return page(virtualHost, 0, heads(virtualHost))
+        .thenCompose(
+            page ->
+                CompletableFuture.allOf(
+                        page.getSessionsList().stream()
+                            .map(each -> SessionKeys.name(virtualHost, each.getClientId()))
+                            .map(name -> delete(name, DELETE_ATTEMPTS_MAX))
+                            .toArray(CompletableFuture<?>[]::new))
+                    .thenApply(_ -> page.getSessionsCount() > 0));
+  }
 
-/** Deletes first, so that a client that reconnects at once gets a new session. */
+  /** Deletes first, so that a client that reconnects at once gets a new session. */
   private CompletableFuture<Boolean> delete(String name, int attempts) {
     int shard = rows.shardOf(name);
     var get = AccessRowsRequest.Get.newBuilder().addKeys(SessionKeys.key(SessionKeys.HEAD, name));
@@ -130,7 +139,8 @@ public CompletableFuture<Boolean> deletePage(String virtualHost) {
         : completedFuture(true);
   }
 
-  private CompletableFuture<ListSessionsResponse> page(String host, int shard, AccessRowsRequest.Scan.Builder scan) {
+  private CompletableFuture<ListSessionsResponse> page(
+      String host, int shard, AccessRowsRequest.Scan.Builder scan) {
     return rows.access(request(shard).setScan(scan).build())
         .thenCompose(
             found ->
@@ -146,26 +156,32 @@ public CompletableFuture<Boolean> deletePage(String virtualHost) {
   }
 
   private static AccessRowsRequest.Scan.Builder heads(String host) {
-return SessionKeys.range(SessionKeys.HEAD, host).setBytesMax(PAGE_BYTES_MAX);
-}
+    return SessionKeys.range(SessionKeys.HEAD, host).setBytesMax(PAGE_BYTES_MAX);
+  }
 
-private static String host(String requested) {
- String host = requested.isEmpty() ? "/" : requested;
- if (!isName(host)) {
-  throw new BrokerException(BrokerErrors.invalid("virtual_host", "a virtual host must be text of at most " + NAME_BYTES_MAX + " bytes"));
- }
- return host;
-}
+  private static String host(String requested) {
+    String host = requested.isEmpty() ? "/" : requested;
+    if (!isName(host)) {
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "virtual_host",
+              "a virtual host must be text of at most " + NAME_BYTES_MAX + " bytes"));
+    }
+    return host;
+  }
 
-private static boolean isName(String text) {
- return !text.isEmpty() && text.charAt(0) >= ' ' && ByteString.copyFromUtf8(text).size() <= NAME_BYTES_MAX;
-}
+  private static boolean isName(String text) {
+    return !text.isEmpty()
+        && text.charAt(0) >= ' '
+        && ByteString.copyFromUtf8(text).size() <= NAME_BYTES_MAX;
+  }
 
-private static SessionSummary summary(String host, TableRow row) {
+  private static SessionSummary summary(String host, TableRow row) {
     StoredSession head = parse(row);
     var summary =
         SessionSummary.newBuilder()
-            .setVirtualHost(host).setClientId(SessionKeys.clientId(row.getKey().substring(1).toStringUtf8()))
+            .setVirtualHost(host)
+            .setClientId(SessionKeys.clientId(row.getKey().substring(1).toStringUtf8()))
             .setUser(head.getPrincipal())
             .setExpiryMillis(head.getExpiryMillis())
             .setHasWill(head.hasWillDelayMillis());

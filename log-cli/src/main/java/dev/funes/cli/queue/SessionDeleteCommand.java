@@ -45,10 +45,14 @@ final class SessionDeleteCommand implements Callable<Integer> {
       description = "Do not ask for confirmation. Required in scripts.")
   private boolean yes;
 
-  @Option(names = "--vhost", paramLabel = "NAME", defaultValue = "/", description = "The virtual host. Default: /.")
-private String virtualHost;
+  @Option(
+      names = "--vhost",
+      paramLabel = "NAME",
+      defaultValue = "/",
+      description = "The virtual host. Default: /.")
+  private String virtualHost;
 
-@Override
+  @Override
   public Integer call() throws IOException {
     List<String> missing = new ArrayList<>();
     try (Admin admin = connection.admin()) {

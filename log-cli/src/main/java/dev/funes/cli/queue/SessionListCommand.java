@@ -44,15 +44,22 @@ final class SessionListCommand implements Callable<Integer> {
       description = "List only the sessions of this user.")
   private @Nullable String owner;
 
-  @Option(names = "--vhost", paramLabel = "NAME", defaultValue = "/", description = "The virtual host. Default: /.")
-private String virtualHost;
+  @Option(
+      names = "--vhost",
+      paramLabel = "NAME",
+      defaultValue = "/",
+      description = "The virtual host. Default: /.")
+  private String virtualHost;
 
-@Override
+  @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = connection.admin()) {
       Stream<SessionInfo> sessions =
-          admin.sessions().list(virtualHost).filter(each -> owner == null || each.user().equals(owner));
+          admin
+              .sessions()
+              .list(virtualHost)
+              .filter(each -> owner == null || each.user().equals(owner));
       switch (format.value()) {
         case JSON ->
             sessions

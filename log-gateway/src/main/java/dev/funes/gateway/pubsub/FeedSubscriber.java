@@ -261,7 +261,8 @@ public final class FeedSubscriber {
     Delivery repeated = outbox.inFlight.nextRetainedResend();
     if (repeated != null) {
       return () ->
-          node.retained(caller.virtualHost()).get(repeated.getRetainedKey())
+          node.retained(caller.virtualHost())
+              .get(repeated.getRetainedKey())
               .thenAccept(found -> change(() -> outbox.retainedReread(repeated, found)));
     }
     RetainedScan scan = outbox.dueScan();
@@ -293,7 +294,8 @@ public final class FeedSubscriber {
 
   private CompletableFuture<Void> read(SharedFeed current, RetainedScan scan) {
     long offset = current.retainedEnd(scan.getUntilOffset());
-    return node.retained(caller.virtualHost()).scan(words(scan.getPattern()), scan.getFrom(), current.topicId(), offset)
+    return node.retained(caller.virtualHost())
+        .scan(words(scan.getPattern()), scan.getFrom(), current.topicId(), offset)
         .thenAccept(found -> retainedRead(scan, found));
   }
 

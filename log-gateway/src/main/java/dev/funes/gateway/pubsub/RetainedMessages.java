@@ -3,7 +3,6 @@ package dev.funes.gateway.pubsub;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
-import dev.funes.broker.RowApi;
 import dev.funes.concurrent.SharedCall;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayLimits;
@@ -12,7 +11,6 @@ import dev.funes.gateway.PatternTrie;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.Record;
 import dev.funes.proto.v1.RetainedPosition;
-import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.TableRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +22,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the retained messages of one virtual host, which are rows. One more row has the offset up to
- * which {@link RetainedWriter} has stored them. Thread-safe.
+ * Reads the retained messages of one virtual host, which are rows. One more row has the offset up
+ * to which {@link RetainedWriter} has stored them. Thread-safe.
  */
 public final class RetainedMessages {
-  
 
   /** Clients cannot add retained messages beyond this size, of all virtual hosts together. */
   static final long BYTES_MAX = 1L << 30;
@@ -38,7 +35,6 @@ public final class RetainedMessages {
    */
   static final int MESSAGE_BYTES_MAX = (2 << 20) - (64 << 10);
 
-  
   static final ByteString POSITION_KEY = ByteString.copyFromUtf8("p");
 
   private static final int PAGE_BYTES_MAX = 32 << 10;
@@ -60,7 +56,11 @@ public final class RetainedMessages {
   private volatile long knownBytes;
   private volatile long askedNanos = System.nanoTime() - SIZE_AGE_NANOS_MAX;
 
-  RetainedMessages(RetainedRows rows, RetainedParts parts, Supplier<@Nullable TopicLog> log, BooleanSupplier storesParts) {
+  RetainedMessages(
+      RetainedRows rows,
+      RetainedParts parts,
+      Supplier<@Nullable TopicLog> log,
+      BooleanSupplier storesParts) {
     this.progress = new RetainedProgress(position::call, log);
     this.rows = rows;
     this.parts = parts;
@@ -119,10 +119,7 @@ public final class RetainedMessages {
             ? RowTableClient.after(prefix)
             : RowTableClient.endOf(prefix);
     return BrokerCalls.retryIdempotent(() -> progress.require(topicId, offset))
-        .thenCompose(
-            _ ->
-                rows.scan(
-                    from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX))
+        .thenCompose(_ -> rows.scan(from.isEmpty() ? prefix : from, to, PAGE_BYTES_MAX))
         .thenCompose(page -> withParts(found(page), record -> matches(pattern, record)));
   }
 

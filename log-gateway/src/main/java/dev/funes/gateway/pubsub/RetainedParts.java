@@ -1,6 +1,5 @@
 package dev.funes.gateway.pubsub;
 
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The retained messages that are too large for one row. The row of such a message has no value, and
@@ -34,8 +34,6 @@ final class RetainedParts {
 
   /** More than the largest record needs. */
   private static final int PARTS_MAX = 128;
-
-  
 
   /** One message is read at a time, which limits the memory for them. Guarded by this. */
   private CompletableFuture<Void> idle = completedFuture(null);
@@ -97,12 +95,14 @@ final class RetainedParts {
   }
 
   /** Returns the message of a placeholder; nothing if it has been replaced meanwhile. */
-  synchronized CompletableFuture<Optional<TopicRecord>> read(RetainedRows rows, TopicRecord placeholder) {
+  synchronized CompletableFuture<Optional<TopicRecord>> read(
+      RetainedRows rows, TopicRecord placeholder) {
     CompletableFuture<Optional<TopicRecord>> result =
         idle.thenComposeAsync(
             _ -> {
               TopicRecord known = last.get();
-              return known != null && rows.equals(lastRows)
+              return known != null
+                      && rows.equals(lastRows)
                       && known.offset() == placeholder.offset()
                       && known.timestampMillis() == placeholder.timestampMillis()
                   ? completedFuture(Optional.of(known))
@@ -112,9 +112,9 @@ final class RetainedParts {
     return result;
   }
 
-  private CompletableFuture<Optional<TopicRecord>> read(RetainedRows rows, long offset, int part, ByteString before) {
-    return rows.scan(
-            partKey(offset, part), key(PARTS, offset + 1), 1)
+  private CompletableFuture<Optional<TopicRecord>> read(
+      RetainedRows rows, long offset, int part, ByteString before) {
+    return rows.scan(partKey(offset, part), key(PARTS, offset + 1), 1)
         .thenCompose(
             page -> {
               if (page.getRowsCount() == 0) {
@@ -127,7 +127,8 @@ final class RetainedParts {
               TopicRecord record =
                   TopicRecord.of(
                       RowTableClient.parse(Record.parser(), RowTableClient.put(PARTS, bytes)));
-              last = new WeakReference<>(record); lastRows = rows;
+              last = new WeakReference<>(record);
+              lastRows = rows;
               return completedFuture(Optional.of(record));
             });
   }

@@ -4,7 +4,6 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 import static dev.funes.gateway.pubsub.RetainedRows.SHARD;
 
 import com.google.protobuf.ByteString;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.proto.v1.AccessRowsResponse.Result;
@@ -25,9 +24,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the topic of a virtual host while this node leads the shard of the retained messages, and stores them
- * together with its offset. Each change expects the previous offset, so two writers cannot
- * interfere. Not thread-safe.
+ * Follows the topic of a virtual host while this node leads the shard of the retained messages, and
+ * stores them together with its offset. Each change expects the previous offset, so two writers
+ * cannot interfere. Not thread-safe.
  */
 final class RetainedWriter implements ForwardingWorkers.Task {
   /** Above the limit for clients, so that the messages that were accepted meanwhile still fit. */
@@ -49,7 +48,9 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private static final long EXPIRY_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final SharedFeeds node;
-  private final String virtualHost; private final RetainedMessages messages; private final RetainedRows rows;
+  private final String virtualHost;
+  private final RetainedMessages messages;
+  private final RetainedRows rows;
   private RetainedPosition stored = RetainedPosition.getDefaultInstance();
 
   /** The routing keys of the messages that have parts, by offset. */
@@ -62,21 +63,32 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private long skippedSinceMillis;
   private long expiredNanos = System.nanoTime();
 
-  RetainedWriter(SharedFeeds node, String virtualHost) { this.node = node; this.virtualHost = virtualHost; this.messages = node.retained(virtualHost); this.rows = messages.rows; }
+  RetainedWriter(SharedFeeds node, String virtualHost) {
+    this.node = node;
+    this.virtualHost = virtualHost;
+    this.messages = node.retained(virtualHost);
+    this.rows = messages.rows;
+  }
 
   @Override
   public void run() throws InterruptedException {
     stored = await(messages.readPosition());
-if (node.log(virtualHost) == null) { await(node.broker.catalog().sync()); }
-TopicLog log = node.log(virtualHost);
-readIndexOfParts();
-if (log == null) {
- deleteIf(_ -> true);
- await(rows.change(stored.toByteString(), List.of(RowTableClient.delete(RetainedMessages.POSITION_KEY)), Long.MAX_VALUE));
- return;
-}
-deleteUnusedParts(_ -> true);
-long topicId = log.topic().topicId();
+    if (node.log(virtualHost) == null) {
+      await(node.broker.catalog().sync());
+    }
+    TopicLog log = node.log(virtualHost);
+    readIndexOfParts();
+    if (log == null) {
+      deleteIf(_ -> true);
+      await(
+          rows.change(
+              stored.toByteString(),
+              List.of(RowTableClient.delete(RetainedMessages.POSITION_KEY)),
+              Long.MAX_VALUE));
+      return;
+    }
+    deleteUnusedParts(_ -> true);
+    long topicId = log.topic().topicId();
     if (stored.getTopicId() != topicId) {
       deleteIf(_ -> true); // They were deleted with their topic.
       write(stored.toBuilder().setTopicId(topicId).setOffset(0), List.of());
@@ -109,7 +121,7 @@ long topicId = log.topic().topicId();
   /** Returns null if this node no longer leads. */
   private @Nullable FeedPage next(TopicLog log) throws InterruptedException {
     // A topic can be older than the retained messages of its virtual host.
-CompletableFuture<FeedPage> read = log.read(offset, offset == 0 ? null : node.meters.skipped);
+    CompletableFuture<FeedPage> read = log.read(offset, offset == 0 ? null : node.meters.skipped);
     try {
       while (leads()) {
         if (offset > stored.getOffset()
@@ -207,9 +219,7 @@ CompletableFuture<FeedPage> read = log.read(offset, offset == 0 ? null : node.me
     ByteString from = RetainedMessages.key("");
     ByteString to = RowTableClient.endOf(from);
     while (from != null) {
-      var page =
-          RetainedMessages.found(
-              await(rows.scan(from, to, CHANGE_BYTES_MAX)));
+      var page = RetainedMessages.found(await(rows.scan(from, to, CHANGE_BYTES_MAX)));
       List<TableRow> deletes =
           page.records().stream()
               .filter(obsolete)
@@ -239,9 +249,7 @@ CompletableFuture<FeedPage> read = log.read(offset, offset == 0 ? null : node.me
     long bytesMax =
         changed.stream().anyMatch(TableRow::hasValue) ? SHARD_BYTES_MAX : Long.MAX_VALUE;
     Result result =
-        await(
-            rows.change(
-                stored.getSequence() == 0 ? null : stored.toByteString(), all, bytesMax));
+        await(rows.change(stored.getSequence() == 0 ? null : stored.toByteString(), all, bytesMax));
     if (result == Result.CONFLICT) {
       throw new GatewayException(
           GatewayException.Kind.UNAVAILABLE, "another node stores the retained messages");

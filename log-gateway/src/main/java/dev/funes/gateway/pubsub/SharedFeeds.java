@@ -1,13 +1,5 @@
 package dev.funes.gateway.pubsub;
 
-import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.CatalogKey;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import dev.funes.cluster.CatalogEntry;
-import java.util.Collections;
-import dev.funes.broker.exchange.ExchangeEntries;
-import dev.funes.cluster.CatalogUpdate;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
@@ -15,7 +7,12 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKey;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
@@ -26,10 +23,13 @@ import dev.funes.proto.v1.FindSubscribersRequest;
 import dev.funes.proto.v1.FindSubscribersResponse;
 import dev.funes.proto.v1.RowTable;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class SharedFeeds implements AutoCloseable {
   final Broker broker;
   final InstantSource clock;
-  
+
   final SubscriberMeters meters;
   final AtomicLong bufferedBytes = new AtomicLong();
   final AtomicLong patternWords = new AtomicLong();
@@ -54,10 +54,10 @@ public final class SharedFeeds implements AutoCloseable {
 
   private final RequestContext own;
   private final DefinitionWriter definitions;
-private final RetainedParts parts = new RetainedParts();
+  private final RetainedParts parts = new RetainedParts();
 
-/** For each virtual host that has the exchange. */
-private final Map<String, RetainedMessages> retained = new ConcurrentHashMap<>();
+  /** For each virtual host that has the exchange. */
+  private final Map<String, RetainedMessages> retained = new ConcurrentHashMap<>();
 
   /** By topic id. Confined to the thread. */
   private final Map<Long, SharedFeed> running = new HashMap<>();
@@ -73,7 +73,7 @@ private final Map<String, RetainedMessages> retained = new ConcurrentHashMap<>()
     this.own = own;
     this.definitions = definitions;
     this.clock = clock;
-    
+
     this.meters = new SubscriberMeters(broker.metrics().registry(), bufferedBytes);
     Capacity.RETAINED_BYTES.register(
         broker.metrics().registry(),
@@ -82,7 +82,7 @@ private final Map<String, RetainedMessages> retained = new ConcurrentHashMap<>()
     Capacity.FILTER_LEVELS.register(
         broker.metrics().registry(), SessionSubscriptions.NODE_WORDS_MAX, patternWords::get);
     broker.catalog().addListener(this::apply);
-thread.setRemoveOnCancelPolicy(true);
+    thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     broker
         .holders()
@@ -90,17 +90,26 @@ thread.setRemoveOnCancelPolicy(true);
   }
 
   public RetainedMessages retained(String virtualHost) {
-RetainedMessages known = retained.get(virtualHost);
-return known != null ? known : new RetainedMessages(new RetainedRows(broker.rows(), virtualHost), parts, () -> log(virtualHost), () -> broker.view().featureLevel() >= FeatureLevel.MQTT_TOPICS);
-}
+    RetainedMessages known = retained.get(virtualHost);
+    return known != null
+        ? known
+        : new RetainedMessages(
+            new RetainedRows(broker.rows(), virtualHost),
+            parts,
+            () -> log(virtualHost),
+            () -> broker.view().featureLevel() >= FeatureLevel.MQTT_TOPICS);
+  }
 
-/** The virtual hosts in which the exchange has been used. */
-public Set<String> virtualHosts() { return Collections.unmodifiableSet(retained.keySet()); }
+  /** The virtual hosts in which the exchange has been used. */
+  public Set<String> virtualHosts() {
+    return Collections.unmodifiableSet(retained.keySet());
+  }
 
-/** False if the feature level allows no sessions or retained messages in the virtual host. */
-public boolean storesRows(String virtualHost) {
-return virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST) || broker.view().featureLevel() >= FeatureLevel.SESSION_HOSTS;
-}
+  /** False if the feature level allows no sessions or retained messages in the virtual host. */
+  public boolean storesRows(String virtualHost) {
+    return virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)
+        || broker.view().featureLevel() >= FeatureLevel.SESSION_HOSTS;
+  }
 
   /** Returns the task that stores retained messages, which the caller runs again when it ends. */
   public ForwardingWorkers.Task retainedWriter(String virtualHost) {
@@ -145,19 +154,21 @@ return virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST) || broker.view().f
   }
 
   private void apply(CatalogUpdate update) {
-for (CatalogKey key : update.keys()) {
- if (key.kind() == CatalogKind.EXCHANGE && ResourceNames.isSubscribed(key.name())) {
-  CatalogEntry after = update.after().get(key);
-  CatalogEntry before = update.before().get(key);
-  if (after != null) {
-   String host = ExchangeEntries.exchange(after).getVirtualHost();
-   retained.put(host, retained(host));
-  } else if (before != null) { retained.remove(ExchangeEntries.exchange(before).getVirtualHost()); }
- }
-}
-}
+    for (CatalogKey key : update.keys()) {
+      if (key.kind() == CatalogKind.EXCHANGE && ResourceNames.isSubscribed(key.name())) {
+        CatalogEntry after = update.after().get(key);
+        CatalogEntry before = update.before().get(key);
+        if (after != null) {
+          String host = ExchangeEntries.exchange(after).getVirtualHost();
+          retained.put(host, retained(host));
+        } else if (before != null) {
+          retained.remove(ExchangeEntries.exchange(before).getVirtualHost());
+        }
+      }
+    }
+  }
 
-private static SharedFeed join(SharedFeed feed, FeedSubscriber subscriber) {
+  private static SharedFeed join(SharedFeed feed, FeedSubscriber subscriber) {
     feed.add(subscriber, List.of());
     return feed;
   }

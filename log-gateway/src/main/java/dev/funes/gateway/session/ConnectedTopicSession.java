@@ -1,10 +1,10 @@
 package dev.funes.gateway.session;
 
-import dev.funes.broker.SessionKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.broker.SessionKeys;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
@@ -83,8 +83,11 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
     this.isPersistent = !spec.name().isEmpty() && spec.expiry().isPositive();
     this.subscriber = new FeedSubscriber(node.feeds, caller, spec, self, sink, this);
     this.publisher =
-        new SessionPublisher(caller, client, node.feeds.retained(caller.virtualHost()), this, isPersistent);
-    this.state = new SessionState(SessionKeys.name(caller.virtualHost(), spec.name()), subscriber, publisher);
+        new SessionPublisher(
+            caller, client, node.feeds.retained(caller.virtualHost()), this, isPersistent);
+    this.state =
+        new SessionState(
+            SessionKeys.name(caller.virtualHost(), spec.name()), subscriber, publisher);
   }
 
   static GatewayException takenOver() {
@@ -179,9 +182,12 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
         Operation.READ, EXCHANGE, RoutingKeyAccess.filterOf(bindingKey), Scope.EVERY);
   }
 
-  @Override public CompletableFuture<Void> authorizeQueue(String queue) { return QueueTopics.requireRead(caller, queue); }
+  @Override
+  public CompletableFuture<Void> authorizeQueue(String queue) {
+    return QueueTopics.requireRead(caller, queue);
+  }
 
-@Override
+  @Override
   public CompletableFuture<Void> joinShared(
       String queue,
       String bindingKey,

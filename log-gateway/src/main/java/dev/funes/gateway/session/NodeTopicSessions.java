@@ -1,14 +1,13 @@
 package dev.funes.gateway.session;
 
-import dev.funes.gateway.pubsub.RetainedWriters;
-import dev.funes.broker.SessionKeys;
-import dev.funes.cluster.FeatureLevel;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.Capacity;
+import dev.funes.broker.SessionKeys;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
@@ -19,10 +18,9 @@ import dev.funes.gateway.TopicSink;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.publish.ClientPublisher;
-import dev.funes.gateway.pubsub.RetainedMessages;
+import dev.funes.gateway.pubsub.RetainedWriters;
 import dev.funes.gateway.pubsub.SharedFeeds;
 import dev.funes.proto.v1.RowTable;
-import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredWill;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -107,7 +105,8 @@ public final class NodeTopicSessions implements AutoCloseable {
     var _ = workers.repeat("sweep sessions", sweeper::sweepLedShards);
     var _ = workers.repeat("check sessions", sweeper::checkOwn);
     var _ = workers.repeat("end shared subscriptions", shares::sweep);
-    Runnable retain = workers.repeat("assign retained messages", new RetainedWriters(feeds, workers));
+    Runnable retain =
+        workers.repeat("assign retained messages", new RetainedWriters(feeds, workers));
     broker
         .catalog()
         .addListener(
@@ -151,13 +150,18 @@ public final class NodeTopicSessions implements AutoCloseable {
       BooleanSupplier abandoned) {
     GatewayLimits.requireName("the name of a session", spec.name());
     boolean needsRows = !spec.name().isEmpty() || spec.will().isPresent();
-if ((needsRows || spec.dialect() == SessionSpec.Dialect.MQTT) && !feeds.storesRows(caller.virtualHost())) {
-throw new GatewayException(GatewayException.Kind.UNSUPPORTED, "a session outside the virtual host '/' needs feature level " + FeatureLevel.SESSION_HOSTS + "; see 'funes cluster upgrade'");
-}
-if (!needsRows) {
+    if ((needsRows || spec.dialect() == SessionSpec.Dialect.MQTT)
+        && !feeds.storesRows(caller.virtualHost())) {
+      throw new GatewayException(
+          GatewayException.Kind.UNSUPPORTED,
+          "a session outside the virtual host '/' needs feature level "
+              + FeatureLevel.SESSION_HOSTS
+              + "; see 'funes cluster upgrade'");
+    }
+    if (!needsRows) {
       return completedFuture(create(caller, publisher, spec, sink));
     }
-    
+
     SessionAcquisition takeover = takeover(caller, spec, abandoned);
     return spec.will()
         .map(will -> departures.wills().authorize(caller, TopicAddress.resolve(will.message())))
@@ -168,22 +172,32 @@ if (!needsRows) {
   private SessionAcquisition takeover(
       GatewayCaller caller, SessionSpec spec, BooleanSupplier abandoned) {
     String holder = UUID.randomUUID().toString();
+    var ownership = new SessionOwnership(caller);
     var head =
-        StoredSession.newBuilder()
-            .setPrincipal(caller.context().principal().name())
+        ownership
+            .head()
             .setHolder(holder)
             .setNodeId(self)
             .setExpiryMillis(spec.name().isEmpty() ? 0 : millis(spec.expiry()));
     spec.will().ifPresent(will -> head.setWillDelayMillis(millis(will.delay())));
     // No client can choose a name with a control character.
-    String name = spec.name().isEmpty() ? "\0" + holder : SessionKeys.name(caller.virtualHost(), spec.name());
+    String name =
+        spec.name().isEmpty() ? "\0" + holder : SessionKeys.name(caller.virtualHost(), spec.name());
     StoredWill will =
         spec.will()
             .map(WillMessages::encode)
             .map(stored -> WillMessages.from(caller, stored))
             .orElse(StoredWill.getDefaultInstance());
     return new SessionAcquisition(
-        departures, broker.holders(), takeovers, name, spec.clean(), head.build(), will, abandoned);
+        departures,
+        broker.holders(),
+        ownership,
+        takeovers,
+        name,
+        spec.clean(),
+        head.build(),
+        will,
+        abandoned);
   }
 
   private ConnectedTopicSession create(

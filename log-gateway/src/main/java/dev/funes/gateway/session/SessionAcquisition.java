@@ -14,7 +14,6 @@ import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredSubscriptions;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
-import dev.funes.security.Principal;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +31,7 @@ import java.util.function.BooleanSupplier;
 record SessionAcquisition(
     SessionDepartures node,
     HolderApi holders,
+    SessionOwnership ownership,
     Counter takeovers,
     String name,
     boolean clean,
@@ -42,12 +42,12 @@ record SessionAcquisition(
   /** Returns the session if it is resumed. */
   CompletableFuture<Optional<Stored>> run() {
     return BrokerCalls.retryIdempotent(
-        () -> node.rows().read(name).thenCompose(this::recall).thenCompose(this::claim), abandoned);
+        () -> readOwn().thenCompose(this::recall).thenCompose(this::claim), abandoned);
   }
 
   private CompletableFuture<Optional<Stored>> recall(Optional<Stored> found) {
     requireWanted();
-    StoredSession previous = found.map(this::requireOwn).orElse(null);
+    StoredSession previous = found.map(Stored::head).orElse(null);
     if (previous == null
         || !previous.hasNodeId()
         || previous.getHolder().equals(head.getHolder())) {
@@ -55,7 +55,7 @@ record SessionAcquisition(
     }
     takeovers.increment();
     return Futures.ended(holders.recall(new NodeId(previous.getNodeId()), previous.getHolder()))
-        .thenCompose(_ -> node.rows().read(name))
+        .thenCompose(_ -> readOwn())
         .thenApply(
             now -> {
               if (now.filter(
@@ -71,7 +71,7 @@ record SessionAcquisition(
 
   private CompletableFuture<Optional<Stored>> claim(Optional<Stored> found) {
     requireWanted();
-    StoredSession stored = found.map(this::requireOwn).orElse(null);
+    StoredSession stored = found.map(Stored::head).orElse(null);
     boolean resumes = false;
     CompletableFuture<Void> published = completedFuture(null);
     if (stored != null) {
@@ -103,15 +103,14 @@ record SessionAcquisition(
             });
   }
 
-  /** An anonymous session passes to the first user, so that it survives turning security on. */
-  private StoredSession requireOwn(Stored stored) {
-    String owner = stored.head().getPrincipal();
-    if (!owner.equals(head.getPrincipal()) && !owner.equals(Principal.ANONYMOUS.name())) {
-      throw new GatewayException(
-          GatewayException.Kind.ACCESS_DENIED,
-          "session '%s' belongs to another user".formatted(GatewayException.shown(SessionKeys.clientId(name))));
-    }
-    return stored.head();
+  private CompletableFuture<Optional<Stored>> readOwn() {
+    return node.rows()
+        .read(name)
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? completedFuture(found)
+                    : ownership.require(found.get()).thenApply(_ -> found));
   }
 
   private void requireWanted() {

@@ -192,9 +192,7 @@ final class SessionPublisher {
     CompletableFuture<Started> started =
         previous
             .thenCompose(_ -> saved)
-            .thenCompose(
-                _ ->
-                    admit(message))
+            .thenCompose(_ -> admit(message))
             .thenApply(_ -> new Started(publisher.publishToEach(message)));
     var _ =
         started.whenCompleteAsync(
@@ -216,10 +214,14 @@ final class SessionPublisher {
   }
 
   private CompletableFuture<Void> admit(Message message) {
-return switch (message.exchange()) { case TopicSession.EXCHANGE -> retained.admit(message); case "" -> QueueTopics.requireWrite(caller, message.routingKey()); default -> DONE; };
-}
+    return switch (message.exchange()) {
+      case TopicSession.EXCHANGE -> retained.admit(message);
+      case "" -> QueueTopics.requireWrite(caller, message.routingKey());
+      default -> DONE;
+    };
+  }
 
-private void finish() {
+  private void finish() {
     if (pending.decrementAndGet() == 0) {
       drained.complete(null);
     }

@@ -1,7 +1,6 @@
 package dev.funes.gateway.session;
 
 import dev.funes.broker.exchange.ResourceNames;
-import java.util.function.Function;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
@@ -22,6 +21,7 @@ import dev.funes.security.Operation;
 import io.micrometer.core.instrument.Counter;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,7 @@ final class WillMessages {
   private static final Logger LOG = LoggerFactory.getLogger(WillMessages.class);
 
   /** Opens a publisher with the node's authority in a virtual host. */
-private final Function<String, ClientPublisher> publishers;
+  private final Function<String, ClientPublisher> publishers;
 
   private final RoutingTable routes;
   private final InstantSource clock;
@@ -60,12 +60,15 @@ private final Function<String, ClientPublisher> publishers;
   }
 
   /** Returns the will with the client's author and virtual host. */
-static StoredWill from(GatewayCaller caller, StoredWill will) {
-String host = caller.virtualHost();
-return will.toBuilder().setAuthor(caller.author()).setVirtualHost(host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST) ? "" : host).build();
-}
+  static StoredWill from(GatewayCaller caller, StoredWill will) {
+    String host = caller.virtualHost();
+    return will.toBuilder()
+        .setAuthor(caller.author())
+        .setVirtualHost(host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST) ? "" : host)
+        .build();
+  }
 
-/** Fails unless the client could publish the message itself. */
+  /** Fails unless the client could publish the message itself. */
   CompletableFuture<Void> authorize(GatewayCaller caller, Message message) {
     String key = message.routingKey();
     GatewayLimits.requireKey("the routing key of a will", key, message.exchange());
@@ -77,7 +80,8 @@ return will.toBuilder().setAuthor(caller.author()).setVirtualHost(host.equals(Re
           GatewayException.Kind.INVALID, "a will must not go to a reply address");
     }
     String resource = caller.queueResource(key);
-    return QueueTopics.requireWrite(caller, key).thenCompose(_ -> routes.find(() -> routes.catalog().get(CatalogKind.QUEUE, resource)))
+    return QueueTopics.requireWrite(caller, key)
+        .thenCompose(_ -> routes.find(() -> routes.catalog().get(CatalogKind.QUEUE, resource)))
         .thenCompose(
             queue ->
                 caller
@@ -122,8 +126,11 @@ return will.toBuilder().setAuthor(caller.author()).setVirtualHost(host.equals(Re
                 MessageHeaders.EXPIRES_AT,
                 Long.toString(clock.millis() + will.getTimeToLiveMillis()))
             : message;
-    String host = will.getVirtualHost().isEmpty() ? ResourceNames.DEFAULT_VIRTUAL_HOST : will.getVirtualHost();
-return Futures.call(() -> publishers.apply(host).publishToEach(timed, will.getAuthor()))
+    String host =
+        will.getVirtualHost().isEmpty()
+            ? ResourceNames.DEFAULT_VIRTUAL_HOST
+            : will.getVirtualHost();
+    return Futures.call(() -> publishers.apply(host).publishToEach(timed, will.getAuthor()))
         .handle(
             (_, failure) -> {
               GatewayException cause = failure == null ? null : GatewayException.from(failure);

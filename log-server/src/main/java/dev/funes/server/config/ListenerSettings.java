@@ -1,7 +1,7 @@
 package dev.funes.server.config;
 
-import dev.funes.broker.host.VirtualHosts;
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.host.VirtualHosts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that only one listener reads. Each is a list, a name or a duration in a node's entry of the
- * configuration file, under the key {@code LISTENER-NAME}. See {@link ListenerAddress#setting}.
+ * The settings that only one listener reads. Each is a list, a name or a duration in a node's entry
+ * of the configuration file, under the key {@code LISTENER-NAME}. See {@link
+ * ListenerAddress#setting}.
  */
 public final class ListenerSettings {
   private record Setting(String listener, String name, Predicate<String> isValid, String expected) {
@@ -33,9 +34,10 @@ public final class ListenerSettings {
           .asMatchPredicate();
 
   private static final String VIRTUAL_HOST = "virtual-host";
-private static final Predicate<String> IS_HOST_AND_USER = Pattern.compile("[^:\\p{Cc}]{1,255}:\\P{Cc}+").asMatchPredicate();
+  private static final Predicate<String> IS_HOST_AND_USER =
+      Pattern.compile("[^:\\p{Cc}]{1,255}:\\P{Cc}+").asMatchPredicate();
 
-private static final List<Setting> ALL =
+  private static final List<Setting> ALL =
       List.of(
           new Setting(
               "aws",
@@ -47,7 +49,12 @@ private static final List<Setting> ALL =
           option("http", "report-stream-queue"),
           option("aws", "accept-unenforced-attributes"),
           option("mqtt", "discard-denied", "ignore-colons-in-username"),
-new Setting("mqtt", "certificate-virtual-hosts", IS_HOST_AND_USER, "pairs of a virtual host and a user, such as shop:pump"),new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
+          new Setting(
+              "mqtt",
+              "certificate-virtual-hosts",
+              IS_HOST_AND_USER,
+              "pairs of a virtual host and a user, such as shop:pump"),
+          new Setting("mqtt", "allowed-origins", IS_ORIGIN, ORIGINS),
           new Setting("stomp", "allowed-origins", IS_ORIGIN, ORIGINS));
 
   private ListenerSettings() {}
@@ -68,13 +75,15 @@ new Setting("mqtt", "certificate-virtual-hosts", IS_HOST_AND_USER, "pairs of a v
       settings.put(CONSUMER_TIMEOUT, List.of(Long.toString(millis)));
     }
     String hostKey = listener + "-" + VIRTUAL_HOST;
-if (listener.equals("mqtt") && node.has(hostKey)) {
-requirePort(node, listener, hostKey);
-String problem = VirtualHosts.nameProblem("the name", node.text(hostKey));
-if (problem != null) { throw node.problem(hostKey, "is invalid: " + problem); }
-settings.put(VIRTUAL_HOST, List.of(node.text(hostKey)));
-}
-return settings;
+    if (listener.equals("mqtt") && node.has(hostKey)) {
+      requirePort(node, listener, hostKey);
+      String problem = VirtualHosts.nameProblem("the name", node.text(hostKey));
+      if (problem != null) {
+        throw node.problem(hostKey, "is invalid: " + problem);
+      }
+      settings.put(VIRTUAL_HOST, List.of(node.text(hostKey)));
+    }
+    return settings;
   }
 
   /** Returns what is wrong with an entry of a setting, or null if it is valid. */
@@ -99,7 +108,9 @@ return settings;
     return entries;
   }
 
-  private static Setting option(String listener, String... values) { return new Setting(listener, "options", List.of(values)::contains, String.join(" or ", values)); }
+  private static Setting option(String listener, String... values) {
+    return new Setting(listener, "options", List.of(values)::contains, String.join(" or ", values));
+  }
 
   private static void requirePort(ConfigSection node, String listener, String key) {
     if (!node.has(listener + "-port")) {

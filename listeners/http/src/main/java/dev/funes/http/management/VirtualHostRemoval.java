@@ -46,7 +46,7 @@ final class VirtualHostRemoval {
     revokePermissions();
     var connections = new VisibleConnections(call);
     connections.list(false).forEach(connections::close);
-while (request.call(() -> broker.sessions().deletePage(call.host()))) {}
+    while (request.call(() -> broker.sessions().deletePage(call.host()))) {}
     for (CatalogEntry queue : contents(CatalogKind.QUEUE)) {
       var delete =
           DeleteQueueRequest.newBuilder().setName(queue.name()).setQueueId(queue.id()).build();

@@ -1,11 +1,11 @@
 package dev.funes.mqtt.session;
 
-import java.util.List;
 import dev.funes.mqtt.wire.ReasonCode;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +43,7 @@ public final class MqttMeters {
               .register(registry));
     }
     errors(ReasonCode.UNSPECIFIED_ERROR); // So that the metric exists before the first error.
-List.of("denied", "invalid", "too_large").forEach(this::dropped);
+    List.of("denied", "invalid", "too_large").forEach(this::dropped);
   }
 
   public void countError(ReasonCode reason) {
@@ -54,13 +54,24 @@ List.of("denied", "invalid", "too_large").forEach(this::dropped);
     Objects.requireNonNull(messages.get(event)).increment();
   }
 
-  void countDiscarded(ReasonCode reason) { count(Event.DISCARDED); dropped(reason == ReasonCode.NOT_AUTHORIZED ? "denied" : "invalid").increment(); }
+  void countDiscarded(ReasonCode reason) {
+    count(Event.DISCARDED);
+    dropped(reason == ReasonCode.NOT_AUTHORIZED ? "denied" : "invalid").increment();
+  }
 
-void countTooLarge() { count(Event.DROPPED); dropped("too_large").increment(); }
+  void countTooLarge() {
+    count(Event.DROPPED);
+    dropped("too_large").increment();
+  }
 
-private Counter dropped(String reason) { return Counter.builder("mqtt.dropped").description("MQTT messages that were dropped without an error").tag("reason", reason).register(registry); }
+  private Counter dropped(String reason) {
+    return Counter.builder("mqtt.dropped")
+        .description("MQTT messages that were dropped without an error")
+        .tag("reason", reason)
+        .register(registry);
+  }
 
-private Counter errors(ReasonCode reason) {
+  private Counter errors(ReasonCode reason) {
     return Counter.builder("mqtt.errors")
         .description("Connections, messages and topic filters that were rejected")
         .tag("code", reason.name())

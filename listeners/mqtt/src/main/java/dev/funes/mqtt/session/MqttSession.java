@@ -63,8 +63,7 @@ public final class MqttSession {
     return link.gateway()
         .openSession(spec, topics)
         .thenApply(
-            opened ->
-                new MqttSession(link, !spec.expiry().isZero(), opened, outbox, topics, rule));
+            opened -> new MqttSession(link, !spec.expiry().isZero(), opened, outbox, topics, rule));
   }
 
   public boolean isResumed() {

@@ -87,7 +87,9 @@ final class QueueFeed implements MessageSink {
                           shared.bindingKey(),
                           options.noteSuffix(),
                           hasMembers -> openShared(shared, hasMembers)));
-      case MqttTopicFilter.Named(_, String queue) -> authorize().thenCompose(_ -> consume(queue))
+      case MqttTopicFilter.Named(_, String queue) ->
+          authorize()
+              .thenCompose(_ -> consume(queue))
               .exceptionallyCompose(
                   failure ->
                       GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
@@ -177,7 +179,8 @@ final class QueueFeed implements MessageSink {
 
   private CompletableFuture<Void> authorize() {
     return options.filter() instanceof MqttTopicFilter.Shared shared
-        ? session.authorizeShared(shared.bindingKey()) : session.authorizeQueue(options.filter().queue());
+        ? session.authorizeShared(shared.bindingKey())
+        : session.authorizeQueue(options.filter().queue());
   }
 
   /** Returns messages to the other members, and continues only if the denial is not confirmed. */

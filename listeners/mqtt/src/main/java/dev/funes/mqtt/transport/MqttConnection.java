@@ -1,7 +1,5 @@
 package dev.funes.mqtt.transport;
 
-import dev.funes.mqtt.session.DiscardRule;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -11,10 +9,10 @@ import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.listener.AcceptedClient;
-import dev.funes.listener.ClientLogin;
 import dev.funes.listener.InactivityTimer;
 import dev.funes.listener.MemoryBudget;
 import dev.funes.listener.ProtocolConnection;
+import dev.funes.mqtt.session.DiscardRule;
 import dev.funes.mqtt.session.MqttFailures;
 import dev.funes.mqtt.session.MqttSession;
 import dev.funes.mqtt.session.MqttSessionContext;
@@ -28,7 +26,6 @@ import dev.funes.security.Principal;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.mqtt.MqttConnectMessage;
-import io.netty.handler.codec.mqtt.MqttConnectPayload;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.util.ReferenceCountUtil;
@@ -133,7 +130,8 @@ final class MqttConnection extends ProtocolConnection {
       fail(
           ReasonCode.KEEP_ALIVE_TIMEOUT.error(
               "it sent nothing for 1.5 times its keep-alive of " + keepAliveSeconds + " s"));
-    } else if (principal != null ) { login.revocation(principal).ifPresent(this::fail);
+    } else if (principal != null) {
+      login.revocation(principal).ifPresent(this::fail);
     }
   }
 
@@ -229,7 +227,8 @@ final class MqttConnection extends ProtocolConnection {
     state = State.OPENING;
     keepAliveSeconds = connect.keepAliveSeconds();
     opened =
-        login.verify(packet.payload())
+        login
+            .verify(packet.payload())
             .thenComposeAsync(this::admit, this)
             .thenComposeAsync(gateway -> openSession(gateway, connect.session()), this)
             .handleAsync(
@@ -256,7 +255,10 @@ final class MqttConnection extends ProtocolConnection {
     principal = verified.principal();
     return server
         .gateway()
-        .connect(RequestContext.ofClient(principal, client.connection()), verified.virtualHost(), clientId);
+        .connect(
+            RequestContext.ofClient(principal, client.connection()),
+            verified.virtualHost(),
+            clientId);
   }
 
   private CompletableFuture<MqttSession> openSession(GatewayClient gateway, SessionSpec spec) {
@@ -267,7 +269,7 @@ final class MqttConnection extends ProtocolConnection {
     MqttSessionContext link =
         new MqttSessionContext(gateway, output, this, server.clock(), server.meters(), this::fail);
     DiscardRule discards = input.isBridge() ? DiscardRule.BRIDGE : server.settings().discards();
-return MqttSession.open(link, spec, discards)
+    return MqttSession.open(link, spec, discards)
         .exceptionallyCompose(failure -> gateway.close().thenCompose(_ -> failedFuture(failure)));
   }
 

@@ -1,80 +1,111 @@
 package dev.funes.mqtt.transport;
 
-import dev.funes.listener.ClientLogin;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.TopicSession;
+import dev.funes.listener.AcceptedClient;
+import dev.funes.listener.ClientLogin;
+import dev.funes.mqtt.wire.MqttException;
+import dev.funes.mqtt.wire.ReasonCode;
+import dev.funes.security.Principal;
+import io.netty.handler.codec.mqtt.MqttConnectPayload;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import io.netty.handler.codec.mqtt.MqttConnectPayload;
-import dev.funes.mqtt.wire.ReasonCode;
-import dev.funes.gateway.TopicSession;
-import dev.funes.cluster.CatalogKind;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.mqtt.wire.MqttException;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import dev.funes.listener.AcceptedClient;
-import dev.funes.cluster.FeatureLevel;
-import dev.funes.gateway.GatewayException;
-import dev.funes.cluster.ClusterView;
-import java.util.Objects;
-import dev.funes.security.Principal;
+
 /** Finds the principal and the virtual host of one client. Thread-safe. */
 final class MqttLogin {
-record Verified(Principal principal, String virtualHost) {}
+  record Verified(Principal principal, String virtualHost) {}
 
-private record Name(String virtualHost, String user) {}
+  private record Name(String virtualHost, String user) {}
 
-private final MqttServer server;
-private final AcceptedClient client;
-private final ClientLogin logins;
+  private final MqttServer server;
+  private final AcceptedClient client;
+  private final ClientLogin logins;
 
-MqttLogin(MqttServer server, AcceptedClient client) { this.server = server; this.client = client; this.logins = new ClientLogin(server.broker(), client); }
+  MqttLogin(MqttServer server, AcceptedClient client) {
+    this.server = server;
+    this.client = client;
+    this.logins = new ClientLogin(server.broker(), client);
+  }
 
-CompletableFuture<Verified> verify(MqttConnectPayload credentials) {
- byte[] bytes = credentials.passwordInBytes();
- String password = bytes == null ? null : new String(bytes, UTF_8);
- // Many clients send a user name together with their certificate.
- String login = password == null && client.hasCertificate() ? "" : Objects.toString(credentials.userName(), "");
- return parse(login)
-  .thenCompose(name -> logins.passwordOrCertificate(name.user, password).thenApply(principal -> new Verified(principal, virtualHost(principal, name))))
-  .exceptionally(failure -> {
-          GatewayException cause = GatewayException.from(failure);
-          throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
-              ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
-              : cause;
-  });
-}
+  CompletableFuture<Verified> verify(MqttConnectPayload credentials) {
+    byte[] bytes = credentials.passwordInBytes();
+    String password = bytes == null ? null : new String(bytes, UTF_8);
+    // Many clients send a user name together with their certificate.
+    String login =
+        password == null && client.hasCertificate()
+            ? ""
+            : Objects.toString(credentials.userName(), "");
+    return parse(login)
+        .thenCompose(
+            name ->
+                logins
+                    .passwordOrCertificate(name.user, password)
+                    .thenApply(principal -> new Verified(principal, virtualHost(principal, name))))
+        .exceptionally(
+            failure -> {
+              GatewayException cause = GatewayException.from(failure);
+              throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
+                  ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
+                  : cause;
+            });
+  }
 
-/** Returns the error that ends the connection, if its credential is no longer valid. */
-Optional<MqttException> revocation(Principal principal) {
- if (!logins.isRevoked(principal)) { return Optional.empty(); }
- boolean hasExpired = principal.kind() == Principal.Kind.TOKEN && server.clock().millis() >= principal.expiresAtMillis();
- ReasonCode reason = hasExpired ? ReasonCode.MAXIMUM_CONNECT_TIME : ReasonCode.NOT_AUTHORIZED;
- return Optional.of(reason.error("the credential has expired or was revoked"));
-}
+  /** Returns the error that ends the connection, if its credential is no longer valid. */
+  Optional<MqttException> revocation(Principal principal) {
+    if (!logins.isRevoked(principal)) {
+      return Optional.empty();
+    }
+    boolean hasExpired =
+        principal.kind() == Principal.Kind.TOKEN
+            && server.clock().millis() >= principal.expiresAtMillis();
+    ReasonCode reason = hasExpired ? ReasonCode.MAXIMUM_CONNECT_TIME : ReasonCode.NOT_AUTHORIZED;
+    return Optional.of(reason.error("the credential has expired or was revoked"));
+  }
 
-private String virtualHost(Principal principal, Name name) {
- return principal.kind() == Principal.Kind.CERTIFICATE ? server.settings().certificateHosts().getOrDefault(principal.name(), name.virtualHost) : name.virtualHost;
-}
+  private String virtualHost(Principal principal, Name name) {
+    return principal.kind() == Principal.Kind.CERTIFICATE
+        ? server.settings().certificateHosts().getOrDefault(principal.name(), name.virtualHost)
+        : name.virtualHost;
+  }
 
-private CompletableFuture<Name> parse(String login) {
- Name whole = new Name(server.settings().virtualHost(), login);
- int colon = login.lastIndexOf(':');
- if (colon < 1 || server.settings().ignoresColons() || isUser(login)) { return completedFuture(whole); }
- Name split = new Name(login.substring(0, colon), login.substring(colon + 1));
- if (isInUse(split.virtualHost) && (client.tls() == null || isUser(split.user))) { return completedFuture(split); }
- // A plaintext client may send any name, such as a MAC address.
- return BrokerCalls.retryIdempotent(server.broker().catalog()::sync)
-   .thenApply(_ -> !isUser(login) && (client.tls() != null || isInUse(split.virtualHost)) ? split : whole);
-}
+  private CompletableFuture<Name> parse(String login) {
+    Name whole = new Name(server.settings().virtualHost(), login);
+    int colon = login.lastIndexOf(':');
+    if (colon < 1 || server.settings().ignoresColons() || isUser(login)) {
+      return completedFuture(whole);
+    }
+    Name split = new Name(login.substring(0, colon), login.substring(colon + 1));
+    if (isInUse(split.virtualHost) && (client.tls() == null || isUser(split.user))) {
+      return completedFuture(split);
+    }
+    // A plaintext client may send any name, such as a MAC address.
+    return BrokerCalls.retryIdempotent(server.broker().catalog()::sync)
+        .thenApply(
+            _ ->
+                !isUser(login) && (client.tls() != null || isInUse(split.virtualHost))
+                    ? split
+                    : whole);
+  }
 
-private boolean isUser(String name) { return server.broker().view().security().users().containsKey(name); }
+  private boolean isUser(String name) {
+    return server.broker().view().security().users().containsKey(name);
+  }
 
-private boolean isInUse(String virtualHost) {
- ClusterView view = server.broker().view();
- return view.featureLevel() >= FeatureLevel.SESSION_HOSTS
-  && (virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)
-   || server.broker().catalog().current().get(CatalogKind.VIRTUAL_HOST, virtualHost) != null
-   || view.topic(ResourceNames.exchangeTopic(virtualHost, TopicSession.EXCHANGE)) != null);
-}
+  private boolean isInUse(String virtualHost) {
+    ClusterView view = server.broker().view();
+    return view.featureLevel() >= FeatureLevel.SESSION_HOSTS
+        && (virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)
+            || server.broker().catalog().current().get(CatalogKind.VIRTUAL_HOST, virtualHost)
+                != null
+            || view.topic(ResourceNames.exchangeTopic(virtualHost, TopicSession.EXCHANGE)) != null);
+  }
 }

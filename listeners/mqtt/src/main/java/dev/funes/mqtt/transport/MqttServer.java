@@ -13,7 +13,8 @@ import java.time.InstantSource;
 import java.util.List;
 
 /** What all connections of the listener share. */
-public record MqttServer(Broker broker, Gateway gateway, InstantSource clock, MqttMeters meters, MqttSettings settings) {
+public record MqttServer(
+    Broker broker, Gateway gateway, InstantSource clock, MqttMeters meters, MqttSettings settings) {
   private static final List<String> SUBPROTOCOLS = List.of("mqtt", "mqttv3.1");
 
   /**
@@ -24,7 +25,13 @@ public record MqttServer(Broker broker, Gateway gateway, InstantSource clock, Mq
   public static Listener.Running start(ListenerContext node, ListenerAddress address)
       throws IOException {
     MqttMeters meters = new MqttMeters(node.broker().metrics().registry());
-    var server = new MqttServer(node.broker(), node.component(Gateway.class), node.clock(), meters, MqttSettings.of(address));
+    var server =
+        new MqttServer(
+            node.broker(),
+            node.component(Gateway.class),
+            node.clock(),
+            meters,
+            MqttSettings.of(address));
     return new ProtocolServer(
         "MQTT",
         node,

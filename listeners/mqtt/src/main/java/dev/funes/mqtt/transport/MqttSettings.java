@@ -1,10 +1,11 @@
 package dev.funes.mqtt.transport;
 
-import dev.funes.mqtt.session.DiscardRule;
-import java.util.Map;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.mqtt.session.DiscardRule;
 import java.util.HashMap;
+import java.util.Map;
+
 /**
  * The listener's part of the node's configuration.
  *
@@ -12,14 +13,23 @@ import java.util.HashMap;
  * @param certificateHosts the virtual hosts of certificate logins, by user
  * @param discards for a client that is not a bridge
  */
-public record MqttSettings(String virtualHost, Map<String, String> certificateHosts, boolean ignoresColons, DiscardRule discards) {
-static MqttSettings of(ListenerAddress address) {
- Map<String, String> certificateHosts = new HashMap<>();
- for (String entry : address.setting("certificate-virtual-hosts")) {
-  int colon = entry.indexOf(':');
-  certificateHosts.put(entry.substring(colon + 1), entry.substring(0, colon));
- }
- return new MqttSettings(address.setting("virtual-host").stream().findFirst().orElse(ResourceNames.DEFAULT_VIRTUAL_HOST),
-  Map.copyOf(certificateHosts), address.hasOption("ignore-colons-in-username"), address.hasOption("discard-denied") ? DiscardRule.DENIED : DiscardRule.UNACKNOWLEDGED);
-}
+public record MqttSettings(
+    String virtualHost,
+    Map<String, String> certificateHosts,
+    boolean ignoresColons,
+    DiscardRule discards) {
+  static MqttSettings of(ListenerAddress address) {
+    Map<String, String> certificateHosts = new HashMap<>();
+    for (String entry : address.setting("certificate-virtual-hosts")) {
+      int colon = entry.indexOf(':');
+      certificateHosts.put(entry.substring(colon + 1), entry.substring(0, colon));
+    }
+    return new MqttSettings(
+        address.setting("virtual-host").stream()
+            .findFirst()
+            .orElse(ResourceNames.DEFAULT_VIRTUAL_HOST),
+        Map.copyOf(certificateHosts),
+        address.hasOption("ignore-colons-in-username"),
+        address.hasOption("discard-denied") ? DiscardRule.DENIED : DiscardRule.UNACKNOWLEDGED);
+  }
 }

@@ -25,7 +25,7 @@ public enum ReasonCode {
   QUOTA_EXCEEDED(0x97),
 
   PAYLOAD_FORMAT_INVALID(0x99),
-MAXIMUM_CONNECT_TIME(0xA0);
+  MAXIMUM_CONNECT_TIME(0xA0);
 
   private final int code;
 

@@ -45,7 +45,8 @@ class MqttPublishesTest {
                   TopicSession.class.getClassLoader(),
                   new Class<?>[] {TopicSession.class},
                   (_, method, _) ->
-                      method.getName().equals("capacity") ? MqttSessionContext.DONE : commit), DiscardRule.UNACKNOWLEDGED);
+                      method.getName().equals("capacity") ? MqttSessionContext.DONE : commit),
+          DiscardRule.UNACKNOWLEDGED);
 
   @AfterEach
   void close() {
