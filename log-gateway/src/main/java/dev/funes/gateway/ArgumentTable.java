@@ -39,16 +39,29 @@ public final class ArgumentTable {
    * Throws LIMIT if it is too large or too deep.
    */
   public static ArgumentTable of(Map<String, ? extends @Nullable Object> values) {
+    ArgumentTable table = ofAnySize(values);
+    table.requireStorable();
+    return table;
+  }
+
+  /**
+   * Like {@link #of}, for a declaration that may store nothing. Arguments had no limits before
+   * feature level 11, and clients keep declaring what they created then.
+   */
+  static ArgumentTable ofAnySize(Map<String, ? extends @Nullable Object> values) {
     if (values.isEmpty()) {
       return EMPTY;
     }
-    JsonNode table = JSON.valueToTree(values);
-    requireDepth(table, 0);
-    String text = table.toString();
-    GatewayLimits.require(
-        "the bytes of the arguments as JSON", text.getBytes(UTF_8).length, BYTES_MAX);
+    ObjectNode table = JSON.valueToTree(values);
     // Reading the text gives every value the type that it has after it is stored.
-    return parse(text).orElseThrow();
+    return parse(table.toString()).orElseGet(() -> new ArgumentTable(table));
+  }
+
+  /** Throws LIMIT if the table is too large or too deep. */
+  public void requireStorable() {
+    requireDepth(fields, 0);
+    GatewayLimits.require(
+        "the bytes of the arguments as JSON", toString().getBytes(UTF_8).length, BYTES_MAX);
   }
 
   /** Reads the stored form. Empty unless it is a JSON object within the limits. */

@@ -49,8 +49,7 @@ public final class DeclarationArguments {
   private final String subject;
 
   /**
-   * Takes ownership of the table, in which integers are of type Long. The methods throw INVALID, or
-   * LIMIT for a table that is too large to store.
+   * Takes ownership of the table, in which integers are of type Long. The methods throw INVALID.
    *
    * @param subject such as {@code queue 'orders' in vhost '/'}
    */
@@ -60,9 +59,9 @@ public final class DeclarationArguments {
   }
 
   public QueueArguments ofQueue() {
-    ArgumentTable table = ArgumentTable.of(unread);
+    ArgumentTable table = ArgumentTable.ofAnySize(unread);
     OptionalLong redeliveries = number(DELIVERY_LIMIT, Long.MIN_VALUE, Long.MAX_VALUE);
-    var _ = choice(DEAD_LETTER_STRATEGY, List.of("at-most-once", AT_LEAST_ONCE));
+    unread.remove(DEAD_LETTER_STRATEGY);
     QueueArguments queue =
         new QueueArguments(
             number(MESSAGE_TTL, 0, Long.MAX_VALUE),
@@ -86,6 +85,17 @@ public final class DeclarationArguments {
     }
     rejectUnsupported();
     return queue;
+  }
+
+  /**
+   * Makes the checks that apply only to a queue that stores its arguments, which one from before
+   * feature level 11 does not. Throws INVALID or LIMIT.
+   */
+  public static void requireStorable(ArgumentTable table, String subject) {
+    table.requireStorable();
+    var _ =
+        new DeclarationArguments(table.values(), subject)
+            .choice(DEAD_LETTER_STRATEGY, List.of("at-most-once", AT_LEAST_ONCE));
   }
 
   /**
@@ -124,7 +134,7 @@ public final class DeclarationArguments {
         type == null,
         header,
         property,
-        ArgumentTable.of(unread));
+        ArgumentTable.ofAnySize(unread));
   }
 
   public ConsumerOptions ofConsumer(boolean exclusive) {

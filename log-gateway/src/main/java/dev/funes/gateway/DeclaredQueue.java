@@ -71,6 +71,8 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
               millis -> request.putAttributes(attribute(Setting.LEASE), Long.toString(millis)));
     }
     if (featureLevel >= FeatureLevel.DECLARED_ARGUMENTS) {
+      DeclarationArguments.requireStorable(
+          arguments.table(), GatewayException.subject("queue", virtualHost, spec.name()));
       request.putAttributes(ARGUMENTS, arguments.table().toString());
       if (arguments.quorum()) {
         request.putAttributes(QueueAttributes.QUORUM, "true");

@@ -1,6 +1,7 @@
 package dev.funes.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Queue;
@@ -55,6 +56,18 @@ class DeclaredQueueTest {
                 .getSettings()
                 .getDeliveriesMax())
         .isEqualTo(-1);
+  }
+
+  @Test
+  void onlyAQueueThatStoresItsArgumentsRejectsLargeOnesAndUnknownStrategies() {
+    int now = FeatureLevel.DECLARED_ARGUMENTS;
+    Map<String, Object> large = Map.of("note", "x".repeat(ArgumentTable.BYTES_MAX));
+    Map<String, Object> unknown = Map.of("x-dead-letter-strategy", "twice");
+
+    assertThat(declare(large, now - 1)).isEqualTo(declare(Map.of(), now - 1));
+    assertThat(declare(unknown, now - 1)).isEqualTo(declare(Map.of(), now - 1));
+    assertThatThrownBy(() -> declare(large, now)).hasMessageContaining("arguments as JSON");
+    assertThatThrownBy(() -> declare(unknown, now)).hasMessageContaining("the value 'twice'");
   }
 
   private static QueueSpec spec(Map<String, Object> arguments) {

@@ -54,6 +54,13 @@ class ArgumentEffectsTest {
   }
 
   @Test
+  void redeclaringAnExchangeIgnoresArgumentsThatAreTooLargeToStore() throws Exception {
+    Map<String, Object> large = Map.of("note", "x".repeat(10_000));
+
+    assertThat(channel.exchangeDeclare("amq.fanout", "fanout", true, false, large)).isNotNull();
+  }
+
+  @Test
   void aQuorumQueueGivesUpAPoisonMessageAfter21Deliveries() throws Exception {
     String dead = queue(channel);
     String queue = queue(channel, deadLettersTo(dead, QUORUM));

@@ -9,6 +9,7 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.GatewayCaller;
@@ -45,7 +46,7 @@ public final class ClientExchanges {
   public CompletableFuture<Void> declare(ExchangeSpec spec) {
     requireNotDefault(spec.name());
     Exchange wanted = exchange(spec);
-    return findOrCreate(wanted)
+    return findOrCreate(wanted, spec.otherArguments())
         .thenAccept(
             current ->
                 DeclarationEquivalence.require(
@@ -55,12 +56,17 @@ public final class ClientExchanges {
   }
 
   CompletableFuture<Exchange> findOrCreate(Exchange wanted) {
+    return findOrCreate(wanted, ArgumentTable.EMPTY);
+  }
+
+  private CompletableFuture<Exchange> findOrCreate(Exchange wanted, ArgumentTable others) {
     Resource topic = Resource.topic(wanted.getTopic());
     return (caller.naming(wanted.getName()).allows(Operation.DESCRIBE, topic)
             ? routes.ready()
             : requireCreate(wanted.getName()))
         .thenCompose(_ -> definitions.find(caller.virtualHost(), wanted.getName()))
-        .thenCompose(found -> found.isPresent() ? completedFuture(found.get()) : create(wanted))
+        .thenCompose(
+            found -> found.isPresent() ? completedFuture(found.get()) : create(wanted, others))
         .thenCompose(
             exchange ->
                 BrokerCalls.retryIdempotent(() -> definitions.requireRouter(exchange.getTopic()))
@@ -128,7 +134,10 @@ public final class ClientExchanges {
     return removals.delete(entry);
   }
 
-  private CompletableFuture<Exchange> create(Exchange wanted) {
+  private CompletableFuture<Exchange> create(Exchange wanted, ArgumentTable others) {
+    if (!wanted.getOtherArguments().isEmpty()) {
+      others.requireStorable();
+    }
     requireNotReserved(wanted.getName());
     Resource topic = Resource.topic(wanted.getTopic());
     CompletableFuture<Void> allowed = requireCreate(wanted.getName());

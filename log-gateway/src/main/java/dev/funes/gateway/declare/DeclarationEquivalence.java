@@ -49,6 +49,7 @@ final class DeclarationEquivalence {
    * have set it.
    */
   static void requireSameHandling(String subject, QueueArguments received, ArgumentTable stored) {
+    DeclarationArguments.requireStorable(received.table(), subject);
     QueueArguments current = new DeclarationArguments(stored.values(), subject).ofQueue();
     boolean hasType =
         received.table().text(QUEUE_TYPE).filter(type -> !type.equals("undefined")).isPresent();
