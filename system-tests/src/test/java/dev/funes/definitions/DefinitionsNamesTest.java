@@ -73,6 +73,9 @@ class DefinitionsNamesTest {
               "queue a in vhost shop: its dead-letter exchange typo in vhost shop is neither in the file nor in the cluster");
       assertThatThrownBy(() -> client.plan(TWO_HOSTS.formatted("queue:typo", ""), false))
           .hasMessageContaining("queue typo in vhost shop is neither");
+      String file = "queues: [{name: lost}, {name: b, vhost: shop, dead-letters: 'queue:lost'}]";
+      assertThatThrownBy(() -> client.plan(file, false))
+          .hasMessageContaining("add 'dead-letter-vhost: /'");
     }
   }
 

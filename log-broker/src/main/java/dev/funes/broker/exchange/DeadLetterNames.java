@@ -2,12 +2,15 @@ package dev.funes.broker.exchange;
 
 import static dev.funes.broker.exchange.ResourceNames.DEFAULT_VIRTUAL_HOST;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.Queue;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -34,6 +37,30 @@ public final class DeadLetterNames {
           case ACTION_UNSPECIFIED, KEEP, DISCARD, UNRECOGNIZED -> name;
         };
     return policy.toBuilder().setTarget(target).build();
+  }
+
+  /**
+   * Returns the virtual host of a target that a user names without one: that of the queue. Before
+   * feature level 10 it was always the default host, so a queue that may be that old keeps the
+   * target that it has under this name.
+   *
+   * @param attributes of the queue. Only queues from level 11 on have their arguments there
+   * @param isCurrent true if the queue stores this action, and this very name as its target
+   */
+  public static String impliedHost(
+      String queueHost, Map<String, String> attributes, boolean isCurrent) {
+    return isCurrent && !attributes.containsKey(QueueAttributes.ARGUMENTS)
+        ? DEFAULT_VIRTUAL_HOST
+        : queueHost;
+  }
+
+  /** Like {@link #impliedHost(String, Map, boolean)}, for a policy as the user has given it. */
+  public static String impliedHost(String queueHost, Queue queue, DeadLetterPolicy given) {
+    DeadLetterPolicy current = queue.getSettings().getDeadLetters();
+    return impliedHost(
+        queueHost,
+        queue.getAttributesMap(),
+        current.getAction() == given.getAction() && current.getTarget().equals(given.getTarget()));
   }
 
   /** Returns the stored target for an exchange. */

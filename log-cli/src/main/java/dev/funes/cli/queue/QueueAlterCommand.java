@@ -1,6 +1,8 @@
 package dev.funes.cli.queue;
 
+import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.cli.common.ClientNames;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.DryRunOption;
@@ -42,7 +44,7 @@ final class QueueAlterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    QueueSettings changes = settings.settings(virtualHost());
+    QueueSettings changes = settings.settings(targetHost());
     if (changes.equals(QueueSettings.DEFAULTS)) {
       throw new ParameterException(
           spec.commandLine(), "nothing to change: give a setting, such as --lease");
@@ -64,12 +66,16 @@ final class QueueAlterCommand implements Callable<Integer> {
   }
 
   /** A queue that is given by its stored name can be in any virtual host. */
-  private String virtualHost() {
-    return settings.hasDeadLetterTarget() && ResourceNames.isHashedName(name)
-        ? QueueActions.call(
-            connection,
-            name,
-            queues -> ClientQueueName.of(queues.describe(name).summary().info()).virtualHost())
-        : ResourceNames.DEFAULT_VIRTUAL_HOST;
+  private String targetHost() {
+    if (!settings.hasDeadLetterTarget() || !ResourceNames.isHashedName(name)) {
+      return ResourceNames.DEFAULT_VIRTUAL_HOST;
+    }
+    QueueInfo queue =
+        QueueActions.call(connection, name, queues -> queues.describe(name).summary().info());
+    String host = ClientQueueName.of(queue).virtualHost();
+    return ClientNames.of(spec).hasVirtualHost()
+        ? host
+        : DeadLetterNames.impliedHost(
+            host, queue.attributes(), settings.namesTargetOf(queue.settings().deadLetters()));
   }
 }

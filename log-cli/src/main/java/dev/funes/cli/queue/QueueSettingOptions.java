@@ -127,6 +127,14 @@ final class QueueSettingOptions {
     return deadLetters != null && !policy(deadLetters).target().isEmpty();
   }
 
+  boolean namesTargetOf(@Nullable DeadLetterPolicy current) {
+    if (deadLetters == null || current == null) {
+      return false;
+    }
+    DeadLetterPolicy given = policy(deadLetters);
+    return given.action() == current.action() && given.target().equals(current.target());
+  }
+
   /**
    * Returns the settings for a queue in this virtual host, which is also that of its dead-letter
    * target.

@@ -7,6 +7,7 @@ import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.server.config.ConfigSection;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of a queue's dead-letter policy. The target is in the queue's virtual host by default.
@@ -18,7 +19,8 @@ final class DeadLetterKeys {
 
   private DeadLetterKeys() {}
 
-  static DeadLetterPolicy parse(ConfigSection entry, DeadLetterPolicy base) {
+  static DeadLetterPolicy parse(
+      ConfigSection entry, DeadLetterPolicy base, @Nullable QueueDefinition existing, Plan plan) {
     Optional<DeadLetterPolicy> given =
         FileValues.text(entry, TARGET)
             .map(
@@ -29,11 +31,27 @@ final class DeadLetterKeys {
     if (entry.has(HOST) && given.filter(DeadLetterKeys::hasTarget).isEmpty()) {
       throw entry.problem(HOST, "needs a queue or exchange in " + TARGET);
     }
-    String host = entry.has(HOST) ? FileValues.name(entry, HOST) : FileValues.host(entry);
     DeadLetterPolicy.Builder policy =
-        given.map(each -> DeadLetterNames.stored(each, host)).orElse(base).toBuilder();
+        given.map(each -> resolved(entry, each, existing, plan)).orElse(base).toBuilder();
     FileValues.text(entry, ROUTING_KEY).ifPresent(policy::setRoutingKey);
     return policy.setDiscardExpired(entry.flag("discard-expired", false)).build();
+  }
+
+  private static DeadLetterPolicy resolved(
+      ConfigSection entry, DeadLetterPolicy given, @Nullable QueueDefinition existing, Plan plan) {
+    String host = entry.has(HOST) ? FileValues.name(entry, HOST) : FileValues.host(entry);
+    DeadLetterPolicy inHost = DeadLetterNames.stored(given, host);
+    if (entry.has(HOST) || existing == null) {
+      return inHost;
+    }
+    DeadLetterPolicy implied =
+        DeadLetterNames.stored(given, DeadLetterNames.impliedHost(host, existing.queue(), given));
+    if (!implied.equals(inHost)) {
+      plan.note(
+          "queue %s keeps its dead-letter target in vhost /; add '%s: /' to get the same on a new cluster, or name another virtual host there"
+              .formatted(Section.inHost(existing.name(), host), HOST));
+    }
+    return implied;
   }
 
   static Fields addTo(Fields fields, QueueDefinition queue, ClusterAccess cluster) {

@@ -5,6 +5,7 @@ import dev.funes.proto.v1.QueueSettings;
 import dev.funes.server.config.ConfigSection;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of a queue's settings, which are named like the options of {@code funes queue create}.
@@ -13,7 +14,8 @@ final class QueueKeys {
   private QueueKeys() {}
 
   /** Returns the base with the settings of the entry, and validates them. */
-  static QueueSettings parse(ConfigSection entry, QueueSettings base) {
+  static QueueSettings parse(
+      ConfigSection entry, QueueSettings base, @Nullable QueueDefinition existing, Plan plan) {
     return QueueRules.override(
         base,
         QueueSettings.newBuilder()
@@ -40,7 +42,7 @@ final class QueueKeys {
             .setKeepAtDeliveryLimit(
                 entry.flag("keep-at-delivery-limit", base.getKeepAtDeliveryLimit()))
             .setKeepUnroutable(entry.flag("keep-unroutable", base.getKeepUnroutable()))
-            .setDeadLetters(DeadLetterKeys.parse(entry, base.getDeadLetters()))
+            .setDeadLetters(DeadLetterKeys.parse(entry, base.getDeadLetters(), existing, plan))
             .build());
   }
 

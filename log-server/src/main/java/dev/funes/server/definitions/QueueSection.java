@@ -86,7 +86,7 @@ final class QueueSection extends Section<QueueDefinition> {
         queue(declared)
             .setTopic(topic)
             .putAllAttributes(attributes)
-            .setSettings(QueueKeys.parse(entry, defaults(declared)))
+            .setSettings(QueueKeys.parse(entry, defaults(declared), current().get(name), plan))
             .build();
     QueueRules.requireValid(request(queue).build());
     boolean onlyReads =
@@ -309,6 +309,13 @@ final class QueueSection extends Section<QueueDefinition> {
     DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
     if (forwardsToQueue(queue)) {
       var name = DeadLetterKeys.target(value, cluster);
+      if (!isListed(policy.getTarget())
+          && !current().containsKey(policy.getTarget())
+          && remaining(name.name()) != null) {
+        throw Plan.invalid(
+            "queue %s is neither in the file nor in the cluster; for the one in vhost /, add 'dead-letter-vhost: /'"
+                .formatted(inHost(name.name(), name.virtualHost())));
+      }
       Queue target = require(policy.getTarget(), inHost(name.name(), name.virtualHost())).queue();
       if (target.getTopic().equals(queue.getTopic())) {
         throw Plan.invalid("the dead-letter queue must not read the same topic");

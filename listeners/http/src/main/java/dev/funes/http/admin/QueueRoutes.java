@@ -114,12 +114,11 @@ record QueueRoutes(Broker broker) {
     if (given.getTarget().isEmpty()) {
       return alter;
     }
-    String host =
-        ResourceNames.isHashedName(alter.getName())
-            ? DeclaredQueue.of(
-                    request.call(() -> broker.queues().find(request.context(), alter.getName())))
-                .virtualHost()
-            : ResourceNames.DEFAULT_VIRTUAL_HOST;
+    String host = ResourceNames.DEFAULT_VIRTUAL_HOST;
+    if (ResourceNames.isHashedName(alter.getName())) {
+      var queue = request.call(() -> broker.queues().find(request.context(), alter.getName()));
+      host = DeadLetterNames.impliedHost(DeclaredQueue.of(queue).virtualHost(), queue, given);
+    }
     AlterQueueRequest.Builder stored = alter.toBuilder();
     stored.getSettingsBuilder().setDeadLetters(DeadLetterNames.stored(given, host));
     return stored.build();
