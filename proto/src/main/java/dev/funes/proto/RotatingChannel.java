@@ -71,7 +71,12 @@ public final class RotatingChannel extends ManagedChannel {
   @Override
   public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
     Connection connection = acquire();
-    return new SimpleForwardingClientCall<>(connection.channel.newCall(method, options)) {
+    ClientCall<Q, R> call =
+        options.getDeadline() == null
+                && connection.channel.getState(false) != ConnectivityState.READY
+            ? new ConnectingCall<>(connection.channel, method, options)
+            : connection.channel.newCall(method, options);
+    return new SimpleForwardingClientCall<>(call) {
       @Override
       public void start(Listener<R> listener, Metadata headers) {
         super.start(
