@@ -48,6 +48,7 @@ final class BatchSender implements ProduceStream.Events {
   private final SenderQueue queue = new SenderQueue();
   private long sweptNanos;
   private final ProduceStreams streams;
+  private final LeaderChecks leaderChecks;
   private final ProducerIdSource ids;
 
   BatchSender(
@@ -62,6 +63,7 @@ final class BatchSender implements ProduceStream.Events {
     this.nanoClock = nanoClock;
     this.buffer = new RecordBuffer(config, nanoClock, this::wake);
     this.streams = new ProduceStreams(connections, routes, channels, this);
+    this.leaderChecks = new LeaderChecks(connections);
     this.ids =
         new ProducerIdSource(
             allocateIdentity, this::post, this::onProducerId, this::onProducerIdFailure);
@@ -200,6 +202,7 @@ final class BatchSender implements ProduceStream.Events {
     if (now - sweptNanos >= IDLE_NANOS_MAX) {
       sweptNanos = now;
       failures.checkUnresponsive(ids, streams, now);
+      streams.open().forEach(stream -> checkLeader(stream, now));
       for (PartitionSender partition : List.copyOf(active)) {
         expire(partition, now);
         queue.add(partition);
@@ -283,7 +286,7 @@ final class BatchSender implements ProduceStream.Events {
         return RETRY_NANOS;
       }
       if (!stream.isReady()) {
-        stream.addWaiting(partition); // Meanwhile its next batch keeps growing.
+        stream.addWaiting(partition, now); // Meanwhile its next batch keeps growing.
         return Long.MAX_VALUE;
       }
       if (batch == null) {
@@ -403,6 +406,23 @@ final class BatchSender implements ProduceStream.Events {
                     .formatted(stream.address, config.requestTimeout().toMillis())));
       }
     }
+  }
+
+  private void checkLeader(ProduceStream stream, long now) {
+    TopicPartition partition = stream.dueLeaderCheck(now);
+    if (partition != null) {
+      leaderChecks.check(
+          partition, stream.address, leader -> post(() -> leave(stream, partition, leader)));
+    }
+  }
+
+  private void leave(ProduceStream stream, TopicPartition partition, ServerAddress leader) {
+    stream.cancel("another node is the leader");
+    end(
+        stream,
+        CallFailure.lost(
+            "%s did not respond, and %s is now the leader".formatted(stream.address, leader)));
+    routes.updateLeader(partition, leader);
   }
 
   /** Resumes the partitions that were waiting for a producer id. */

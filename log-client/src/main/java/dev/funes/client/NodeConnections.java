@@ -133,6 +133,14 @@ final class NodeConnections implements AutoCloseable {
     return best;
   }
 
+  /** Returns the first other node in order of preference, or the same one if it is alone. */
+  synchronized ServerAddress nextExcept(ServerAddress address) {
+    return nodes.keySet().stream()
+        .filter(node -> !node.equals(address))
+        .findFirst()
+        .orElse(address);
+  }
+
   /** Returns false while the node is in backoff. */
   synchronized boolean isUsable(ServerAddress address) {
     Node node = nodes.get(address);

@@ -59,6 +59,8 @@ final class ProduceStream {
   private ProduceRequest.@Nullable Builder last; // not written to the call yet
   private boolean sendingTogether;
   private boolean responded;
+  private long waitingSinceNanos;
+  private @Nullable Long leaderCheckNanos;
 
   private ProduceStream(ServerAddress address, Channel channel, Events events) {
     this.address = address;
@@ -84,7 +86,10 @@ final class ProduceStream {
   }
 
   /** Queues a partition until the stream is ready. */
-  void addWaiting(PartitionSender partition) {
+  void addWaiting(PartitionSender partition, long nowNanos) {
+    if (waiting.isEmpty()) {
+      waitingSinceNanos = nowNanos;
+    }
     if (!partition.waitsForStream) {
       partition.waitsForStream = true;
       waiting.add(partition);
@@ -191,6 +196,20 @@ final class ProduceStream {
     }
     long waited = nowNanos - requests.values().iterator().next().sentNanos();
     return throttledNanos == null ? waited : Math.min(waited, nowNanos - throttledNanos);
+  }
+
+  /** Returns a partition whose leader is to be checked because the node is silent, or null. */
+  @Nullable TopicPartition dueLeaderCheck(long nowNanos) {
+    boolean connecting = lastCorrelationId == 0 && !waiting.isEmpty();
+    long silent = connecting ? nowNanos - waitingSinceNanos : silentNanos(nowNanos);
+    if (silent < LeaderChecks.INTERVAL_NANOS
+        || (leaderCheckNanos != null
+            && nowNanos - leaderCheckNanos < LeaderChecks.INTERVAL_NANOS)) {
+      return null;
+    }
+    leaderCheckNanos = nowNanos;
+    return (connecting ? waiting.getFirst() : requests.values().iterator().next().partition())
+        .partition();
   }
 
   void cancel(String why) {
