@@ -36,6 +36,11 @@ final class ArrivalTimes {
     }
   }
 
+  /** Records a failure. The wait for it counts as a gap, even if no arrival ever ends it. */
+  void failedAt(long nanos) {
+    longestGapNanos.accumulateAndGet(nanos - previousNanos.get(), Math::max);
+  }
+
   /** Records a worker's first arrival. */
   void first(long nanos) {
     firstNanos.accumulateAndGet(

@@ -100,6 +100,7 @@ final class WorkerRecorder {
 
   /** Counts records that were not written or not received. */
   synchronized void failed(Throwable failure, long recordCount) {
+    arrivals.failedAt(System.nanoTime());
     failed += recordCount;
     if (firstFailure == null) {
       firstFailure = failure;

@@ -117,4 +117,16 @@ class PhaseRecordingTest {
     assertThat(recording.records()).isEqualTo(records);
     assertThat(recording.latency().getTotalCount()).isEqualTo(records);
   }
+
+  @Test
+  void theWaitForRecordsThatFailCountsAsAGap() {
+    long start = System.nanoTime() - 121_000 * MILLI;
+    PhaseRecording stuck = new PhaseRecording(start);
+    WorkerRecorder recorder = stuck.recorder();
+    recorder.arrived(start, start + 1_000 * MILLI, 1);
+
+    recorder.failed(new IllegalStateException("timed out"), 1);
+
+    assertThat(stuck.arrivals().longestGapNanos()).isGreaterThanOrEqualTo(120_000 * MILLI);
+  }
 }
