@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
  *       cannot send that entry, because it does not know the previous entry's term. But when it
  *       reports its first index, the follower always responds that it needs no checkpoint.
  *   <li>The leader has purged the entry that it expects the follower to need, but the follower has
- *       received later ones, whose responses were lost. It declines the checkpoint, and Ratis keeps
- *       offering one instead of sending entries.
+ *       later ones: responses were lost, or the appender was restarted and begins at index 0. The
+ *       follower declines the checkpoint, and Ratis keeps offering one instead of sending entries.
  * </ul>
  */
 public class RetryingAppender extends GrpcLogAppender {

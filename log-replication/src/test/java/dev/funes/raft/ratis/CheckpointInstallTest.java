@@ -144,11 +144,12 @@ class CheckpointInstallTest {
   }
 
   /**
-   * A heartbeat can overtake entries, so the leader may learn of an end of the follower's log that
-   * is outdated, and that it has purged.
+   * A restarted appender expects an empty follower. And a heartbeat can overtake entries, so the
+   * leader may learn of an outdated end of the follower's log.
    */
-  @Test
-  void followerThatNeedsNoCheckpointGetsEntriesAlthoughItsLeaderExpectedToSendOne()
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void followerThatNeedsNoCheckpointGetsEntriesAlthoughItsLeaderExpectedToSendOne(boolean restarted)
       throws Exception {
     NodeId follower = cluster.otherThan(leader);
     long outdated = status(follower).lastIndex() + 1;
@@ -162,7 +163,11 @@ class CheckpointInstallTest {
         .filter(node -> !node.equals(leader) && !node.equals(follower))
         .forEach(cluster::stopNode);
 
-    appender.getFollower().setNextIndex(outdated);
+    if (restarted) {
+      appender.getLeaderState().restart(appender);
+    } else {
+      appender.getFollower().setNextIndex(outdated);
+    }
 
     assertFollows(follower);
     assertThat(cluster.state(follower, GROUP).asked()).isZero();
