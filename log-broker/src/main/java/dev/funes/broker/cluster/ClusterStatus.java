@@ -313,9 +313,9 @@ final class ClusterStatus {
           } else if (stall.isEmpty()
               && !reported.hasCopying()
               && leading.containsLaggingFollowers(node.value())) {
-            problems.add(
-                "raft group %s: node %s %s"
-                    .formatted(group, node, leading.getLaggingFollowersOrThrow(node.value())));
+            String reason = leading.getLaggingFollowersOrThrow(node.value());
+            merged.putLaggingFollowers(node.value(), reason);
+            problems.add("raft group %s: node %s %s".formatted(group, node, reason));
           }
         }
       }

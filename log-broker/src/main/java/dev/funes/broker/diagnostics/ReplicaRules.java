@@ -88,7 +88,8 @@ final class ReplicaRules {
           stalled(group, replica, ifStalled, findings);
         } else if (replica.hasCopying()) {
           copying(group, replica, findings);
-        } else if (replica.getLagEntries() > ClusterAdmin.LAG_ENTRIES_MAX) {
+        } else if (replica.getLagEntries() > ClusterAdmin.LAG_ENTRIES_MAX
+            || group.containsLaggingFollowers(node)) {
           behind.add(group.getRaftGroup());
           entries += replica.getLagEntries();
         }

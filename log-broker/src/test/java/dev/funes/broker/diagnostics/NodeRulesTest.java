@@ -93,4 +93,10 @@ class NodeRulesTest {
     assertThat(explain().getSummary())
         .isEqualTo("Node 1 is drained, and has 3 data Raft groups left.");
   }
+
+  @Test
+  void followerThatCannotCommitIsBehindWhateverItsLag() {
+    cluster.raftGroup(2).putLaggingFollowers(1, "needs a checkpoint");
+    assertThat(codes(explain())).containsExactly("replica-behind");
+  }
 }
