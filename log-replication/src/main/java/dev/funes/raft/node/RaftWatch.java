@@ -23,8 +23,8 @@ import org.apache.ratis.util.LifeCycle;
  * Runs the periodic tasks of this node's Raft groups on one thread: health checks, checkpoints, log
  * purging and leader balancing.
  *
- * <p>Ratis silently closes a group after a failure, and its whole server after a long JVM pause.
- * Nothing restarts them, so this class stops the node.
+ * <p>Ratis silently closes a group or its whole server after a failure. Nothing restarts them, so
+ * this class stops the node.
  */
 final class RaftWatch implements AutoCloseable {
 
@@ -38,7 +38,6 @@ final class RaftWatch implements AutoCloseable {
   private final Scheduler thread;
   // A slow disk must not delay the checks.
   private final Scheduler fsyncs;
-  private final PauseDetector pauses = new PauseDetector(System::nanoTime);
   private final HeapExhaustionDetector heap =
       new HeapExhaustionDetector(
           System::nanoTime, HeapExhaustionDetector.Collections.ofThisProcess());
@@ -144,10 +143,6 @@ final class RaftWatch implements AutoCloseable {
   }
 
   private void check() {
-    long pausedMillis = pauses.tooLongMillis();
-    if (pausedMillis > 0) {
-      stopNode("this process was paused for " + pausedMillis + " ms");
-    }
     if (heap.check(HeapExhaustionDetector.Collections.ofThisProcess())) {
       stopNode(
           "out of heap memory: this process spends its time in garbage collection; increase -Xmx");

@@ -132,9 +132,9 @@ public final class RatisSettings {
         properties, millis(hasPeers ? settings.electionMillisMax() / 4 : 2));
     // Each append holds a timer for this long. A short timeout would resend megabytes of entries.
     Rpc.setRequestTimeout(properties, millis(10_000));
-    // After a long JVM pause, Ratis would close its server and leave the process running. RaftWatch
-    // has a lower threshold, and stops the process.
-    RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(300, TimeUnit.SECONDS));
+    // After a long JVM pause, Ratis would close its server. A paused node is as outdated as one
+    // that was cut off, and recovers in the same way.
+    RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(36_500, TimeUnit.DAYS));
   }
 
   private static void membership(RaftProperties properties) {

@@ -3,13 +3,18 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ProcFiles;
+import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Pauses a node temporarily with SIGSTOP. */
-public record PauseFault(String name) implements Fault {
+/**
+ * Pauses a node temporarily with SIGSTOP. It must continue without a restart.
+ *
+ * @param extraMillis added to the time for which the scenario holds a fault
+ */
+public record PauseFault(String name, long extraMillis) implements Fault {
   @Override
   public Optional<String> unsupportedReason(ChaosCluster cluster) {
     return FaultPrerequisites.nothing();
@@ -24,11 +29,14 @@ public record PauseFault(String name) implements Fault {
   public FaultEvidence inject(FaultContext context) throws IOException {
     ChaosNode victim = context.shuffled().getFirst();
     context.begin(name, List.of(victim), FaultImpact.MINORITY);
+    return pause(victim, extraMillis + context.holdMillis());
+  }
+
+  static FaultEvidence pause(ChaosNode victim, long millis) throws IOException {
     long pid = victim.signal("STOP");
     String state;
-    long millis;
     try {
-      millis = context.hold();
+      Shell.pause(millis);
       state = ProcFiles.state(pid);
     } finally {
       victim.signal("CONT");

@@ -8,7 +8,6 @@ import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.FileCorruption;
 import dev.funes.chaos.fault.FileKind;
 import dev.funes.chaos.fault.KillFault;
-import dev.funes.chaos.fault.LongPause;
 import dev.funes.chaos.fault.OldCopy;
 import dev.funes.chaos.fault.PacketLoss;
 import dev.funes.chaos.fault.PartitionFault;
@@ -37,8 +36,8 @@ final class FaultCatalog {
   static final Fault FULL_ALL = new DiskFull("disk-full-all", ALL, 0);
   static final Fault LOW_ONE = new DiskFull("disk-low-one", 1, 20);
   static final Fault READ_ONLY = new ReadOnlyDisk("disk-read-only");
-  static final Fault PAUSE = new PauseFault("pause");
-  static final Fault LONG_PAUSE = new LongPause("long-pause");
+  static final Fault PAUSE = new PauseFault("pause", 0);
+  static final Fault LONG_PAUSE = new PauseFault("long-pause", 60_000);
   static final Fault SLOW_NODE = new SlowNode("slow-node");
   static final Fault CLOCK = new ClockJump("clock-jump");
   static final Fault ROLLING = new RollingRestart("rolling-restart");
