@@ -53,6 +53,10 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
 
   @Override
   public Optional<String> unsupportedReason(ChaosCluster cluster) {
+    return missingShim(cluster);
+  }
+
+  static Optional<String> missingShim(ChaosCluster cluster) {
     return cluster.options().environment().containsKey("FUNES_SHIM_CONTROL")
         ? Optional.empty()
         : Optional.of("gcc is needed to build the LD_PRELOAD library");
@@ -91,7 +95,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
             .formatted(count, first.operation(), first.path(), ended));
   }
 
-  private static LibcShim.Fired awaitFired(LibcShim shim, int before) throws IOException {
+  static LibcShim.Fired awaitFired(LibcShim shim, int before) throws IOException {
     for (long millis = 0; millis < FIRED_MILLIS_MAX; millis += 20) {
       List<LibcShim.Fired> fired = shim.fired();
       if (fired.size() > before) {
@@ -123,7 +127,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
     return what;
   }
 
-  private static LibcShim shim(ChaosNode node) throws IOException {
+  static LibcShim shim(ChaosNode node) throws IOException {
     Path home = node.log().getParent();
     if (home == null) {
       throw new IllegalStateException("the node's log file has no parent directory");

@@ -99,6 +99,14 @@ final class ScenarioLoads {
           TopicPlan.of("chaos-a", 3, MIB),
           TopicPlan.of(BULK_TOPIC, 1, 8 * MIB).keeping(64 * MIB));
 
+  /** Rolls the Raft log of every Raft group within seconds. */
+  static final WorkloadSettings BULK_EVERYWHERE =
+      fewClients(
+          50,
+          new BulkLoad(BULK_TOPIC, 6 * MIB, MIB),
+          TopicPlan.of("chaos-a", 3, MIB),
+          TopicPlan.of(BULK_TOPIC, 3, 16 * MIB).keeping(64 * MIB));
+
   /** Records of up to 16 MiB. Three in four are replicated in parts. */
   static final WorkloadSettings LARGE_RECORDS =
       fewClients(

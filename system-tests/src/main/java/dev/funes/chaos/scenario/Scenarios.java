@@ -27,6 +27,7 @@ import dev.funes.chaos.fault.FailingCalls;
 import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.FileCorruption;
 import dev.funes.chaos.fault.FileKind;
+import dev.funes.chaos.fault.FreezeFault;
 import dev.funes.chaos.fault.PartitionFault;
 import dev.funes.chaos.fault.PauseUntilCheckpoint;
 import dev.funes.chaos.fault.ReplaceNode;
@@ -231,6 +232,7 @@ final class Scenarios {
             List.of(new ResizeFault("resize", false), new ResizeFault("resize-with-kills", true))));
     add(all, scaleOut("scale-out", 12));
     add(all, scaleOut("scale-out-small", 7));
+    add(all, freeze());
     add(all, overload());
     add(all, MoveScenarios.moves());
     add(all, MoveScenarios.spread());
@@ -276,6 +278,22 @@ final class Scenarios {
             ScenarioLoads.LIGHT,
             options -> options.withSetting("checkpoint-millis", "2000")));
     return Collections.unmodifiableMap(all);
+  }
+
+  private static Scenario freeze() {
+    return scenario(
+            "freeze",
+            "the nodes are paused in turn as soon as the cluster is healthy, under bulk load on slow disks",
+            9,
+            20_000,
+            0,
+            List.of(new FreezeFault(1), new FreezeFault(2), new FreezeFault(3)),
+            options ->
+                withLargeDisks(options)
+                    .withSetting("raft-log-keep-millis", "1")
+                    .withSetting("checkpoint-bytes", Integer.toString(16 << 20))
+                    .withEnvironment(FailingCalls.environment()))
+        .withLoad(ScenarioLoads.BULK_EVERYWHERE);
   }
 
   private static Scenario scaleOut(String name, int nodes) {
