@@ -1,5 +1,7 @@
 package dev.funes.gateway.publish;
 
+import dev.funes.gateway.publish.MessageCopies.Overflow;
+import java.util.stream.IntStream;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -145,18 +147,14 @@ final class CopyAppender implements AutoCloseable {
       GatewayPublisher publisher, PublishSource sender, MessageCopies checked, int count) {
     List<MessageCopy> copies = checked.accepted();
     boolean isRouted = checked.isRouted();
-    List<CompletableFuture<Void>> appends = new ArrayList<>(copies.size());
+    
     List<QueuedPublish> queued = publisher.append(copies, sender);
-    for (QueuedPublish each : queued) {
-      // A queue that is deleted meanwhile would have lost the message anyway.
-      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, each.committed()));
-    }
-    CompletableFuture<Void> all = appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
+CompletableFuture<Void> all = committed(queued);
     var _ = all.whenComplete((_, _) -> checked.written().complete(null));
     boolean overflows = !checked.overflows().isEmpty();
     boolean waits = checked.acceptance() == AcceptanceRule.ANY && !isRouted;
     CompletableFuture<Void> done =
-        overflows ? CompletableFuture.allOf(all, deadLetter(checked, waits)) : all;
+        overflows ? CompletableFuture.allOf(all, deadLetter(checked, waits).thenApply(checked::readmit).thenCompose(more -> committed(more.isEmpty() ? List.of() : publisher.append(more, sender)))) : all;
     return new Dispatched(
         count,
         done.handle(
@@ -176,28 +174,34 @@ final class CopyAppender implements AutoCloseable {
         queued.isEmpty() ? Optional::empty : queued.getLast()::position);
   }
 
-  /**
-   * Sends a message to the dead-letter targets of the full queues that ask for it. Only one queue
+  private static CompletableFuture<Void> committed(List<QueuedPublish> queued) { List<CompletableFuture<Void>> appends = new ArrayList<>(queued.size());
+    for (QueuedPublish each : queued) {
+      // A queue that is deleted meanwhile would have lost the message anyway.
+      appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, each.committed()));
+    }
+    return appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
+}
+
+/**
+ * Sends a message to the dead-letter targets of the full queues that ask for it. Only one queue
    * passes a dead letter on, or queues that share an exchange would multiply it.
    *
    * @param required fails the result with FULL unless a target takes the message
-   */
-  private CompletableFuture<Void> deadLetter(MessageCopies copies, boolean required) {
-    List<CompletableFuture<Boolean>> results =
+   * @return the overflows whose targets did not take it
+ */
+private CompletableFuture<List<Overflow>> deadLetter(MessageCopies copies, boolean required) { List<Overflow> sent =
         copies.overflows().stream()
             .filter(
                 each ->
                     each.queue().getSettings().getOverflow()
                         == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
             .limit(copies.acceptance() == AcceptanceRule.ANY ? 1 : Long.MAX_VALUE)
-            .map(each -> overflowTarget.deadLetter(each.queue(), unstored(each.record())))
+            .toList(); List<CompletableFuture<Boolean>> results = sent.stream().map(each -> overflowTarget.deadLetter(each.queue(), unstored(each.copy().record())))
             .toList();
     return Futures.results(results)
-        .thenAccept(
-            taken -> {
+        .thenApply(taken -> {
               if (required && !taken.contains(true)) {
-                throw copies.overflows().getFirst().cause();
-              }
+                throw copies.overflows().getFirst().cause(); } return IntStream.range(0, sent.size()).filter(i -> !taken.get(i)).mapToObj(sent::get).toList();
             });
   }
 

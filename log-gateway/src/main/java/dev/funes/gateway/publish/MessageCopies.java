@@ -1,5 +1,6 @@
 package dev.funes.gateway.publish;
 
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Topic;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MessageCopies {
   /** A copy that a full queue has rejected. */
-  record Overflow(Queue queue, PublishRecord record, GatewayException cause) {}
+  record Overflow(Queue queue, MessageCopy copy, GatewayException cause) {}
 
   private final List<Overflow> overflows = new ArrayList<>(0);
   private final CompletableFuture<Void> written = new CompletableFuture<>();
@@ -165,7 +166,25 @@ final class MessageCopies {
         : queuesByTopic.getOrDefault(copy.topic().name(), List.of());
   }
 
-  /** Unlike {@link #reject}, it never keeps the other copies from being written. */
+  /** A full queue rejects a due message only if it has another place for it. */
+boolean mayBeRejectedBy(Queue queue) {
+return !targets.isDue() || fallbacks.containsKey(queue.getName()) || queue.getSettings().getOverflow() == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER;
+}
+
+/**
+ * Takes back the rejections of a due message that no dead-letter target has accepted, and returns the copies to write.
+ */
+List<MessageCopy> readmit(List<Overflow> unaccepted) {
+if (!targets.isDue()) { return List.of(); }
+for (Overflow each : unaccepted) {
+targets.refusals().removeIf(refusal -> refusal.queue().equals(each.queue().getName()));
+}
+List<MessageCopy> readmitted = unaccepted.stream().map(Overflow::copy).distinct().toList();
+copies.addAll(readmitted);
+return readmitted;
+}
+
+/** Unlike {@link #reject}, it never keeps the other copies from being written. */
   void rejectAsFull(MessageCopy copy, List<Queue> queues) {
     copies.remove(copy);
     for (Queue queue : queues) {
@@ -178,7 +197,7 @@ final class MessageCopies {
           .refusals()
           .add(new RouteTargets.Refusal(queue.getName(), RoutingDropReason.QUEUE_FULL, cause));
       if (!fallbacks.containsKey(queue.getName())) {
-        overflows.add(new Overflow(queue, copy.record(), cause));
+        overflows.add(new Overflow(queue, copy, cause));
       }
     }
   }

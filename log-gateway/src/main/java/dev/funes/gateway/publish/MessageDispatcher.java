@@ -120,8 +120,7 @@ public final class MessageDispatcher implements AutoCloseable {
             message.key(),
             message.value(),
             message.headers());
-    return router.route(
-        exchange.getVirtualHost(), here, RoutingKeys.all(here), Author.getDefaultInstance(), true);
+    RouteTargets targets = router.route(exchange.getVirtualHost(), here, RoutingKeys.all(here), Author.getDefaultInstance(), true); targets.markDue(); return targets;
   }
 
   public DeclarationAuthors authors() {

@@ -41,7 +41,7 @@ public final class RouteTargets {
   private boolean isOrdered;
   private boolean hasReaders;
   private boolean omitsExchangeCopy;
-  private boolean ignoresLengthLimits;
+  private boolean ignoresLengthLimits; private boolean isDue;
   private @Nullable String sessionTopic;
   private final String router;
 
@@ -64,7 +64,12 @@ public final class RouteTargets {
     return ignoresLengthLimits;
   }
 
-  public String router() {
+  /** True if the message's delay has ended, so that its publisher can no longer get an error. */
+public boolean isDue() { return isDue; }
+
+public void markDue() { isDue = true; }
+
+public String router() {
     return router;
   }
 
