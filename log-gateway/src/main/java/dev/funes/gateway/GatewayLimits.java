@@ -19,7 +19,7 @@ public final class GatewayLimits {
   /** Of the names and values of a binding's arguments together. */
   public static final int BINDING_ARGUMENTS_BYTES_MAX = 4_096;
 
-  /** The stored queues that one message may be routed to. */
+  /** The stored queues that one message may be routed to, besides exclusive ones. */
   public static final int COPIES_MAX = 1_000;
 
   /** The routing keys of one message. */

@@ -302,7 +302,7 @@ final class DeadLetterTargets implements OverflowTarget {
 
   private String rejection(RouteTargets targets, Author author) {
     if (targets.refusals().isEmpty()) {
-      return targets.storedCount() > GatewayLimits.COPIES_MAX
+      return targets.limitedCount(node.broker().queueLookup()) > GatewayLimits.COPIES_MAX
           ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
           : "a target of the exchange rejects them";
     }

@@ -299,7 +299,7 @@ public final class ClientPublisher {
               + FeatureLevel.QUEUE_POLICIES);
     }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
-    targets.requireWithinLimit();
+    targets.requireWithinLimit(caller.broker().queueLookup());
     return charge(
         record, dispatcher.dispatch(listener(), sender, record, topic, targets, acceptance));
   }

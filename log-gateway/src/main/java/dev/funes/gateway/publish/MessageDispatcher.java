@@ -155,7 +155,7 @@ public final class MessageDispatcher implements AutoCloseable {
       String virtualHost, Message message, RouteTargets targets) {
     return Futures.call(
         () -> {
-          targets.requireWithinLimit();
+          targets.requireWithinLimit(node.broker().queueLookup());
           String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
           String kept = routes.exchangeOfTopic(topic) != null ? topic : null;
           PublishRecord record = record(message).withDeduplicationId(null);

@@ -1,5 +1,7 @@
 package dev.funes.gateway.route;
 
+import dev.funes.gateway.DeclaredQueue;
+import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
@@ -82,11 +84,19 @@ public String router() {
     return queues.size() + notified.size() + urlTopics.size() + delayingTopics.size();
   }
 
-  /** Throws LIMIT if there are too many stored queues. */
-  public void requireWithinLimit() {
-    GatewayLimits.require(
-        "the stored queues of a message", storedCount(), GatewayLimits.COPIES_MAX);
-  }
+  /**
+ * Throws LIMIT if there are too many stored queues. Exclusive ones do not count, because a policy decides whether they are stored.
+ */
+public void requireWithinLimit(QueueLookup lookup) {
+if (storedCount() > GatewayLimits.COPIES_MAX) {
+GatewayLimits.require("the stored queues of a message", limitedCount(lookup), GatewayLimits.COPIES_MAX);
+}
+}
+
+/** The number of targets that count towards {@link GatewayLimits#COPIES_MAX}. */
+public long limitedCount(QueueLookup lookup) {
+return storedCount() - queues.keySet().stream().map(lookup::byName).filter(queue -> queue == null || DeclaredQueue.of(queue).owner().isPresent()).count();
+}
 
   /**
    * The stored queues that receive the message as it is, each with the topic that was authorized. A
