@@ -1,5 +1,9 @@
 package dev.funes.gateway.declare;
 
+import dev.funes.security.Resource;
+import dev.funes.security.Operation;
+import dev.funes.broker.Authorizer;
+import io.micrometer.core.instrument.Counter;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
@@ -39,7 +43,7 @@ public final class DefinitionRemover {
   private final Broker broker;
   private final RequestContext node;
   private final RoutingTable routes;
-  private final DefinitionWriter definitions;
+  private final DefinitionWriter definitions; private final Counter droppedDeadLetters; private volatile DeadLetterFlush deadLetters = _ -> completedFuture(0L);
 
   public DefinitionRemover(
       Broker broker, RequestContext node, RoutingTable routes, DefinitionWriter definitions) {
@@ -47,7 +51,10 @@ public final class DefinitionRemover {
     this.node = node;
     this.routes = routes;
     this.definitions = definitions;
-  }
+this.droppedDeadLetters = Counter.builder("gateway.dead.letters.dropped").description("Dead letters that had no destination when their queue was deleted").register(broker.metrics().registry()); }
+
+/** Call it before any queue is deleted. */
+public void setDeadLetterFlush(DeadLetterFlush flush) { deadLetters = flush; }
 
   public CompletableFuture<Void> deleteQueue(Queue queue) {
     return deleteQueue(node, queue);
@@ -105,14 +112,8 @@ public final class DefinitionRemover {
     var request =
         DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
     Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
-    return deadLettersForwarded(queue)
-        .thenCompose(
-            _ ->
-                BrokerCalls.retryIdempotent(
-                    () ->
-                        BrokerCalls.ignoring(
-                            ErrorCode.UNKNOWN_QUEUE,
-                            Futures.call(() -> broker.queues().delete(context, request.build())))))
+return flushDeadLetters(context, queue).thenCompose(left -> BrokerCalls.retryIdempotent(() -> BrokerCalls.ignoring(ErrorCode.UNKNOWN_QUEUE,
+Futures.call(() -> broker.queues().delete(context, request.build())).thenRun(() -> droppedDeadLetters.increment((double) left)))))
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
@@ -128,40 +129,13 @@ public final class DefinitionRemover {
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
-  /**
-   * Waits for the dead letters of a queue to reach their exchange, if that exists. Never fails, and
-   * gives up in the end, because the exchange's queues may keep rejecting one.
-   */
-  private CompletableFuture<Void> deadLettersForwarded(Queue queue) {
-    ClientName target = DeclaredQueue.of(queue).deadLetterExchange(routes.catalog()).orElse(null);
-    if (target == null) {
-      return completedFuture(null);
-    }
-    CompletableFuture<Boolean> exists =
-        target.name().isEmpty()
-            ? completedFuture(true)
-            : definitions.find(target.virtualHost(), target.name()).thenApply(Optional::isPresent);
-    return Futures.ended(
-        exists.thenCompose(
-            found ->
-                found
-                    ? BrokerCalls.retryIdempotent(() -> requireNoDeadLetters(queue))
-                    : completedFuture(null)));
-  }
-
-  private CompletableFuture<Void> requireNoDeadLetters(Queue queue) {
-    return broker
-        .queues()
-        .describe(node, DescribeQueueRequest.newBuilder().setName(queue.getName()).build())
-        .thenApply(DescribeQueueResponse::getSummary)
-        .thenAccept(
-            summary -> {
-              if (summary.getIncomplete() || summary.getFigures().getDead() > 0) {
-                throw new GatewayException(
-                    GatewayException.Kind.UNAVAILABLE, "dead letters are still being forwarded");
-              }
-            });
-  }
+/** A flush overrides length limits, so it needs the permissions of the deletion. */
+private CompletableFuture<Long> flushDeadLetters(RequestContext context, Queue queue) {
+Authorizer authorizer = broker.authorizer();
+return authorizer.require(context, Operation.DELETE, Resource.group(queue.getName()))
+.thenCompose(_ -> queue.getOwnsTopic() ? authorizer.require(context, Operation.DELETE, Resource.topic(queue.getTopic())) : completedFuture(null))
+.thenCompose(_ -> deadLetters.flush(queue));
+}
 
   private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {
     return Futures.all(topics.stream().map(this::deleteIfAbandoned).toList());

@@ -64,7 +64,7 @@ final class AbandonedQueues {
         add(node.removals().deleteQueue(queue.queue()), owner.incarnation(), deletions);
       }
     }
-    await(Futures.all(deletions));
+    await(Futures.allEnded(deletions)); // The next sweep repeats a failed deletion.
   }
 
   /**
@@ -91,7 +91,7 @@ final class AbandonedQueues {
     boolean counts = !incarnation.equals(node.transientQueues().incarnation());
     inFlight.add(counts ? deletion.thenRun(() -> meters.count(SweepReason.ABANDONED)) : deletion);
     if (inFlight.size() == DELETIONS_IN_FLIGHT_MAX) {
-      await(Futures.all(inFlight));
+      await(Futures.allEnded(inFlight));
       inFlight.clear();
     }
   }

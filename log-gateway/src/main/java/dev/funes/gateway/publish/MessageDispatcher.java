@@ -183,6 +183,8 @@ public final class MessageDispatcher implements AutoCloseable {
    * Appends a record to a queue's topic, for a forwarder, with the given deduplication id or none.
    * Fails with UNKNOWN_TOPIC if there is none, with FULL if the queue rejects it, and with
    * ACCESS_DENIED unless the author may write to it.
+   *
+   * @param queue empty if no length limit applies
    */
   public CompletableFuture<Void> append(
       Author author,

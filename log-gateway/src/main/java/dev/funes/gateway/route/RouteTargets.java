@@ -62,7 +62,9 @@ public final class RouteTargets {
     return targets;
   }
 
-  public boolean ignoresLengthLimits() {
+  public void ignoreLengthLimits() { ignoresLengthLimits = true; }
+
+public boolean ignoresLengthLimits() {
     return ignoresLengthLimits;
   }
 
