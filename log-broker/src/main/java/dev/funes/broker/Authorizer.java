@@ -8,9 +8,11 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +41,16 @@ public interface Authorizer {
   /** Like the other method, with the caller's own check of the rules on this node. */
   CompletableFuture<Void> require(
       RequestContext context, Operation operation, Resource resource, BooleanSupplier allowed);
+
+  /**
+   * Calls {@code end} once if the operation on one of the resources, or the credential, is revoked.
+   * It must not block. Run the result to stop watching.
+   */
+  Runnable watch(
+      RequestContext context,
+      Operation operation,
+      List<Resource> resources,
+      Consumer<BrokerError> end);
 
   /** Returns what the rules on this node allow, whether or not the credential is still valid. */
   MqttTopicAccess mqttTopics(String principal, String host, String clientId, Operation operation);

@@ -123,30 +123,31 @@ class DelayedExchangeTest {
   }
 
   @Test
-void aFullQueueTakesDueMessagesUnlessItsDeadLetterTargetDoes() throws Exception {
-String exchange = delayed("fanout");
-Map<String, Object> spilling = Map.of("x-max-length", 1, "x-overflow", "reject-publish-dlx");
-String target = queue(channel);
-String withTarget = queue(channel, Amqp.deadLettersTo(target, spilling));
-String withoutTarget = queue(channel, Amqp.deadLettersTo(name(), spilling));
-String rejecting = queue(channel, Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
-for (String queue : List.of(withTarget, withoutTarget, rejecting)) {
-channel.queueBind(queue, exchange, "");
-send(channel, queue, "ready");
-}
+  void aFullQueueTakesDueMessagesUnlessItsDeadLetterTargetDoes() throws Exception {
+    String exchange = delayed("fanout");
+    Map<String, Object> spilling = Map.of("x-max-length", 1, "x-overflow", "reject-publish-dlx");
+    String target = queue(channel);
+    String withTarget = queue(channel, Amqp.deadLettersTo(target, spilling));
+    String withoutTarget = queue(channel, Amqp.deadLettersTo(name(), spilling));
+    String rejecting = queue(channel, Map.of("x-max-length", 1, "x-overflow", "reject-publish"));
+    for (String queue : List.of(withTarget, withoutTarget, rejecting)) {
+      channel.queueBind(queue, exchange, "");
+      send(channel, queue, "ready");
+    }
 
-publish(exchange, "", 1, "a", "b");
+    publish(exchange, "", 1, "a", "b");
 
-eventually().until(() -> ready(channel, rejecting) == 3 && ready(channel, withoutTarget) == 3);
-assertThat(new Inbox(channel, target, true).bodies(2)).containsExactly("a", "b");
-assertThat(ready(channel, withTarget)).isOne();
-channel.basicPublish("", rejecting, null, null);
-assertThat(channel.waitForConfirms()).isFalse();
-assertThat(new Inbox(channel, rejecting, true).bodies(3)).containsExactly("ready", "a", "b");
-assertThat(admin.queues().describe(withoutTarget).summary().figures().droppedTotal()).isEmpty();
-}
+    eventually().until(() -> ready(channel, rejecting) == 3 && ready(channel, withoutTarget) == 3);
+    assertThat(new Inbox(channel, target, true).bodies(2)).containsExactly("a", "b");
+    assertThat(ready(channel, withTarget)).isOne();
+    channel.basicPublish("", rejecting, null, null);
+    assertThat(channel.waitForConfirms()).isFalse();
+    assertThat(new Inbox(channel, rejecting, true).bodies(3)).containsExactly("ready", "a", "b");
+    assertThat(admin.queues().describe(withoutTarget).summary().figures().droppedTotal()).isEmpty();
+  }
 
-@Test void messagesThatBecomeDueDropTheHead() throws Exception {
+  @Test
+  void messagesThatBecomeDueDropTheHead() throws Exception {
     for (String exchange : List.of(delayed("fanout"), exchange(channel, "fanout"))) {
       String queue = queue(channel, Map.of("x-max-length", 3));
       channel.queueBind(queue, exchange, "");

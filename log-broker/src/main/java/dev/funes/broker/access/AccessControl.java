@@ -48,7 +48,7 @@ public final class AccessControl {
     this.enabled = security != null;
     this.guard =
         new AccessGuard(new RuleAuthorizer(routing, security, authenticator, audit), audit);
-    this.streams = new OpenStreams(guard.authorizer());
+    this.streams = guard.authorizer().streams();
     this.memberships = new MemberPrincipals(guard);
   }
 

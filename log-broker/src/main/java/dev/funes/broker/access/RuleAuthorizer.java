@@ -26,10 +26,12 @@ import dev.funes.security.ResourceType;
 import dev.funes.security.SecurityView;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,7 @@ final class RuleAuthorizer implements Authorizer {
   private final boolean enabled;
   private final AuditLog audit;
   private final Authenticator authenticator;
+  private final OpenStreams streams = new OpenStreams(this);
   private volatile Indexed indexed = new Indexed(SecurityView.EMPTY);
 
   /** False until the first read barrier: a restarted node may still be replaying old rules. */
@@ -104,6 +107,29 @@ final class RuleAuthorizer implements Authorizer {
     return require(
         context,
         () -> isTrusted(context) || (isValid(context) && allowed.getAsBoolean()) ? null : need);
+  }
+
+  @Override
+  public Runnable watch(
+      RequestContext context,
+      Operation operation,
+      List<Resource> resources,
+      Consumer<BrokerError> end) {
+    if (isTrusted(context)) {
+      return () -> {};
+    }
+    AccessRequirement requirement =
+        () ->
+            resources.stream()
+                .filter(resource -> !allows(context, operation, resource))
+                .map(resource -> new RequiredPermission(operation, resource, ""))
+                .findFirst()
+                .orElse(null);
+    return streams.watch(context, requirement, end);
+  }
+
+  OpenStreams streams() {
+    return streams;
   }
 
   /** Like the public method, for any requirement. */

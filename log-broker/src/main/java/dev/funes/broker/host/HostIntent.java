@@ -19,7 +19,9 @@ public record HostIntent(Kind kind, List<String> names, @Nullable String binding
     USE,
     /** The names are those of the queue and, if it has one, of its dead-letter exchange. */
     DECLARE_QUEUE,
-    /** A transient queue is authorized once, for its declaration and its consumers. */
+    /**
+     * Only its declarer can read a transient queue, so the declaration needs that permission too.
+     */
     DECLARE_TRANSIENT_QUEUE,
     /** The names are those of the source and the destination. An alternate exchange counts too. */
     BIND,

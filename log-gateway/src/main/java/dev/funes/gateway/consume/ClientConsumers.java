@@ -62,8 +62,10 @@ public final class ClientConsumers {
     }
     if (isNew) {
       var _ = getter.open(); // A failure also fails take().
+      return getter.take();
     }
-    return getter.take();
+    ConsumerHolder reused = getter;
+    return queue.requireRead().thenCompose(_ -> reused.take());
   }
 
   public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {

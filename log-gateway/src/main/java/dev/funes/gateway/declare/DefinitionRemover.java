@@ -1,15 +1,11 @@
 package dev.funes.gateway.declare;
 
-import dev.funes.security.Resource;
-import dev.funes.security.Operation;
-import dev.funes.broker.Authorizer;
-import io.micrometer.core.instrument.Counter;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.funes.broker.Authorizer;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.exchange.DeadLetterNames.ClientName;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
@@ -18,8 +14,6 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
-import dev.funes.gateway.DeclaredQueue;
-import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.proto.v1.DeleteQueueRequest;
 import dev.funes.proto.v1.DescribeQueueRequest;
@@ -27,7 +21,9 @@ import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.StoredTap;
-import java.util.Optional;
+import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import io.micrometer.core.instrument.Counter;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -43,7 +39,9 @@ public final class DefinitionRemover {
   private final Broker broker;
   private final RequestContext node;
   private final RoutingTable routes;
-  private final DefinitionWriter definitions; private final Counter droppedDeadLetters; private volatile DeadLetterFlush deadLetters = _ -> completedFuture(0L);
+  private final DefinitionWriter definitions;
+  private final Counter droppedDeadLetters;
+  private volatile DeadLetterFlush deadLetters = _ -> completedFuture(0L);
 
   public DefinitionRemover(
       Broker broker, RequestContext node, RoutingTable routes, DefinitionWriter definitions) {
@@ -51,10 +49,16 @@ public final class DefinitionRemover {
     this.node = node;
     this.routes = routes;
     this.definitions = definitions;
-this.droppedDeadLetters = Counter.builder("gateway.dead.letters.dropped").description("Dead letters that had no destination when their queue was deleted").register(broker.metrics().registry()); }
+    this.droppedDeadLetters =
+        Counter.builder("gateway.dead.letters.dropped")
+            .description("Dead letters that had no destination when their queue was deleted")
+            .register(broker.metrics().registry());
+  }
 
-/** Call it before any queue is deleted. */
-public void setDeadLetterFlush(DeadLetterFlush flush) { deadLetters = flush; }
+  /** Call it before any queue is deleted. */
+  public void setDeadLetterFlush(DeadLetterFlush flush) {
+    deadLetters = flush;
+  }
 
   public CompletableFuture<Void> deleteQueue(Queue queue) {
     return deleteQueue(node, queue);
@@ -112,8 +116,15 @@ public void setDeadLetterFlush(DeadLetterFlush flush) { deadLetters = flush; }
     var request =
         DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
     Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
-return flushDeadLetters(context, queue).thenCompose(left -> BrokerCalls.retryIdempotent(() -> BrokerCalls.ignoring(ErrorCode.UNKNOWN_QUEUE,
-Futures.call(() -> broker.queues().delete(context, request.build())).thenRun(() -> droppedDeadLetters.increment((double) left)))))
+    return flushDeadLetters(context, queue)
+        .thenCompose(
+            left ->
+                BrokerCalls.retryIdempotent(
+                    () ->
+                        BrokerCalls.ignoring(
+                            ErrorCode.UNKNOWN_QUEUE,
+                            Futures.call(() -> broker.queues().delete(context, request.build()))
+                                .thenRun(() -> droppedDeadLetters.increment((double) left)))))
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
@@ -129,13 +140,19 @@ Futures.call(() -> broker.queues().delete(context, request.build())).thenRun(() 
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
-/** A flush overrides length limits, so it needs the permissions of the deletion. */
-private CompletableFuture<Long> flushDeadLetters(RequestContext context, Queue queue) {
-Authorizer authorizer = broker.authorizer();
-return authorizer.require(context, Operation.DELETE, Resource.group(queue.getName()))
-.thenCompose(_ -> queue.getOwnsTopic() ? authorizer.require(context, Operation.DELETE, Resource.topic(queue.getTopic())) : completedFuture(null))
-.thenCompose(_ -> deadLetters.flush(queue));
-}
+  /** A flush overrides length limits, so it needs the permissions of the deletion. */
+  private CompletableFuture<Long> flushDeadLetters(RequestContext context, Queue queue) {
+    Authorizer authorizer = broker.authorizer();
+    return authorizer
+        .require(context, Operation.DELETE, Resource.group(queue.getName()))
+        .thenCompose(
+            _ ->
+                queue.getOwnsTopic()
+                    ? authorizer.require(
+                        context, Operation.DELETE, Resource.topic(queue.getTopic()))
+                    : completedFuture(null))
+        .thenCompose(_ -> deadLetters.flush(queue));
+  }
 
   private CompletableFuture<Void> deleteAbandoned(Set<String> topics) {
     return Futures.all(topics.stream().map(this::deleteIfAbandoned).toList());

@@ -75,7 +75,11 @@ public final class ExclusiveQueues {
               var spec =
                   new QueueSpec(
                       transientQueue.address().replyName(), false, true, true, QueueArguments.NONE);
-              return add(transientQueue, spec, () -> completedFuture(null));
+              return add(
+                  transientQueue,
+                  spec,
+                  TransientQueueAccess.ofReplies(caller),
+                  () -> completedFuture(null));
             });
   }
 
@@ -141,7 +145,11 @@ public final class ExclusiveQueues {
             .setArguments(storesArguments ? arguments.toString() : "")
             .build();
     TransientQueueHandle queue =
-        add(transientQueue, spec, () -> removals.deleteTransientQueue(entry));
+        add(
+            transientQueue,
+            spec,
+            TransientQueueAccess.ofQueue(caller, spec.name()),
+            () -> removals.deleteTransientQueue(entry));
     return BrokerCalls.retryIdempotent(() -> put(entry))
         .whenComplete(
             (created, _) -> {
@@ -169,12 +177,16 @@ public final class ExclusiveQueues {
   }
 
   private TransientQueueHandle add(
-      TransientQueue transientQueue, QueueSpec spec, Supplier<CompletableFuture<Void>> unregister) {
+      TransientQueue transientQueue,
+      QueueSpec spec,
+      TransientQueueAccess access,
+      Supplier<CompletableFuture<Void>> unregister) {
     String id = transientQueue.address().id();
     TransientQueueHandle queue =
         new TransientQueueHandle(
             transientQueue,
             spec,
+            access,
             () -> {
               open.remove(id);
               return unregister.get();

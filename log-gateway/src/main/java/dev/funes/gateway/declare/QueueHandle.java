@@ -34,6 +34,9 @@ public sealed interface QueueHandle permits StoredQueue, TransientQueueHandle {
    */
   CompletableFuture<QueueSession> hold(QueueSink sink);
 
+  /** Checks the current permission of a client that already has a session. */
+  CompletableFuture<Void> requireRead();
+
   CompletableFuture<SettleResponse> settle(List<Settlement> settlements);
 
   /** Counts every message that was confirmed before the call. */

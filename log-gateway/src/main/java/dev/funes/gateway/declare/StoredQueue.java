@@ -110,6 +110,14 @@ final class StoredQueue implements QueueHandle {
   }
 
   @Override
+  public CompletableFuture<Void> requireRead() {
+    return caller
+        .require(Operation.READ, Resource.group(resource))
+        .thenCompose(
+            _ -> caller.require(Operation.READ, Resource.topic(declared.queue().getTopic())));
+  }
+
+  @Override
   public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
     return queues.settle(
         caller.context(),

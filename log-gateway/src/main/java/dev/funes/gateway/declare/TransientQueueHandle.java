@@ -20,7 +20,10 @@ import java.util.function.Supplier;
  * @param onDelete removes its catalog entry
  */
 record TransientQueueHandle(
-    TransientQueue queue, QueueSpec spec, Supplier<CompletableFuture<Void>> onDelete)
+    TransientQueue queue,
+    QueueSpec spec,
+    TransientQueueAccess access,
+    Supplier<CompletableFuture<Void>> onDelete)
     implements QueueHandle {
   @Override
   public String name() {
@@ -35,12 +38,17 @@ record TransientQueueHandle(
 
   @Override
   public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
-    return queue.consume(sink, options.exclusive(), options.priority());
+    return revocable(() -> queue.consume(sink, options.exclusive(), options.priority()));
   }
 
   @Override
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return queue.hold(sink);
+    return revocable(() -> queue.hold(sink));
+  }
+
+  @Override
+  public CompletableFuture<Void> requireRead() {
+    return access.require();
   }
 
   @Override
@@ -62,11 +70,12 @@ record TransientQueueHandle(
 
   @Override
   public CompletableFuture<Long> purge() {
-    return queue.purge();
+    return requireRead().thenCompose(_ -> queue.purge());
   }
 
   @Override
   public CompletableFuture<Void> delete() {
+    access.close();
     queue.close();
     return onDelete.get();
   }
@@ -79,5 +88,16 @@ record TransientQueueHandle(
     return queue
         .recentCounts()
         .thenCompose(counts -> counts.consumers() > 0 ? completedFuture(null) : delete());
+  }
+
+  private CompletableFuture<QueueSession> revocable(
+      Supplier<CompletableFuture<QueueSession>> open) {
+    return requireRead()
+        .thenCompose(_ -> open.get())
+        .thenApply(
+            session -> {
+              access.watch(queue);
+              return session;
+            });
   }
 }

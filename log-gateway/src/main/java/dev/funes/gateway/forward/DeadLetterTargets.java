@@ -38,20 +38,26 @@ import org.jspecify.annotations.Nullable;
 final class DeadLetterTargets implements OverflowTarget {
   private final ForwardContext node;
   private final SubscriberSearch subscribers;
-  private final DeadLetterCopies copies; private final boolean ignoresLengthLimits;
+  private final DeadLetterCopies copies;
+  private final boolean ignoresLengthLimits;
 
-DeadLetterTargets(ForwardContext node) { this(node, false); }
+  DeadLetterTargets(ForwardContext node) {
+    this(node, false);
+  }
 
-private DeadLetterTargets(ForwardContext node, boolean ignoresLengthLimits) { this.ignoresLengthLimits = ignoresLengthLimits;
+  private DeadLetterTargets(ForwardContext node, boolean ignoresLengthLimits) {
+    this.ignoresLengthLimits = ignoresLengthLimits;
     this.node = node;
     this.subscribers = new SubscriberSearch(node.broker());
     this.copies = new DeadLetterCopies(node.dispatcher());
   }
 
   /** For dead letters that cannot wait until a full queue has room. */
-static DeadLetterTargets ignoringLengthLimits(ForwardContext node) { return new DeadLetterTargets(node, true); }
+  static DeadLetterTargets ignoringLengthLimits(ForwardContext node) {
+    return new DeadLetterTargets(node, true);
+  }
 
-static boolean isNamedBy(DeclaredQueue source) {
+  static boolean isNamedBy(DeclaredQueue source) {
     return policy(source).getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
         || policy(source).getAction() == DeadLetterPolicy.Action.TO_QUEUE;
   }
@@ -223,7 +229,10 @@ static boolean isNamedBy(DeclaredQueue source) {
 
   private CompletableFuture<Boolean> dispatch(
       Author author, ClientName exchange, Message message, RouteTargets targets) {
-    if (ignoresLengthLimits) { targets.ignoreLengthLimits(); } return Futures.call(() -> copies.write(exchange.virtualHost(), message, targets))
+    if (ignoresLengthLimits) {
+      targets.ignoreLengthLimits();
+    }
+    return Futures.call(() -> copies.write(exchange.virtualHost(), message, targets))
         .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)));
   }
 
@@ -277,7 +286,8 @@ static boolean isNamedBy(DeclaredQueue source) {
     Message message = dead.message();
     return node.dispatcher()
         .append(
-            author, ignoresLengthLimits ? "" : target.getName(),
+            author,
+            ignoresLengthLimits ? "" : target.getName(),
             target.getTopic(),
             message.key(),
             message.value(),

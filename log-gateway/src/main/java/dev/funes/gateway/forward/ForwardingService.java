@@ -17,7 +17,8 @@ public final class ForwardingService implements AutoCloseable {
 
   public ForwardingService(ForwardContext node, InstantSource clock) {
     this.drops = node.dispatcher().drops();
-    node.dispatcher().setOverflowTarget(new DeadLetterTargets(node)); node.removals().setDeadLetterFlush(new LastDeadLetters(node, workers));
+    node.dispatcher().setOverflowTarget(new DeadLetterTargets(node));
+    node.removals().setDeadLetterFlush(new LastDeadLetters(node, workers));
     var _ = workers.repeat("count dropped messages", () -> BlockingCalls.await(drops.flush()));
     var meters = new ForwardMeters(node.broker().metrics().registry());
     var deadLetters = new DeadLetterForwarders(node, meters, workers);

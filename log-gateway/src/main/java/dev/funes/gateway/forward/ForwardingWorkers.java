@@ -1,9 +1,9 @@
 package dev.funes.gateway.forward;
 
-import java.util.concurrent.Callable;
 import dev.funes.concurrent.TaskFailures;
 import dev.funes.concurrent.TickGrid;
 import dev.funes.gateway.GatewayException;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -57,21 +57,30 @@ public final class ForwardingWorkers implements AutoCloseable {
   }
 
   /** Computes a value on a new thread. Fails with UNAVAILABLE if the node is stopping. */
-<T> CompletableFuture<T> call(Callable<T> work) {
-CompletableFuture<T> result = new CompletableFuture<>();
-try {
-threads.execute(() -> {
-try { result.complete(work.call()); }
-catch (InterruptedException e) { result.completeExceptionally(stopping()); }
-catch (Exception e) { result.completeExceptionally(e); }
-});
-} catch (RejectedExecutionException e) { result.completeExceptionally(stopping()); }
-return result;
-}
+  <T> CompletableFuture<T> call(Callable<T> work) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    try {
+      threads.execute(
+          () -> {
+            try {
+              result.complete(work.call());
+            } catch (InterruptedException e) {
+              result.completeExceptionally(stopping());
+            } catch (Exception e) {
+              result.completeExceptionally(e);
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      result.completeExceptionally(stopping());
+    }
+    return result;
+  }
 
-private static GatewayException stopping() { return new GatewayException(GatewayException.Kind.UNAVAILABLE, "this node is shutting down"); }
+  private static GatewayException stopping() {
+    return new GatewayException(GatewayException.Kind.UNAVAILABLE, "this node is shutting down");
+  }
 
-/** Runs a task every second. The result makes it run sooner, and never blocks. */
+  /** Runs a task every second. The result makes it run sooner, and never blocks. */
   public Runnable repeat(String action, Task task) {
     Semaphore wakeUps = new Semaphore(0);
     var _ =

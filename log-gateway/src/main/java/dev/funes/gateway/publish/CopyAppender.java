@@ -1,7 +1,5 @@
 package dev.funes.gateway.publish;
 
-import dev.funes.gateway.publish.MessageCopies.Overflow;
-import java.util.stream.IntStream;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -13,6 +11,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.publish.MessageCopies.Overflow;
 import dev.funes.gateway.publish.MessageDispatcher.Dispatched;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.proto.v1.OverflowPolicy;
@@ -29,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Checks the copies of a message, appends those that pass, and counts the others. Thread-safe. */
 final class CopyAppender implements AutoCloseable {
@@ -147,14 +147,22 @@ final class CopyAppender implements AutoCloseable {
       GatewayPublisher publisher, PublishSource sender, MessageCopies checked, int count) {
     List<MessageCopy> copies = checked.accepted();
     boolean isRouted = checked.isRouted();
-    
+
     List<QueuedPublish> queued = publisher.append(copies, sender);
-CompletableFuture<Void> all = committed(queued);
+    CompletableFuture<Void> all = committed(queued);
     var _ = all.whenComplete((_, _) -> checked.written().complete(null));
     boolean overflows = !checked.overflows().isEmpty();
     boolean waits = checked.acceptance() == AcceptanceRule.ANY && !isRouted;
     CompletableFuture<Void> done =
-        overflows ? CompletableFuture.allOf(all, deadLetter(checked, waits).thenApply(checked::readmit).thenCompose(more -> committed(more.isEmpty() ? List.of() : publisher.append(more, sender)))) : all;
+        overflows
+            ? CompletableFuture.allOf(
+                all,
+                deadLetter(checked, waits)
+                    .thenApply(checked::readmit)
+                    .thenCompose(
+                        more ->
+                            committed(more.isEmpty() ? List.of() : publisher.append(more, sender))))
+            : all;
     return new Dispatched(
         count,
         done.handle(
@@ -174,34 +182,45 @@ CompletableFuture<Void> all = committed(queued);
         queued.isEmpty() ? Optional::empty : queued.getLast()::position);
   }
 
-  private static CompletableFuture<Void> committed(List<QueuedPublish> queued) { List<CompletableFuture<Void>> appends = new ArrayList<>(queued.size());
+  private static CompletableFuture<Void> committed(List<QueuedPublish> queued) {
+    List<CompletableFuture<Void>> appends = new ArrayList<>(queued.size());
     for (QueuedPublish each : queued) {
       // A queue that is deleted meanwhile would have lost the message anyway.
       appends.add(BrokerCalls.ignoring(ErrorCode.UNKNOWN_TOPIC, each.committed()));
     }
     return appends.size() == 1 ? appends.getFirst() : Futures.all(appends);
-}
+  }
 
-/**
- * Sends a message to the dead-letter targets of the full queues that ask for it. Only one queue
+  /**
+   * Sends a message to the dead-letter targets of the full queues that ask for it. Only one queue
    * passes a dead letter on, or queues that share an exchange would multiply it.
    *
    * @param required fails the result with FULL unless a target takes the message
    * @return the overflows whose targets did not take it
- */
-private CompletableFuture<List<Overflow>> deadLetter(MessageCopies copies, boolean required) { List<Overflow> sent =
+   */
+  private CompletableFuture<List<Overflow>> deadLetter(MessageCopies copies, boolean required) {
+    List<Overflow> sent =
         copies.overflows().stream()
             .filter(
                 each ->
                     each.queue().getSettings().getOverflow()
                         == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
             .limit(copies.acceptance() == AcceptanceRule.ANY ? 1 : Long.MAX_VALUE)
-            .toList(); List<CompletableFuture<Boolean>> results = sent.stream().map(each -> overflowTarget.deadLetter(each.queue(), unstored(each.copy().record())))
+            .toList();
+    List<CompletableFuture<Boolean>> results =
+        sent.stream()
+            .map(each -> overflowTarget.deadLetter(each.queue(), unstored(each.copy().record())))
             .toList();
     return Futures.results(results)
-        .thenApply(taken -> {
+        .thenApply(
+            taken -> {
               if (required && !taken.contains(true)) {
-                throw copies.overflows().getFirst().cause(); } return IntStream.range(0, sent.size()).filter(i -> !taken.get(i)).mapToObj(sent::get).toList();
+                throw copies.overflows().getFirst().cause();
+              }
+              return IntStream.range(0, sent.size())
+                  .filter(i -> !taken.get(i))
+                  .mapToObj(sent::get)
+                  .toList();
             });
   }
 

@@ -48,7 +48,8 @@ final class LengthLimits implements AutoCloseable {
       Queue queue = broker.queueLookup().byName(name);
       if (queue == null
           || queue.getTopicId() != copy.topic().topicId()
-          || !rejectsWhenFull(queue.getSettings()) || !copies.mayBeRejectedBy(queue)) {
+          || !rejectsWhenFull(queue.getSettings())
+          || !copies.mayBeRejectedBy(queue)) {
         return List.of();
       }
       queues.add(queue);

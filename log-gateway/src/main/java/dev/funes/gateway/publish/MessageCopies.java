@@ -1,6 +1,5 @@
 package dev.funes.gateway.publish;
 
-import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Topic;
@@ -9,6 +8,7 @@ import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.gateway.transientqueue.InboxFormat;
 import dev.funes.gateway.transientqueue.TransientQueueAddress;
+import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -167,24 +167,30 @@ final class MessageCopies {
   }
 
   /** A full queue rejects a due message only if it has another place for it. */
-boolean mayBeRejectedBy(Queue queue) {
-return !targets.isDue() || fallbacks.containsKey(queue.getName()) || queue.getSettings().getOverflow() == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER;
-}
+  boolean mayBeRejectedBy(Queue queue) {
+    return !targets.isDue()
+        || fallbacks.containsKey(queue.getName())
+        || queue.getSettings().getOverflow()
+            == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER;
+  }
 
-/**
- * Takes back the rejections of a due message that no dead-letter target has accepted, and returns the copies to write.
- */
-List<MessageCopy> readmit(List<Overflow> unaccepted) {
-if (!targets.isDue()) { return List.of(); }
-for (Overflow each : unaccepted) {
-targets.refusals().removeIf(refusal -> refusal.queue().equals(each.queue().getName()));
-}
-List<MessageCopy> readmitted = unaccepted.stream().map(Overflow::copy).distinct().toList();
-copies.addAll(readmitted);
-return readmitted;
-}
+  /**
+   * Takes back the rejections of a due message that no dead-letter target has accepted, and returns
+   * the copies to write.
+   */
+  List<MessageCopy> readmit(List<Overflow> unaccepted) {
+    if (!targets.isDue()) {
+      return List.of();
+    }
+    for (Overflow each : unaccepted) {
+      targets.refusals().removeIf(refusal -> refusal.queue().equals(each.queue().getName()));
+    }
+    List<MessageCopy> readmitted = unaccepted.stream().map(Overflow::copy).distinct().toList();
+    copies.addAll(readmitted);
+    return readmitted;
+  }
 
-/** Unlike {@link #reject}, it never keeps the other copies from being written. */
+  /** Unlike {@link #reject}, it never keeps the other copies from being written. */
   void rejectAsFull(MessageCopy copy, List<Queue> queues) {
     copies.remove(copy);
     for (Queue queue : queues) {

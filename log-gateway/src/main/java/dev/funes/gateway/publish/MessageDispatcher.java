@@ -120,7 +120,15 @@ public final class MessageDispatcher implements AutoCloseable {
             message.key(),
             message.value(),
             message.headers());
-    RouteTargets targets = router.route(exchange.getVirtualHost(), here, RoutingKeys.all(here), Author.getDefaultInstance(), true); targets.markDue(); return targets;
+    RouteTargets targets =
+        router.route(
+            exchange.getVirtualHost(),
+            here,
+            RoutingKeys.all(here),
+            Author.getDefaultInstance(),
+            true);
+    targets.markDue();
+    return targets;
   }
 
   public DeclarationAuthors authors() {

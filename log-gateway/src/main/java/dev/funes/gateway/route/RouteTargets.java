@@ -1,8 +1,8 @@
 package dev.funes.gateway.route;
 
-import dev.funes.gateway.DeclaredQueue;
 import dev.funes.broker.QueueLookup;
 import dev.funes.cluster.Topic;
+import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.transientqueue.TransientQueueAddress;
@@ -43,7 +43,8 @@ public final class RouteTargets {
   private boolean isOrdered;
   private boolean hasReaders;
   private boolean omitsExchangeCopy;
-  private boolean ignoresLengthLimits; private boolean isDue;
+  private boolean ignoresLengthLimits;
+  private boolean isDue;
   private @Nullable String sessionTopic;
   private final String router;
 
@@ -62,18 +63,24 @@ public final class RouteTargets {
     return targets;
   }
 
-  public void ignoreLengthLimits() { ignoresLengthLimits = true; }
+  public void ignoreLengthLimits() {
+    ignoresLengthLimits = true;
+  }
 
-public boolean ignoresLengthLimits() {
+  public boolean ignoresLengthLimits() {
     return ignoresLengthLimits;
   }
 
   /** True if the message's delay has ended, so that its publisher can no longer get an error. */
-public boolean isDue() { return isDue; }
+  public boolean isDue() {
+    return isDue;
+  }
 
-public void markDue() { isDue = true; }
+  public void markDue() {
+    isDue = true;
+  }
 
-public String router() {
+  public String router() {
     return router;
   }
 
@@ -87,18 +94,24 @@ public String router() {
   }
 
   /**
- * Throws LIMIT if there are too many stored queues. Exclusive ones do not count, because a policy decides whether they are stored.
- */
-public void requireWithinLimit(QueueLookup lookup) {
-if (storedCount() > GatewayLimits.COPIES_MAX) {
-GatewayLimits.require("the stored queues of a message", limitedCount(lookup), GatewayLimits.COPIES_MAX);
-}
-}
+   * Throws LIMIT if there are too many stored queues. Exclusive ones do not count, because a policy
+   * decides whether they are stored.
+   */
+  public void requireWithinLimit(QueueLookup lookup) {
+    if (storedCount() > GatewayLimits.COPIES_MAX) {
+      GatewayLimits.require(
+          "the stored queues of a message", limitedCount(lookup), GatewayLimits.COPIES_MAX);
+    }
+  }
 
-/** The number of targets that count towards {@link GatewayLimits#COPIES_MAX}. */
-public long limitedCount(QueueLookup lookup) {
-return storedCount() - queues.keySet().stream().map(lookup::byName).filter(queue -> queue == null || DeclaredQueue.of(queue).owner().isPresent()).count();
-}
+  /** The number of targets that count towards {@link GatewayLimits#COPIES_MAX}. */
+  public long limitedCount(QueueLookup lookup) {
+    return storedCount()
+        - queues.keySet().stream()
+            .map(lookup::byName)
+            .filter(queue -> queue == null || DeclaredQueue.of(queue).owner().isPresent())
+            .count();
+  }
 
   /**
    * The stored queues that receive the message as it is, each with the topic that was authorized. A

@@ -194,6 +194,11 @@ final class LiveTransientQueue {
     node.queues().remove(id);
     node.rereads().cancel(this);
     node.meters().countDropped(Drop.DELETED, messages.clear());
+    endSessions(error);
+  }
+
+  void endSessions(BrokerError error) {
+    sessions.forEach(messages::requeueAll);
     consumers.clear();
     gets.forEach(get -> get.result.completeExceptionally(new BrokerException(error)));
     gets.clear();

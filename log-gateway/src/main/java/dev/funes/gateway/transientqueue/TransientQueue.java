@@ -89,6 +89,11 @@ public final class TransientQueue {
     return node.inbox().catchUp().thenApplyAsync(_ -> live.purge(), node.thread());
   }
 
+  /** Fails the consumers and holders, and requeues their messages. */
+  public void endSessions(BrokerError error) {
+    node.thread().execute(() -> live.endSessions(error));
+  }
+
   /** Ends the queue and drops its messages. */
   public void close() {
     String name = live.queue().getName();

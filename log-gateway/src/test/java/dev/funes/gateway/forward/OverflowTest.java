@@ -1,7 +1,5 @@
 package dev.funes.gateway.forward;
 
-import java.util.OptionalLong;
-import dev.funes.gateway.QueueSpec;
 import static dev.funes.gateway.forward.TestClient.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,11 +15,13 @@ import dev.funes.client.QueueSettings;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.QueueSpec;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -162,47 +162,69 @@ class OverflowTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"queue", "exchange", "exclusive"})
-void aFullTargetTakesTheDeadLettersOfADeletedQueue(String way) {
-String source = way + "-deleted";
-String target = way + "-heir";
-client.fanout(target, target);
-admin.queues().alter(target, rejecting(1));
-TestClient owner = new TestClient(CLUSTER, 2);
-owner.api.declareQueue(new QueueSpec(source, true, way.equals("exclusive"), false, ForwardingTest.deadLetters(OptionalLong.of(1), target, ""))).join();
-if (way.equals("queue")) {
-admin.queues().alter(source, QueueSettings.DEFAULTS.withDeadLetters(DeadLetterPolicy.toQueue(target)));
-}
-assertThat(publish(client, "", source, "a b c")).isEqualTo("a b c");
-client.awaitReady(target, 1);
-await(() -> assertThat(client.figures(source)).matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
+  @ValueSource(strings = {"queue", "exchange", "exclusive"})
+  void aFullTargetTakesTheDeadLettersOfADeletedQueue(String way) {
+    String source = way + "-deleted";
+    String target = way + "-heir";
+    client.fanout(target, target);
+    admin.queues().alter(target, rejecting(1));
+    TestClient owner = new TestClient(CLUSTER, 2);
+    owner
+        .api
+        .declareQueue(
+            new QueueSpec(
+                source,
+                true,
+                way.equals("exclusive"),
+                false,
+                ForwardingTest.deadLetters(OptionalLong.of(1), target, "")))
+        .join();
+    if (way.equals("queue")) {
+      admin
+          .queues()
+          .alter(source, QueueSettings.DEFAULTS.withDeadLetters(DeadLetterPolicy.toQueue(target)));
+    }
+    assertThat(publish(client, "", source, "a b c")).isEqualTo("a b c");
+    client.awaitReady(target, 1);
+    await(
+        () ->
+            assertThat(client.figures(source))
+                .matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
 
-if (!way.equals("exclusive")) {
-owner.api.deleteQueue(source, false, false).join();
-}
-owner.api.close().join();
+    if (!way.equals("exclusive")) {
+      owner.api.deleteQueue(source, false, false).join();
+    }
+    owner.api.close().join();
 
-assertThat(owner.broker.queueLookup().byName(source)).isNull();
-assertThat(client.figures(target).getReady()).isEqualTo(3);
-assertThat(lease(target, 3)).isEqualTo("a b c");
-}
+    assertThat(owner.broker.queueLookup().byName(source)).isNull();
+    assertThat(client.figures(target).getReady()).isEqualTo(3);
+    assertThat(lease(target, 3)).isEqualTo("a b c");
+  }
 
-@ParameterizedTest
-@ValueSource(strings = {"missing", "unbound"})
-void deadLettersWithoutADestinationAreCountedWhenTheirQueueIsDeleted(String exchange) {
-client.fanout("unbound");
-admin.queues().create("orphan", QueueSettings.DEFAULTS.withLengthMax(0).withKeepUnroutable(true).withDeadLetters(DeadLetterPolicy.toExchange(exchange, null)));
-assertThat(publish(client, "", "orphan", "a b")).isEqualTo("a b");
-await(() -> assertThat(client.figures("orphan").getDead()).isEqualTo(2));
-var dropped = client.broker.metrics().registry().get("funes.gateway.dead.letters.dropped").counter();
-double before = dropped.count();
+  @ParameterizedTest
+  @ValueSource(strings = {"missing", "unbound"})
+  void deadLettersWithoutADestinationAreCountedWhenTheirQueueIsDeleted(String exchange) {
+    client.fanout("unbound");
+    admin
+        .queues()
+        .create(
+            "orphan",
+            QueueSettings.DEFAULTS
+                .withLengthMax(0)
+                .withKeepUnroutable(true)
+                .withDeadLetters(DeadLetterPolicy.toExchange(exchange, null)));
+    assertThat(publish(client, "", "orphan", "a b")).isEqualTo("a b");
+    await(() -> assertThat(client.figures("orphan").getDead()).isEqualTo(2));
+    var dropped =
+        client.broker.metrics().registry().get("funes.gateway.dead.letters.dropped").counter();
+    double before = dropped.count();
 
-client.api.deleteQueue("orphan", false, false).join();
+    client.api.deleteQueue("orphan", false, false).join();
 
-assertThat(dropped.count()).isEqualTo(before + 2);
-}
+    assertThat(dropped.count()).isEqualTo(before + 2);
+  }
 
-private static QueueSettings rejecting(long lengthMax) {
+  private static QueueSettings rejecting(long lengthMax) {
     return QueueSettings.DEFAULTS
         .withLeaseMillis(600_000)
         .withLengthMax(lengthMax)
