@@ -47,8 +47,8 @@ final class Segment {
   /** The index of an active segment. Null once it is sealed and the index is in a file. */
   private volatile @Nullable OffsetIndex index;
 
-  /** The index loaded from the file. Null until it is needed, and while the segment is idle. */
-  private volatile @Nullable OffsetIndex loadedIndex;
+  /** The index loaded from the file. Empty until it is needed, and while the segment is idle. */
+  private final CachedIndex loadedIndex = new CachedIndex();
 
   // Updated together with headersCrc, under the mapping's lock.
   private int position; // Invariant: the bytes below it are complete batches.
@@ -285,7 +285,7 @@ final class Segment {
   void unload(int end) {
     unreadRounds = mapping.unloadWhenRead(end) ? 0 : unreadRounds + 1;
     if (unreadRounds == UNREAD_ROUNDS_MIN) {
-      loadedIndex = null;
+      loadedIndex.clear();
       marks.clear();
     }
   }
@@ -301,6 +301,7 @@ final class Segment {
 
   /** Returns false if a reader is using the mapping in an I/O call; the caller must retry. */
   boolean close() {
+    loadedIndex.clear();
     return mapping.close();
   }
 
@@ -385,16 +386,17 @@ final class Segment {
    */
   OffsetIndex index() {
     OffsetIndex growing = index;
-    OffsetIndex known = growing != null ? growing : loadedIndex;
+    OffsetIndex known = growing != null ? growing : loadedIndex.get();
     if (known != null) {
       return known;
     }
     try {
       synchronized (mapping) {
-        OffsetIndex loaded = loadedIndex;
+        OffsetIndex loaded = loadedIndex.get();
         if (loaded == null) {
           loaded = OffsetIndex.load(SegmentFiles.indexOf(file), indexFooter());
-          loadedIndex = loaded = loaded != null ? loaded : rebuiltIndex();
+          loaded = loaded != null ? loaded : rebuiltIndex();
+          loadedIndex.set(loaded);
         }
         return loaded;
       }
@@ -447,7 +449,7 @@ final class Segment {
       }
       files.close(this);
       mapping.fileChanged();
-      loadedIndex = null;
+      loadedIndex.clear();
       marks.clear();
       return true;
     }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The read-only memory mapping of a segment file. It is created on the first read, so partitions
- * without readers use no mapping.
+ * without readers use no mapping. {@link SegmentBudgets} caps their number.
  *
  * <p>The mapping has the segment's maximum size, but the file ends with its batches, so read-ahead
  * loads no empty pages. A released mapping is recreated on demand. A reader that still holds the
@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentMapping {
   /** One mapping of the file. */
-  static final class Mapped {
+  final class Mapped extends CacheBudget.Entry {
     private final Arena arena;
     private final MemorySegment memory;
     private final ByteBuffer bytes;
     private volatile boolean read; // since the last unload
 
     private Mapped(Arena arena, MemorySegment memory) {
+      super(1);
       this.arena = arena;
       this.memory = memory;
       this.bytes = memory.asByteBuffer();
@@ -39,7 +40,32 @@ final class SegmentMapping {
       if (!read) {
         read = true; // Conditional, to avoid cache line contention among readers.
       }
+      markUsed();
       return bytes;
+    }
+
+    @Override
+    void evict() {
+      synchronized (SegmentMapping.this) {
+        if (equals(mapped)) {
+          release();
+        } else if (equals(former)) {
+          closeFormer();
+        } else {
+          unmap(); // It was in use when it was replaced.
+        }
+      }
+    }
+
+    /** Returns false if an I/O call is using the mapping. */
+    private boolean unmap() {
+      try {
+        arena.close();
+      } catch (IllegalStateException inUse) {
+        return false;
+      }
+      SegmentBudgets.MAPPINGS.remove(this);
+      return true;
     }
   }
 
@@ -59,10 +85,17 @@ final class SegmentMapping {
     this.growing = growing;
   }
 
-  /** The mapping; throws IllegalStateException when the segment is closed. */
+  /**
+   * The mapping; throws IllegalStateException when the segment is closed. The caller must not hold
+   * the lock of any mapping.
+   */
   Mapped mapped() throws IOException {
     Mapped now = mapped;
-    return now != null ? now : map();
+    if (now != null) {
+      return now;
+    }
+    SegmentBudgets.MAPPINGS.ensureCapacity();
+    return map();
   }
 
   private synchronized Mapped map() throws IOException {
@@ -77,6 +110,7 @@ final class SegmentMapping {
     try {
       now = new Mapped(arena, growing ? mapGrowing(arena) : map(arena));
       mapped = now;
+      SegmentBudgets.MAPPINGS.add(now);
       return now;
     } catch (IOException | RuntimeException | Error e) {
       arena.close();
@@ -170,7 +204,7 @@ final class SegmentMapping {
       return releasedFormer;
     }
     mapped = null; // First, so that new readers wait for the lock and map again.
-    if (close(now.arena)) {
+    if (now.unmap()) {
       return true;
     }
     mapped = now;
@@ -182,7 +216,7 @@ final class SegmentMapping {
    */
   synchronized boolean close() {
     Mapped now = mapped;
-    if (now != null && !close(now.arena)) {
+    if (now != null && !now.unmap()) {
       return false;
     }
     closeFormer();
@@ -193,19 +227,10 @@ final class SegmentMapping {
 
   private boolean closeFormer() {
     Mapped old = former;
-    if (old == null || !close(old.arena)) {
+    if (old == null || !old.unmap()) {
       return false;
     }
     former = null;
     return true;
-  }
-
-  private static boolean close(Arena arena) {
-    try {
-      arena.close();
-      return true;
-    } catch (IllegalStateException inUse) {
-      return false;
-    }
   }
 }

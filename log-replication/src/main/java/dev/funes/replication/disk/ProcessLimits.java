@@ -1,10 +1,8 @@
 package dev.funes.replication.disk;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import java.io.IOException;
+import dev.funes.log.SegmentBudgets;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +16,6 @@ public record ProcessLimits(long openFilesMax, long mappingsMax) {
   /** Connections, the Raft log, RocksDB and the JVM itself. */
   private static final int OTHER_FILES = 512;
 
-  private static final int OTHER_MAPPINGS = 4_096;
   private static final int OPEN_SEGMENTS_MIN = 16;
 
   /** Reads the limits. An unknown limit counts as unlimited. */
@@ -27,16 +24,7 @@ public record ProcessLimits(long openFilesMax, long mappingsMax) {
         ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
             ? unix.getMaxFileDescriptorCount()
             : Integer.MAX_VALUE;
-    return new ProcessLimits(openFilesMax, maxMapCount());
-  }
-
-  private static long maxMapCount() {
-    try {
-      return Long.parseLong(
-          Files.readAllLines(Path.of("/proc/sys/vm/max_map_count")).getFirst().trim());
-    } catch (IOException notLinux) {
-      return Integer.MAX_VALUE;
-    }
+    return new ProcessLimits(openFilesMax, SegmentBudgets.systemMappingsMax());
   }
 
   /** How many files the active segments of each Raft group may have open. */
@@ -58,10 +46,10 @@ public record ProcessLimits(long openFilesMax, long mappingsMax) {
           "open files (ulimit -n) are limited to %d, too few to keep all %d partitions open, which reduces performance; raise the limit to %d"
               .formatted(openFilesMax, partitions, files));
     }
-    long mappings = OTHER_MAPPINGS + 2L * partitions;
+    long mappings = SegmentBudgets.OTHER_MAPPINGS + 2L * partitions;
     if (mappingsMax < mappings) {
       lines.add(
-          "memory mappings (vm.max_map_count) are limited to %d; reading all %d partitions requires %d"
+          "memory mappings (vm.max_map_count) are limited to %d, too few to keep all %d partitions mapped, which slows reads; raise the limit to %d"
               .formatted(mappingsMax, partitions, mappings));
     }
     return lines;

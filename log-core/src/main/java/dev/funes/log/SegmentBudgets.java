@@ -1,0 +1,36 @@
+package dev.funes.log;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The caps on what reads of segments hold. They are per process, like the system's limits. */
+public final class SegmentBudgets {
+  /** The mappings of the JVM itself, its threads and RocksDB. */
+  public static final int OTHER_MAPPINGS = 4_096;
+
+  private static final int MAPPINGS_MIN = 64;
+
+  /** This many mappings of 2 GiB take half of the address space. */
+  private static final int MAPPINGS_MAX = 32_768;
+
+  /** Takes half of the free mappings, because the JVM crashes if it gets none. */
+  static final CacheBudget MAPPINGS =
+      new CacheBudget(
+          Math.clamp((systemMappingsMax() - OTHER_MAPPINGS) / 2, MAPPINGS_MIN, MAPPINGS_MAX));
+
+  /** Indexes of sealed segments. They use direct memory, whose limit follows that of the heap. */
+  static final CacheBudget INDEX_BYTES = new CacheBudget(Runtime.getRuntime().maxMemory() / 16);
+
+  private SegmentBudgets() {}
+
+  /** Returns {@code vm.max_map_count}. An unknown limit counts as unlimited. */
+  public static long systemMappingsMax() {
+    try {
+      return Long.parseLong(
+          Files.readAllLines(Path.of("/proc/sys/vm/max_map_count")).getFirst().trim());
+    } catch (IOException notLinux) {
+      return Integer.MAX_VALUE;
+    }
+  }
+}
