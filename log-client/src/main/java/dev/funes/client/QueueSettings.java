@@ -169,6 +169,18 @@ public final class QueueSettings {
     return new QueueSettings(message.toBuilder().setFilter(value).build());
   }
 
+  /**
+   * Returns the chosen semantics of the filter. Without a choice, the age of the filter decides.
+   */
+  public @Nullable Semantics filterSemantics() {
+    return message.hasFilterSemantics() ? Semantics.of(message.getFilterSemantics()) : null;
+  }
+
+  /** Returns a copy with the given {@link #filterSemantics}, which requires feature level 13. */
+  public QueueSettings withFilterSemantics(Semantics value) {
+    return new QueueSettings(message.toBuilder().setFilterSemantics(value.toProto()).build());
+  }
+
   /** Returns a copy with the given {@link #lengthMax}. */
   public QueueSettings withLengthMax(long value) {
     return new QueueSettings(message.toBuilder().setLengthMax(value).build());

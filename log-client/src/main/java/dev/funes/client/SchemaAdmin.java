@@ -10,6 +10,7 @@ import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
+import dev.funes.proto.v1.ListSemanticsRequest;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -19,7 +20,9 @@ import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SetSemanticsRequest;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -289,6 +292,46 @@ public final class SchemaAdmin {
   /** Like {@link #decode}, for framed keys. Returns the text that {@link #encodeKeys} takes. */
   public List<ConvertedValue> decodeKeys(String topic, List<byte[]> keys) {
     return converter().decode(topic, /* keys= */ true, keys);
+  }
+
+  /** Lists the visible objects for which the two semantics differ. An older node knows none. */
+  public List<SemanticsInfo> listSemantics() {
+    try {
+      return calls
+          .callSlow(
+              SchemaServiceGrpc.getListSemanticsMethod(), ListSemanticsRequest.getDefaultInstance())
+          .getObjectsList()
+          .stream()
+          .map(SemanticsInfo::new)
+          .toList();
+    } catch (FunesException e) {
+      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+        return List.of();
+      }
+      throw e;
+    }
+  }
+
+  /** Chooses the semantics of a subject. Requires feature level 13. */
+  public void setSemantics(String subject, Semantics semantics) {
+    setSemantics(SetSemanticsRequest.newBuilder().setSubject(subject), semantics);
+  }
+
+  /**
+   * Chooses the semantics of an Avro schema of the type {@code bytes}. Requires feature level 13.
+   */
+  public void setSemantics(int schemaId, Semantics semantics) {
+    setSemantics(SetSemanticsRequest.newBuilder().setSchemaId(schemaId), semantics);
+  }
+
+  private void setSemantics(SetSemanticsRequest.Builder request, Semantics semantics) {
+    try {
+      calls.callSlow(
+          SchemaServiceGrpc.getSetSemanticsMethod(),
+          request.setSemantics(semantics.toProto()).build());
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "a choice of semantics");
+    }
   }
 
   private ValueConverter converter() {

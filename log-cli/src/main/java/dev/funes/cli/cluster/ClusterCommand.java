@@ -21,7 +21,8 @@ import picocli.CommandLine.Command;
       MovesCommand.class,
       AddRaftGroupsCommand.class,
       TransferLeaderCommand.class,
-      UpgradeCommand.class
+      UpgradeCommand.class,
+      SemanticsCommand.class
     },
     footer = {
       "%nExamples:",

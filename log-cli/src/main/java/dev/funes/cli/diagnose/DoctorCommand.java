@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,7 +68,7 @@ public final class DoctorCommand implements Callable<Integer> {
     if (config != null && node != null) {
       report = checkHost(config, node);
     } else if (config == null && node == null && !join) {
-      report = checkCluster();
+      report = askCluster();
     } else {
       throw new ParameterException(
           spec.commandLine(), "to check this host, give both --config and --node");
@@ -82,25 +81,26 @@ public final class DoctorCommand implements Callable<Integer> {
     return PrintedFinding.exitCode(report.severity());
   }
 
-  private DoctorReport checkCluster() {
-    List<CheckedNode> nodes = askCluster();
+  private DoctorReport checkCluster(Admin admin) {
+    List<CheckedNode> nodes = admin.diagnostics().checkNodes();
     List<ClientPorts> ports = nodes.stream().map(ClientPorts::new).toList();
     List<DoctorReport.Section> sections = new ArrayList<>();
     for (int i = 0; i < nodes.size(); i++) {
       NodeAddress address = nodes.get(i).address();
       List<PrintedFinding> checks =
-          Stream.concat(
-                  nodes.get(i).checks().stream().map(PrintedFinding::of),
-                  Stream.of(ports.get(i).await()))
-              .toList();
+          new ArrayList<>(nodes.get(i).checks().stream().map(PrintedFinding::of).toList());
+      checks.add(ports.get(i).await());
+      if (i == 0) { // The result is the same on every node.
+        checks.addAll(SemanticsCheck.run(admin));
+      }
       sections.add(new DoctorReport.Section(address.nodeId(), address.server().toString(), checks));
     }
     return new DoctorReport(sections);
   }
 
-  private List<CheckedNode> askCluster() {
+  private DoctorReport askCluster() {
     try (Admin admin = connection.admin()) {
-      return admin.diagnostics().checkNodes();
+      return checkCluster(admin);
     } catch (FunesException e) {
       if (e.code() != ErrorCode.UNREACHABLE && e.code() != ErrorCode.TIMEOUT) {
         throw e;

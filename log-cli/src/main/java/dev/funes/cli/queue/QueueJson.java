@@ -14,6 +14,7 @@ import dev.funes.client.QueuePartition;
 import dev.funes.client.QueueRecord;
 import dev.funes.client.QueueSettings;
 import dev.funes.client.QueueSummary;
+import dev.funes.client.Semantics;
 import dev.funes.record.LogRecord;
 import java.io.IOException;
 import java.util.List;
@@ -46,6 +47,8 @@ final class QueueJson {
     json.writeObjectField("orderedByKey", settings.orderedByKey());
     json.writeObjectField("singleActiveConsumer", settings.singleActiveConsumer());
     json.writeStringField("filter", settings.filter());
+    Semantics semantics = settings.filterSemantics();
+    json.writeStringField("filterSemantics", semantics == null ? null : word(semantics));
     json.writeStringField("deadLetters", QueueSettingOptions.describe(policy));
     json.writeStringField("deadLetterRoutingKey", policy.routingKey());
     json.writeObjectField("discardExpired", settings.discardExpired());

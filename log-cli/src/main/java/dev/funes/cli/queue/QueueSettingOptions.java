@@ -2,6 +2,7 @@ package dev.funes.cli.queue;
 
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.cli.common.DurationConverter;
+import dev.funes.cli.common.EnumChoices;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.format.SizeFormat;
@@ -9,6 +10,7 @@ import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.DeadLetterPolicy;
 import dev.funes.client.OverflowPolicy;
 import dev.funes.client.QueueSettings;
+import dev.funes.client.Semantics;
 import dev.funes.proto.v1.DeadLetterPolicy.Action;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,6 +80,12 @@ final class QueueSettingOptions {
       description =
           "Deliver only records that match this expression; '' selects all. See docs/guide/replay.md.")
   private @Nullable String filter;
+
+  @Option(
+      names = "--filter-semantics",
+      paramLabel = "WHICH",
+      description = "legacy or current. See 'funes cluster semantics'.")
+  private @Nullable String filterSemantics;
 
   @Option(
       names = "--dead-letters",
@@ -174,6 +182,11 @@ final class QueueSettingOptions {
     }
     if (filter != null) {
       settings = settings.withFilter(filter);
+    }
+    if (filterSemantics != null) {
+      settings =
+          settings.withFilterSemantics(
+              EnumChoices.parse("--filter-semantics", filterSemantics, Semantics.class));
     }
     if (deadLetters != null) {
       settings = settings.withDeadLetters(inVirtualHost(policy(deadLetters), virtualHost));
@@ -321,6 +334,9 @@ final class QueueSettingOptions {
     String expression = settings.filter();
     if (expression != null && !expression.isEmpty()) {
       words.add("filter " + Hints.quoted(expression));
+    }
+    if (settings.filterSemantics() == Semantics.LEGACY) {
+      words.add("filter-semantics legacy");
     }
     return String.join(", ", words);
   }

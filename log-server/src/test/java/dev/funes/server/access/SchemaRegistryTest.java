@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.client.Consumer;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.server.testing.FunesCluster;
@@ -143,6 +144,23 @@ final class SchemaRegistryTest {
   }
 
   @Test
+  void semanticsFollowThePermissionsOnTheirObjects() {
+    for (String topic : List.of("shown", "hidden")) {
+      register(topic + "-key", avro("Shop", ID));
+      call("CreateQueue", "name: '%s' settings {filter: 'size(key) > 1'}".formatted(topic));
+    }
+    clients.grant("sam", "ALL subject shown-key", "DESCRIBE topic *", "DESCRIBE group shown");
+
+    assertThat(call("sam", "ListSemantics", ""))
+        .contains("queue: \"shown\"", "shown-key")
+        .doesNotContain("hidden");
+    assertThat(call("sam", "SetSemantics", "schema_id: 1 semantics: SEMANTICS_LEGACY"))
+        .contains("PERMISSION_DENIED");
+    assertThat(call("sam", "SetSemantics", "subject: 'shown-key'"))
+        .contains("must be LEGACY or CURRENT");
+  }
+
+  @Test
   void aPrincipalLearnsNothingOfSubjectsAndTopicsThatItMayNotDescribe() {
     int shared = id(register("team-a", avro("Team", ID)));
     register("secret-copy", avro("Team", ID));
@@ -271,7 +289,10 @@ final class SchemaRegistryTest {
 
   private static String call(String user, String name, String request) {
     var method =
-        Stream.of(SchemaServiceGrpc.getServiceDescriptor(), TopicServiceGrpc.getServiceDescriptor())
+        Stream.of(
+                SchemaServiceGrpc.getServiceDescriptor(),
+                TopicServiceGrpc.getServiceDescriptor(),
+                QueueServiceGrpc.getServiceDescriptor())
             .flatMap(service -> service.getMethods().stream())
             .filter(each -> name.equals(each.getBareMethodName()))
             .findFirst()

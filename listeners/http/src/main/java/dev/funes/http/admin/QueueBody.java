@@ -9,6 +9,7 @@ import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.Semantics;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,7 @@ record QueueBody(
     @Nullable Boolean fairPriorities,
     @Nullable Boolean singleActiveConsumer,
     @Nullable String filter,
+    @Nullable String filterSemantics,
     @Nullable String deadLetters,
     @Nullable JsonNode deadLetterRoutingKey,
     @Nullable Boolean discardExpired,
@@ -73,6 +75,20 @@ record QueueBody(
       case OVERFLOW_POLICY_REJECT -> "reject";
       case OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER -> "reject-and-dead-letter";
       case UNRECOGNIZED -> "unknown";
+    };
+  }
+
+  static String format(Semantics semantics) {
+    return semantics == Semantics.SEMANTICS_LEGACY ? "legacy" : "current";
+  }
+
+  private static Semantics semantics(String text) {
+    return switch (text) {
+      case "legacy" -> Semantics.SEMANTICS_LEGACY;
+      case "current" -> Semantics.SEMANTICS_CURRENT;
+      default ->
+          throw HttpProblem.invalid(
+              "filterSemantics", "filterSemantics must be legacy or current, was '" + text + "'");
     };
   }
 
@@ -130,6 +146,9 @@ record QueueBody(
     }
     if (filter != null) {
       settings.setFilter(filter);
+    }
+    if (filterSemantics != null) {
+      settings.setFilterSemantics(semantics(filterSemantics));
     }
     if (discardExpired != null) {
       settings.setDiscardExpired(discardExpired);

@@ -60,6 +60,7 @@ final class QueueResponses {
       boolean orderedByKey,
       boolean singleActiveConsumer,
       String filter,
+      @Nullable String filterSemantics,
       String deadLetters,
       @Nullable String deadLetterRoutingKey,
       boolean discardExpired,
@@ -96,6 +97,8 @@ final class QueueResponses {
           settings.getOrderedByKey(),
           settings.getSingleActiveConsumer(),
           settings.getFilter(),
+          ApiValues.when(
+              settings.hasFilterSemantics(), QueueBody.format(settings.getFilterSemantics())),
           DeadLetterSyntax.format(policy),
           ApiValues.when(policy.hasRoutingKey(), policy.getRoutingKey()),
           policy.getDiscardExpired(),

@@ -144,6 +144,7 @@ components:
         fairPriorities: {type: boolean, description: "Instead of priorityMax: two records with a priority above 4 are leased for each other one."}
         singleActiveConsumer: {type: boolean, description: "Only the consumer that subscribed first gets records."}
         filter: {type: string, description: "The queue skips records that do not match this expression. Empty selects all."}
+        filterSemantics: {type: [string, "null"], description: "legacy or current. If null, the age of the filter decides."}
         deadLetters: {type: string, description: "keep (the default), discard, queue:NAME or exchange:NAME."}
         deadLetterRoutingKey: {type: [string, "null"], description: "With exchange:NAME, replaces the record's routing key. A change that names an exchange keeps the key if this field is absent, and removes it if the field is null."}
         discardExpired: {type: boolean, description: "Expired records are dropped instead of becoming dead letters."}
@@ -182,6 +183,7 @@ components:
         overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        filterSemantics: {$ref: "#/components/schemas/QueueDefinition/properties/filterSemantics"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
@@ -199,6 +201,7 @@ components:
         overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        filterSemantics: {$ref: "#/components/schemas/QueueDefinition/properties/filterSemantics"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
@@ -231,6 +234,7 @@ components:
         overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        filterSemantics: {$ref: "#/components/schemas/QueueDefinition/properties/filterSemantics"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
@@ -302,6 +306,7 @@ components:
         overflow: {$ref: "#/components/schemas/QueueDefinition/properties/overflow"}
         singleActiveConsumer: {$ref: "#/components/schemas/QueueDefinition/properties/singleActiveConsumer"}
         filter: {$ref: "#/components/schemas/QueueDefinition/properties/filter"}
+        filterSemantics: {$ref: "#/components/schemas/QueueDefinition/properties/filterSemantics"}
         deadLetters: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetters"}
         deadLetterRoutingKey: {$ref: "#/components/schemas/QueueDefinition/properties/deadLetterRoutingKey"}
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}

@@ -2,6 +2,8 @@ package dev.funes.broker.queue.catalog;
 
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.SemanticsBoundary;
+import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.Semantics;
 
@@ -25,11 +27,20 @@ final class FilterSemantics {
     return settings;
   }
 
-  /** Completes the settings of an alteration: a new filter is not as old as its queue. */
-  static QueueSettings ofAlteration(QueueSettings before, QueueSettings given, int level) {
-    boolean isNew = !given.getFilter().isEmpty() && !given.getFilter().equals(before.getFilter());
-    return isNew && !given.hasFilterSemantics() && level >= FeatureLevel.STORED_SEMANTICS
-        ? given.toBuilder().setFilterSemantics(Semantics.SEMANTICS_CURRENT).build()
-        : given;
+  /** Without a choice, a new filter has the current semantics, however old its queue is. */
+  static QueueSettings afterAlteration(
+      Queue before, QueueSettings given, QueueSettings merged, Routing routing) {
+    boolean keepsFilter =
+        !given.hasFilter()
+            || (!given.getFilter().isEmpty()
+                && given.getFilter().equals(before.getSettings().getFilter()));
+    int level = routing.replica().view().featureLevel();
+    if (keepsFilter || given.hasFilterSemantics() || level < FeatureLevel.STORED_SEMANTICS) {
+      return merged;
+    }
+    var boundary = SemanticsBoundary.of(level, routing.replica().metadata().catalog());
+    return !given.getFilter().isEmpty() && before.getQueueId() < boundary.firstLaterId()
+        ? merged.toBuilder().setFilterSemantics(Semantics.SEMANTICS_CURRENT).build()
+        : merged.toBuilder().clearFilterSemantics().build();
   }
 }

@@ -268,12 +268,10 @@ public final class QueueDefinitions {
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           Queue before = QueueCache.decode(entry);
-          QueueSettings given =
-              FilterSemantics.ofAlteration(
-                  before.getSettings(),
-                  request.getSettings(),
-                  routing.replica().view().featureLevel());
-          QueueSettings settings = override(before.getSettings(), given);
+          QueueSettings given = request.getSettings();
+          QueueSettings settings =
+              FilterSemantics.afterAlteration(
+                  before, given, override(before.getSettings(), given), routing);
           QueueRules.requireSameOrder(before.getSettings(), settings);
           Queue altered =
               QueueRules.withAuthor(
