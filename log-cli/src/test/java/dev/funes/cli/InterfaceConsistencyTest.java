@@ -51,6 +51,7 @@ class InterfaceConsistencyTest {
       ttl_millis | ttl_millis: 60000 | --ttl 1m | 'ttlMillis':60000
       ordered_by_key | ordered_by_key: true | --ordered-by-key | 'orderedByKey':true
       filter | filter: 'offset>1' | --filter offset>1 | 'filter':'offset>1'
+      filter_semantics | filter_semantics: SEMANTICS_LEGACY | --filter-semantics legacy | 'filterSemantics':'legacy'
       length_max | length_max: 7 | --max-length 7 | 'lengthMax':7
       single_active_consumer | single_active_consumer: true | --single-active-consumer | 'singleActiveConsumer':true
       delay_millis | delay_millis: 2000 | --delay 2s | 'delayMillis':2000

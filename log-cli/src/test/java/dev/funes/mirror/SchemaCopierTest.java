@@ -33,7 +33,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Copies what only Confluent's registry serves. It is in this module because it needs a node. */
 @Tag("cluster")
 class SchemaCopierTest {
-  @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
+  @RegisterExtension
+  static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("http");
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String INT = "\"int\"";
@@ -79,6 +80,17 @@ class SchemaCopierTest {
     assertThat(check()).singleElement().asString().contains("version 2 exists only here");
     add("plain", 100, "\"string\"");
     assertThat(copy()).singleElement().asString().contains("another schema has the id 100");
+  }
+
+  @Test
+  void aCopyKeepsTheLegacySemanticsAndReportsThemToTheNextCopier() {
+    add("blobs-value", 9_000, "\"bytes\"").putPOJO("legacySemantics", List.of("subject", "schema"));
+    assertThat(copy()).isEmpty();
+
+    URI url = URI.create("http://" + CLUSTER.address("http", 1));
+    try (var copied = new RegistrySource(url, Map.of(), Duration.ofMinutes(1), selection, 100)) {
+      assertThat(List.of("subject", "schema")).allMatch(copied.version("blobs-value", 1)::isLegacy);
+    }
   }
 
   @Test
@@ -175,7 +187,7 @@ class SchemaCopierTest {
     subjects.add(subject);
     pages.put("/subjects/" + subject + "/versions?deleted=true", List.of(1));
     pages.put("/subjects/" + subject + "/versions?deleted=false", List.of(1));
-    pages.put("/subjects/" + subject + "/versions/1?deleted=true", version);
+    pages.put("/subjects/" + subject + "/versions/1?deleted=true&semantics=true", version);
     return version;
   }
 

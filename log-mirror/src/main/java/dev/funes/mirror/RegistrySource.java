@@ -132,7 +132,13 @@ public final class RegistrySource implements AutoCloseable {
   }
 
   SourceVersion version(String subject, int number) {
-    JsonNode json = get("/subjects/" + encode(subject) + "/versions/" + number + "?deleted=true");
+    JsonNode json =
+        get(
+            "/subjects/"
+                + encode(subject)
+                + "/versions/"
+                + number
+                + "?deleted=true&semantics=true");
     if (!json.has("schema")) {
       throw failure(
           MirrorException.Kind.OTHER,

@@ -5,6 +5,7 @@ import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.RegistryMode;
 import dev.funes.client.SchemaAdmin;
+import dev.funes.client.Semantics;
 import dev.funes.client.SubjectVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,6 +38,16 @@ record RegistryTarget(SchemaAdmin admin) {
     } finally {
       admin.setMode(
           subject, mode == RegistryMode.IMPORT || mode == admin.mode("") ? null : mode, true);
+    }
+  }
+
+  /** Safe to repeat, because it writes nothing if the copy has them. */
+  void copySemantics(SourceVersion version) {
+    if (version.isLegacy("schema")) {
+      admin.setSemantics(version.id(), Semantics.LEGACY);
+    }
+    if (version.isLegacy("subject")) {
+      admin.setSemantics(version.subject(), Semantics.LEGACY);
     }
   }
 

@@ -144,6 +144,9 @@ final class SchemaPass {
       } else if (copies && match == null) {
         target.endImport(version.subject());
       }
+      if (copies && match == null) {
+        target.copySemantics(original);
+      }
       match = new Match(original.id(), original.encrypts());
       matches.put(version, match);
     }

@@ -35,6 +35,11 @@ record SourceVersion(String subject, int number, JsonNode json) {
         .anyMatch(rule -> rule.path("type").asText().startsWith("ENCRYPT"));
   }
 
+  /** Whether the "subject" or the "schema" has the legacy semantics. Only Funes reports that. */
+  boolean isLegacy(String part) {
+    return json.path("legacySemantics").valueStream().anyMatch(each -> each.asText().equals(part));
+  }
+
   private String object(String field) {
     return json.path(field).isEmpty() ? "" : json.path(field).toString();
   }

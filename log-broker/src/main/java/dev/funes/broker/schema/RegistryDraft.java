@@ -15,8 +15,10 @@ import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SubjectVersion;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A private copy of the registry, on which a series of changes can be tried before any is made. It
@@ -81,15 +83,22 @@ public final class RegistryDraft {
     return RegistrySettings.modeOf(subject, registry);
   }
 
+  public StoredSemantics semantics() {
+    return new StoredSemantics(level.current(), registry.catalog());
+  }
+
   public boolean isFramedByDefault(String subject) {
     return SchemaOperations.isFramedByDefault(registry.catalog(), subject);
   }
 
   /** True if the version with this number, or any version for 0, has the schema. */
   public boolean has(String subject, int number, Schema schema) {
-    return matcher(schema)
-        .registered(SchemaRegistrations.live(registry.subject(subject), number))
-        .isPresent();
+    return find(subject, number, schema).isPresent();
+  }
+
+  /** The id in the version that {@link #has} finds. */
+  public int idOf(String subject, int number, Schema schema) {
+    return find(subject, number, schema).orElseThrow().getId();
   }
 
   /** Returns the preferred id, or another one if a different schema has it. */
@@ -118,11 +127,19 @@ public final class RegistryDraft {
     commit(RegistrySettings.setMode(request, registry, level));
   }
 
+  public void apply(SetSemanticsRequest request) {
+    commit(semantics().choose(request, schemas, level));
+  }
+
   /** Only soft deletions are supported, because the draft does not track the parents of entries. */
   public void softDelete(String subject) {
     commit(
         VersionDeletions.plan(
             DeleteSchemasRequest.newBuilder().setSubject(subject).build(), registry, reader));
+  }
+
+  private Optional<SubjectVersion> find(String subject, int number, Schema schema) {
+    return matcher(schema).registered(SchemaRegistrations.live(registry.subject(subject), number));
   }
 
   private SchemaMatcher matcher(Schema schema) {

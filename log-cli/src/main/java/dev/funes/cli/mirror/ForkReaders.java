@@ -137,9 +137,12 @@ final class ForkReaders {
             : original.settings().withDeadLetters(DeadLetterPolicy.KEEP);
     NewQueue copy =
         NewQueue.named(target)
-            .withSettings(settings)
             .withStartOffsets(List.copyOf(startOffsets(admin, original, end).values()));
-    return _ -> admin.queues().create(mayHoldRetention(original) ? copy.withClaimOnTopic() : copy);
+    NewQueue claiming = mayHoldRetention(original) ? copy.withClaimOnTopic() : copy;
+    return _ ->
+        admin
+            .queues()
+            .create(claiming.withSettings(ForkFilter.carryOver(admin, original, settings, target)));
   }
 
   /** True if the queue owns its topic, or can have claimed it. */

@@ -17,7 +17,7 @@ final class QueueKeys {
   static QueueSettings parse(
       ConfigSection entry, QueueSettings base, @Nullable QueueDefinition existing, Plan plan) {
     return QueueRules.override(
-        base,
+        FilterSemanticsKey.parse(entry, base),
         QueueSettings.newBuilder()
             .setOrderedByKey(entry.flag("ordered-by-key", base.getOrderedByKey()))
             .setPriorityMax(entry.integer("max-priority", 0, 255, base.getPriorityMax()))
@@ -62,6 +62,7 @@ final class QueueKeys {
     put.accept("max-bytes", each -> Amount.SIZE.write(each.getLengthBytesMax()));
     put.accept("overflow", each -> FileValues.word(each.getOverflow()));
     put.accept("filter", QueueSettings::getFilter);
+    FilterSemanticsKey.addTo(fields, settings);
     put.accept("single-active-consumer", QueueSettings::getSingleActiveConsumer);
     put.accept("keep-at-delivery-limit", QueueSettings::getKeepAtDeliveryLimit);
     put.accept("keep-unroutable", QueueSettings::getKeepUnroutable);

@@ -10,6 +10,7 @@ import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
+import dev.funes.proto.v1.Semantics;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SubjectVersion;
@@ -81,6 +82,7 @@ final class SchemaSection {
               DEFAULTS,
               FileValues.choice(entry, "compatibility", Compatibility.COMPATIBILITY_BACKWARD),
               FileValues.choice(entry, "mode", RegistryMode.REGISTRY_MODE_READWRITE),
+              Semantics.SEMANTICS_UNSPECIFIED,
               List.of()));
       entry.rejectUnknownKeys();
     }
@@ -94,6 +96,7 @@ final class SchemaSection {
     forEachSubject(this::open);
     addVersions();
     forEachSubject(this::compareLatest);
+    forEachSubject(new SemanticsSteps(cluster, plan, draft)::add);
     forEachSubject(
         subject ->
             Optional.ofNullable(imported.get(subject.name()))

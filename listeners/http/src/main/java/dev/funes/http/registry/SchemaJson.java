@@ -4,10 +4,12 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.funes.http.web.ApiJson;
 import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.SubjectVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +26,8 @@ record SchemaJson(
     List<Reference> references,
     @JsonRawValue @Nullable String metadata,
     @JsonRawValue @Nullable String ruleSet,
-    String schema) {
+    String schema,
+    List<String> legacySemantics) {
 
   record Reference(String name, String subject, int version) {}
 
@@ -37,10 +40,26 @@ record SchemaJson(
         references(schema),
         orNull(schema.getMetadata()),
         orNull(schema.getRuleSet()),
-        schema.getText());
+        schema.getText(),
+        List.of());
   }
 
   static SchemaJson of(SubjectVersion version, Schema schema) {
+    return of(version, schema, List.of());
+  }
+
+  static SchemaJson of(GetSubjectVersionResponse found) {
+    List<String> legacy = new ArrayList<>();
+    if (found.getLegacySubject()) {
+      legacy.add("subject");
+    }
+    if (found.getLegacySchema()) {
+      legacy.add("schema");
+    }
+    return of(found.getVersion(), found.getSchema(), legacy);
+  }
+
+  private static SchemaJson of(SubjectVersion version, Schema schema, List<String> legacy) {
     return new SchemaJson(
         version.getSubject(),
         version.getVersion(),
@@ -49,7 +68,8 @@ record SchemaJson(
         references(schema),
         orNull(schema.getMetadata()),
         orNull(schema.getRuleSet()),
-        schema.getText());
+        schema.getText(),
+        legacy);
   }
 
   /** The schema itself, which is JSON only for Avro and JSON Schema. */

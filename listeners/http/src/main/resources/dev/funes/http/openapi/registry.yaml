@@ -79,6 +79,7 @@ paths:
       tags: [registry]
       summary: Returns a version
       parameters:
+        - {name: semantics, in: query, schema: {type: boolean}, description: Adds `legacySemantics`. Only Funes has this parameter.}
         - {$ref: "#/components/parameters/RegistryDeleted"}
         - {$ref: "#/components/parameters/RegistryFormat"}
       responses:
@@ -390,6 +391,7 @@ components:
       type: object
       required: [subject, version, id, schema]
       properties:
+        legacySemantics: {type: array, items: {type: string, enum: [subject, schema]}, description: What needs the legacy semantics in a copy.}
         subject: {type: string}
         version: {type: integer}
         id: {type: integer}
