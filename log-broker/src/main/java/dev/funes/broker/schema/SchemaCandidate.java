@@ -96,6 +96,16 @@ record SchemaCandidate(
             && SchemaParser.isDescriptor(text.strip()));
   }
 
+  /** Replaces the text of a primitive Avro schema with the name of its type. */
+  SchemaCandidate shortened() {
+    StoredSchema.Builder result = stored.toBuilder();
+    if (stored.getSchema().getType() == SchemaType.SCHEMA_TYPE_AVRO
+        && parsed.outline().startsWith("\"")) {
+      result.getSchemaBuilder().setText(parsed.outline());
+    }
+    return new SchemaCandidate(result.build(), parsed, fingerprint, fromDescriptor);
+  }
+
   /** Takes the metadata and the rule set that the request left out from another schema. */
   SchemaCandidate inheriting(StoredSchema other) {
     StoredSchema.Builder result = stored.toBuilder();

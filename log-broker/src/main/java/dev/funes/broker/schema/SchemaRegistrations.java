@@ -52,7 +52,11 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
     }
     List<Integer> ids = reusableIds(subject, candidate);
     int id = ids.isEmpty() ? Math.incrementExact(registry.root().getLastId()) : ids.getFirst();
-    return add(subject, candidate, id, nextNumber(subject));
+    return add(
+        subject,
+        request.getShortenPrimitive() ? candidate.shortened() : candidate,
+        id,
+        nextNumber(subject));
   }
 
   RegistryPlan<RegisterSchemaResponse> importSchema(ImportSchemaRequest request) {

@@ -41,7 +41,7 @@ record SubjectRoutes(SchemaApi schemas) {
         HttpRoute.get(SUBJECT + "/metadata", json(this::latestWithMetadata)),
         HttpRoute.get(SUBJECT + "/versions", json(this::versions)),
         HttpRoute.post(SUBJECT + "/versions", json(this::register)),
-        HttpRoute.get(VERSION, json(request -> schemaJson(version(request)))),
+        HttpRoute.get(VERSION, json(request -> SchemaJson.of(version(request)))),
         HttpRoute.delete(VERSION, json(this::deleteVersion)),
         HttpRoute.get(
             VERSION + "/schema", request -> SchemaJson.text(version(request).getSchema())),
@@ -96,6 +96,7 @@ record SubjectRoutes(SchemaApi schemas) {
     }
     RegisterSchemaRequest register =
         RegisterSchemaRequest.newBuilder()
+            .setShortenPrimitive(true)
             .setSubject(RegistryParameters.subject(request))
             .setSchema(body.toSchema())
             .setVersion(version)
@@ -114,7 +115,7 @@ record SubjectRoutes(SchemaApi schemas) {
             .build();
     LookUpSchemaResponse found = request.call(() -> schemas.lookUp(request.context(), lookUp));
     return RegistryParameters.serialized(request)
-        ? schemaJson(version(request, found.getVersion().getVersion()))
+        ? SchemaJson.of(version(request, found.getVersion().getVersion()))
         : SchemaJson.of(found.getVersion(), found.getSchema());
   }
 
@@ -136,7 +137,7 @@ record SubjectRoutes(SchemaApi schemas) {
                 .path("properties");
         if (IntStream.range(0, keys.size())
             .allMatch(i -> values.get(i).equals(properties.path(keys.get(i)).asText(null)))) {
-          return schemaJson(found);
+          return SchemaJson.of(found);
         }
       }
     }
@@ -158,13 +159,10 @@ record SubjectRoutes(SchemaApi schemas) {
             .setSubject(RegistryParameters.subject(request))
             .setVersion(number)
             .setIncludeDeleted(RegistryParameters.deleted(request))
+            .setIncludeSemantics(RegistryParameters.flag(request, "semantics"))
             .setSerialized(RegistryParameters.serialized(request))
             .build();
     return request.call(() -> schemas.version(request.context(), get));
-  }
-
-  private static SchemaJson schemaJson(GetSubjectVersionResponse found) {
-    return SchemaJson.of(found.getVersion(), found.getSchema());
   }
 
   private List<Integer> deleteSubject(WebRequest request) {

@@ -80,6 +80,16 @@ class RegistryRoutesTest {
   }
 
   @Test
+  void aPrimitiveAvroSchemaIsRegisteredInItsShortForm() {
+    int id = admin.register("primitive", schema("AVRO", "{'type': 'boolean'}"));
+    int json = admin.register("primitive-json", schema("JSON", "{'type': 'boolean'}"));
+
+    assertThat(admin.get("/schemas/ids/" + id).get("schema").asText()).isEqualTo("\"boolean\"");
+    assertThat(admin.register("primitive", schema("AVRO", "'boolean'"))).isEqualTo(id);
+    assertThat(admin.get("/schemas/ids/" + json).get("schema").asText()).startsWith("{");
+  }
+
+  @Test
   void badRequestsGetConfluentsCodesAndWriteNothing() {
     admin.register("known", schema("AVRO", "'int'"));
 
