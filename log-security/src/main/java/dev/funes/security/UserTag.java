@@ -7,7 +7,8 @@ public enum UserTag {
   MANAGEMENT,
   POLICYMAKER,
   MONITORING,
-  ADMINISTRATOR;
+  ADMINISTRATOR,
+  IMPERSONATOR;
 
   public String text() {
     return name().toLowerCase(Locale.ROOT);
@@ -15,7 +16,7 @@ public enum UserTag {
 
   boolean isImpliedBy(String tag) {
     return tag.equals(text())
-        || tag.equals(ADMINISTRATOR.text())
+        || (this != IMPERSONATOR && tag.equals(ADMINISTRATOR.text()))
         || (this == MANAGEMENT
             && (tag.equals(POLICYMAKER.text()) || tag.equals(MONITORING.text())));
   }

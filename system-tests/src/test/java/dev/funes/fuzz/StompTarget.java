@@ -27,7 +27,7 @@ final class StompTarget implements FuzzTarget {
         for (var frame = reader.read(1024); frame != null; frame = reader.read(1024)) {
           var destination =
               StompDestination.parse(frame.headers().getOrDefault("destination", "/queue/q"));
-          var _ = HeaderMapping.toMessage(frame, destination, "user");
+          var _ = HeaderMapping.toMessage(frame, destination, "user"::equals);
         }
       }
     } catch (GatewayException rejected) {

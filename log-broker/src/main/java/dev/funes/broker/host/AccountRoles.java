@@ -1,11 +1,13 @@
 package dev.funes.broker.host;
 
+import dev.funes.broker.Broker;
 import dev.funes.security.Acl;
 import dev.funes.security.Principal;
 import dev.funes.security.SecurityView;
 import dev.funes.security.User;
 import dev.funes.security.UserTag;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Decides whether the tags and the password of a {@link RabbitAccount} count. */
@@ -26,6 +28,12 @@ public final class AccountRoles {
             || view.acls().stream()
                 .noneMatch(
                     rule -> rule.effect() == Acl.Effect.DENY && rule.principal().equals(name)));
+  }
+
+  /** Returns the values that a user may give the property {@code user-id}, by its current tags. */
+  public static Predicate<String> userIds(Broker broker, String user) {
+    return id ->
+        id.equals(user) || broker.view().security().account(user).has(UserTag.IMPERSONATOR);
   }
 
   /** The names that an administrator must not log in as. */

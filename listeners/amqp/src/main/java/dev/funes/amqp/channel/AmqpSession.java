@@ -11,12 +11,13 @@ import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What the channels of a connection share.
  *
  * @param loop runs a task on the connection's event loop, which owns the state of every channel
- * @param user the name that the property {@code user-id} must have
+ * @param userIds the values that the property {@code user-id} may have
  * @param ignoresDelay true if only delayed exchanges act on the header {@code x-delay}
  */
 public record AmqpSession(
@@ -24,6 +25,7 @@ public record AmqpSession(
     AmqpOutput output,
     Executor loop,
     String user,
+    Predicate<String> userIds,
     String virtualHost,
     ClientTraits traits,
     BrokerLimits limits,

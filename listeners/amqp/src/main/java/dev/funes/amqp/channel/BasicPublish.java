@@ -44,7 +44,7 @@ record BasicPublish(
     Map<AmqpProperty, FieldValue> properties = content.header().properties();
     String importQueue = CutoverShovel.takeQueue(properties);
     if (importQueue == null) {
-      checkUser(properties.get(AmqpProperty.USER_ID), session.user());
+      checkUser(properties.get(AmqpProperty.USER_ID), session);
     }
     FieldValue replyTo = properties.get(AmqpProperty.REPLY_TO);
     if (replyTo != null && replyTo.asString().equals(ChannelConsumers.REPLY_QUEUE)) {
@@ -74,11 +74,11 @@ record BasicPublish(
         published.startedAt(session.clock().millis(), delays), returnable, heapBytes, importQueue);
   }
 
-  private static void checkUser(@Nullable FieldValue claimed, String user) {
-    if (claimed != null && !claimed.equals(FieldValue.of(user))) {
+  private static void checkUser(@Nullable FieldValue claimed, AmqpSession session) {
+    if (claimed != null && !session.userIds().test(claimed.asString())) {
       throw ReplyCode.PRECONDITION_FAILED.error(
           "user_id property set to '%s' but authenticated user was '%s'"
-              .formatted(claimed.asString(), user));
+              .formatted(claimed.asString(), session.user()));
     }
   }
 }

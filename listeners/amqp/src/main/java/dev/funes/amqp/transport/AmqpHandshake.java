@@ -16,6 +16,7 @@ import dev.funes.amqp.wire.WireWriter;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.host.AccountRoles;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.listener.AcceptedClient;
@@ -206,6 +207,7 @@ final class AmqpHandshake {
                     output,
                     loop,
                     user.user(),
+                    AccountRoles.userIds(server.broker(), user.user()),
                     virtualHost,
                     traits,
                     server.broker().limits(),

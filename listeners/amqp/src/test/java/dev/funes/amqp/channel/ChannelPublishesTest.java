@@ -120,6 +120,7 @@ class ChannelPublishesTest {
             4_096),
         socket.eventLoop(),
         "guest",
+        "guest"::equals,
         "/",
         ClientTraits.of(Map.of()),
         new BrokerLimits(1 << 20, 1 << 20, 1 << 20, 1, 1 << 20, 1 << 20, 1),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.broker.ListenerContext;
+import dev.funes.broker.host.AccountRoles;
 import dev.funes.gateway.AmqpMapping;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayClient;
@@ -50,7 +51,7 @@ final class MessageResource {
     ListenerContext node = call.node();
     String user = call.request().context().principal().name();
     if (node.broker().nodeSecurity().isPresent()
-        && !properties.text("user_id", user).equals(user)) {
+        && !AccountRoles.userIds(node.broker(), user).test(properties.text("user_id", user))) {
       throw properties.invalid("user_id", "must be the authenticated user, " + user);
     }
     var publication =

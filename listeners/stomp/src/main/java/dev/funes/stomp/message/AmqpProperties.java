@@ -8,6 +8,7 @@ import dev.funes.record.Header;
 import dev.funes.stomp.frame.ClientFrame;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The STOMP headers that are properties in AMQP. Records have them in both forms. */
@@ -20,11 +21,11 @@ final class AmqpProperties {
   private AmqpProperties() {}
 
   /** A value that the property cannot have, such as another user's name, stays only a header. */
-  static void addToRecord(ClientFrame send, String user, List<Header> headers) {
+  static void addToRecord(ClientFrame send, Predicate<String> userIds, List<Header> headers) {
     AmqpHeader.Builder notes = new AmqpHeader.Builder();
     for (String name : SAME_NAME) {
       String value = send.header(name);
-      if (value != null && fits(name, value, user)) {
+      if (value != null && fits(name, value, userIds)) {
         notes.property(name, value.getBytes(UTF_8));
         notes.hint(name, AmqpHeader.PROPERTY_HINT);
       }
@@ -51,11 +52,12 @@ final class AmqpProperties {
     }
   }
 
-  private static boolean fits(String name, String value, String user) {
+  private static boolean fits(String name, String value, Predicate<String> userIds) {
     return switch (name) {
       case "priority" -> AmqpHeader.isPriority(value);
       case "timestamp" -> value.matches("\\d{1,18}");
-      case "user-id" -> value.equals(user);
+      case "user-id" ->
+          userIds.test(value) && value.getBytes(UTF_8).length <= GatewayLimits.NAME_BYTES_MAX;
       default -> value.getBytes(UTF_8).length <= GatewayLimits.NAME_BYTES_MAX;
     };
   }

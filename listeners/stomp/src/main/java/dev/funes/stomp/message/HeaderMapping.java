@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the headers of frames and those of records, which any protocol may write. */
@@ -61,7 +62,8 @@ public final class HeaderMapping {
    * Returns the message of a SEND frame, whose times have not started. Throws INVALID if a header
    * is. For a temporary queue in {@code reply-to}, see {@link #withReplyAddress}.
    */
-  public static Message toMessage(ClientFrame send, StompDestination to, String user) {
+  public static Message toMessage(
+      ClientFrame send, StompDestination to, Predicate<String> userIds) {
     List<Header> headers = new ArrayList<>();
     byte[] key = null;
     for (Map.Entry<String, String> header : send.headers().entrySet()) {
@@ -78,7 +80,7 @@ public final class HeaderMapping {
         headers.add(header(RECORD_NAMES.getOrDefault(name, name), header.getValue()));
       }
     }
-    AmqpProperties.addToRecord(send, user, headers);
+    AmqpProperties.addToRecord(send, userIds, headers);
     return new Message(to.exchange(), to.key(), key, send.body(), headers);
   }
 

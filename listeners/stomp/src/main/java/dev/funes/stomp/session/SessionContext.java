@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * What the parts of a session share.
@@ -20,6 +21,7 @@ import java.util.function.Function;
  * @param loop runs a task on the connection's event loop, which owns the session's state
  * @param fail ends the connection with an ERROR frame; call it on the event loop
  * @param id differs from that of every other connection
+ * @param userIds the values that the property {@code user-id} may have
  * @param ignoresDelay true if only delayed exchanges act on the header {@code x-delay}
  */
 public record SessionContext(
@@ -29,6 +31,7 @@ public record SessionContext(
     Consumer<GatewayException> fail,
     String id,
     String user,
+    Predicate<String> userIds,
     StompVersion version,
     BrokerLimits limits,
     StompMeters meters,

@@ -62,7 +62,7 @@ final class StompSends {
     }
     QueueSpec queue =
         to.type() == StompDestination.Type.QUEUE ? QueueHeaders.named(frame, to.key()) : null;
-    Message message = started(HeaderMapping.toMessage(frame, to, context.user()));
+    Message message = started(HeaderMapping.toMessage(frame, to, context.userIds()));
     // In a transaction, the times start again at the commit.
     Supplier<Message> current =
         frame.header("transaction") == null ? () -> message : () -> started(message);

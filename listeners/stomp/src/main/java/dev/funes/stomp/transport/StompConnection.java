@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.host.AccountRoles;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
@@ -193,6 +194,7 @@ final class StompConnection extends ProtocolConnection {
                 cause -> fail(cause, null),
                 id,
                 user.name(),
+                AccountRoles.userIds(server.broker(), user.name()),
                 agreed.version(),
                 server.broker().limits(),
                 server.meters(),

@@ -38,7 +38,7 @@ class HeaderMappingTest {
             HeaderMapping.toMessage(
                 new ClientFrame(StompCommand.SEND, headers, new byte[0], 0),
                 StompDestination.parse("/topic/a.b"),
-                "user"),
+                "user"::equals),
             true,
             100);
 
