@@ -72,6 +72,15 @@ class CutoverShovelTest {
   }
 
   @Test
+  void theMessageOfASubscriberIsNotTakenIntoAQueueThatNobodyReads() throws Exception {
+    String queue =
+        channel.queueDeclare("mqtt-subscription-pumpqos1", true, false, false, null).getQueue();
+
+    assertThat(error(channel, () -> publish("amq.topic", "a", shovelled(queue, Map.of()).build())))
+        .contains("channel 406", queue);
+  }
+
+  @Test
   void aCutoverShovelMustNotNameADestination() throws Exception {
     String queue = queue(channel);
     var entry = Map.of("shovel-name", "funes-cutover", "src-queue", queue, "dest-queue", queue);

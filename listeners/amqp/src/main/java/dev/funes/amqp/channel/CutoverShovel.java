@@ -3,6 +3,7 @@ package dev.funes.amqp.channel;
 import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.ReplyCode;
+import dev.funes.broker.exchange.RabbitClientQueues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,11 @@ final class CutoverShovel {
       throw ReplyCode.PRECONDITION_FAILED.error(
           "a shovel whose name starts with '%s' must have a src-queue, and no dest-queue, dest-exchange or dest-exchange-key"
               .formatted(NAME_PREFIX));
+    }
+    if (RabbitClientQueues.contains(queue.asString())) {
+      throw ReplyCode.PRECONDITION_FAILED.error(
+          "queue '%s' belongs to one client, which would not read it here; let the client receive its messages from RabbitMQ"
+              .formatted(queue.asString()));
     }
     Map<String, FieldValue> original = new LinkedHashMap<>(headers);
     if (shovels.size() == 1) {
