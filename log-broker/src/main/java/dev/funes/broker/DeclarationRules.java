@@ -8,6 +8,7 @@ import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Subscriber;
 import dev.funes.proto.v1.VirtualHost;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +25,11 @@ public interface DeclarationRules {
   /** Rejects the settings of a virtual host that Funes does not have. */
   VirtualHost host(String name, Map<String, ?> settings);
 
-  /** Reads an entry of the section users, permissions or topic_permissions. */
-  AccountUpdate account(String section, Map<String, ?> entry);
+  /**
+   * Reads an entry of the section users, permissions or topic_permissions. A user is followed by
+   * its inline permissions.
+   */
+  List<AccountUpdate> account(String section, Map<String, ?> entry);
 
   Optional<Exchange> builtIn(String virtualHost, String name);
 
@@ -41,6 +45,9 @@ public interface DeclarationRules {
 
   /** Like {@link #queue}, with the defaults that applied when the queue was created. */
   CreateQueueRequest redeclaration(Queue queue, String virtualHost, Map<String, ?> declaration);
+
+  /** Fails as an AMQP client's declaration of this existing queue would. */
+  void requireEquivalent(Queue queue, String virtualHost, Map<String, ?> declaration);
 
   /** The arguments of a queue that cannot change, without those that repeat a default. */
   Map<String, Object> comparedArguments(Queue queue);

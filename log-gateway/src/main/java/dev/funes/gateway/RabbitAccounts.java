@@ -6,7 +6,6 @@ import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.VirtualHost;
 import dev.funes.proto.v1.VirtualHostPermission;
 import dev.funes.security.UserTag;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -15,33 +14,29 @@ import java.util.stream.Stream;
 public final class RabbitAccounts {
   private RabbitAccounts() {}
 
-  /**
-   * Returns the users of a definitions file, its topic permissions, and then the permissions that
-   * those confine.
-   */
-  public static List<AccountUpdate> updates(JsonFields file) {
-    Map<List<?>, AccountUpdate> updates = new LinkedHashMap<>();
-    for (String section : List.of("users", "topic_permissions", "permissions")) {
-      for (JsonFields entry : file.children(section)) {
-        AccountUpdate update = update(section, entry);
-        List<?> id =
-            List.of(
-                section,
-                update.getUser(),
-                update.getGrant().getVirtualHost(),
-                update.getGrant().getExchange());
-        updates.put(id, update); // As in RabbitMQ, the last entry counts.
-      }
-    }
-    return List.copyOf(updates.values());
+  /** Reads an entry of the section users, permissions or topic_permissions. */
+  public static List<AccountUpdate> updates(String section, JsonFields entry) {
+    return section.equals("users")
+        ? newUser(entry.text("name"), entry)
+        : List.of(
+            permission(
+                entry.text("vhost"),
+                entry.text("user"),
+                section.equals("topic_permissions"),
+                entry));
   }
 
-  /** Reads an entry of the section users, permissions or topic_permissions. */
-  public static AccountUpdate update(String section, JsonFields entry) {
-    return section.equals("users")
-        ? user(entry.text("name"), entry)
-        : permission(
-            entry.text("vhost"), entry.text("user"), section.equals("topic_permissions"), entry);
+  /** Returns a user and then its inline permissions, which RabbitMQ gives only to a new user. */
+  public static List<AccountUpdate> newUser(String name, JsonFields fields) {
+    JsonFields byHost = fields.child("permissions");
+    return Stream.concat(
+            Stream.of(user(name, fields)),
+            byHost
+                .json()
+                .propertyStream()
+                .map(Map.Entry::getKey)
+                .map(host -> permission(host, name, false, byHost.child(host))))
+        .toList();
   }
 
   public static AccountUpdate user(String name, JsonFields fields) {
@@ -104,7 +99,7 @@ public final class RabbitAccounts {
   }
 
   /** Rejects limits, unless each is negative, which means that there is none. */
-  public static void requireNoLimits(JsonFields fields, String name, String subject) {
+  private static void requireNoLimits(JsonFields fields, String name, String subject) {
     JsonNode limits = fields.json().path(name);
     if (!fields.isEmpty(name)
         && !(limits.isObject() && limits.valueStream().allMatch(limit -> limit.asLong() < 0))) {

@@ -1,14 +1,11 @@
 package dev.funes.mirror;
 
 import dev.funes.client.AccessRule;
+import dev.funes.text.DistinguishedNames;
 import java.net.InetAddress;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
-import javax.naming.ldap.Rdn;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
@@ -65,17 +62,7 @@ record SourceAcl(AclBinding binding) {
     if (!principal().startsWith(USER)) {
       return Optional.empty();
     }
-    String name = principal().substring(USER.length());
-    List<Rdn> common = commonNames(name);
-    if (common.isEmpty()) {
-      return Optional.of(name);
-    }
-    return common.size() == 1
-            && common.getFirst().size() == 1
-            && common.getFirst().getValue() instanceof String value
-            && !value.equals(AccessRule.ANY)
-        ? Optional.of(value)
-        : Optional.empty();
+    return DistinguishedNames.user(principal().substring(USER.length()));
   }
 
   boolean isRenamed() {
@@ -102,15 +89,6 @@ record SourceAcl(AclBinding binding) {
       return host.contains(":") ? InetAddress.ofLiteral(host).getHostAddress() : host;
     } catch (IllegalArgumentException _) {
       return host;
-    }
-  }
-
-  private static List<Rdn> commonNames(String name) {
-    try {
-      return new LdapName(name)
-          .getRdns().stream().filter(each -> each.toAttributes().get("CN") != null).toList();
-    } catch (InvalidNameException | IllegalArgumentException | IndexOutOfBoundsException _) {
-      return List.of(); // It is not a distinguished name.
     }
   }
 

@@ -75,7 +75,7 @@ public final class EmbeddedNodes {
    * IllegalArgumentException if that fails.
    */
   public static List<String> applyDefinitions(FunesNode node, Path file) throws IOException {
-    return new Definitions(node.broker(), node.broker().service(DeclarationApi.class))
+    return new Definitions(node.broker(), () -> node.broker().service(DeclarationApi.class))
         .applyAsNode(file);
   }
 }

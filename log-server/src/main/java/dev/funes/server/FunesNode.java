@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.broker.DeclarationApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.metrics.NodeRegistry;
@@ -15,6 +16,7 @@ import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.tls.NodeTls;
+import dev.funes.server.definitions.Definitions;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import dev.funes.server.grpc.transport.PeerDialer;
@@ -23,7 +25,9 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -161,7 +165,8 @@ public final class FunesNode implements AutoCloseable {
               config.apiAddresses(),
               config.limits(),
               config.autoCreation(),
-              config.queueRetention()));
+              config.queueRetention(),
+              new Definitions(broker, declarations(broker))));
       broker.start(
           components,
           identity.dataId(),
@@ -280,5 +285,10 @@ public final class FunesNode implements AutoCloseable {
     } catch (IOException e) {
       LOG.warn("failed to release the lock on the data directory", e);
     }
+  }
+
+  /** The gateway's services start later than the components that use them. */
+  private static Supplier<Optional<DeclarationApi>> declarations(LocalBroker broker) {
+    return () -> broker.service(DeclarationApi.class);
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.broker.host;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.Broker;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
@@ -11,6 +12,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
+import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,14 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
       case QUEUE -> ofQueue(entry);
       default -> null;
     };
+  }
+
+  /**
+   * True if the topic is that of a queue or exchange of the virtual host, or does not exist yet.
+   */
+  public static boolean isWithin(Broker broker, String virtualHost, String topic) {
+    return HostAccess.of(broker, "", virtualHost, HostAccess.Reach.COMPLETE)
+        .allows(Operation.WRITE, Resource.topic(topic));
   }
 
   /** True if nothing has the name yet, so that a client may declare it. */

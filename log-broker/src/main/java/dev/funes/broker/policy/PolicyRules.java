@@ -8,6 +8,7 @@ import dev.funes.broker.PrintableText;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.filter.NamePattern;
 import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.Policy;
 import java.util.HashSet;
@@ -77,7 +78,7 @@ public final class PolicyRules {
               .formatted(String.join(", ", PolicyTarget.CHOICES), shown(applyTo)));
     }
     try {
-      var _ = new PolicyPattern(given.getPattern());
+      var _ = NamePattern.ofPolicy(given.getPattern());
     } catch (IllegalArgumentException e) {
       throw invalid("pattern", String.valueOf(e.getMessage()));
     }
@@ -110,7 +111,7 @@ public final class PolicyRules {
   }
 
   /** True if the policy decides where messages go. */
-  static boolean forwards(Policy policy) {
+  public static boolean forwards(Policy policy) {
     return !targetTopics(policy).isEmpty()
         || policy.containsDefinition(PolicyKey.DEAD_LETTER_ROUTING_KEY.text());
   }

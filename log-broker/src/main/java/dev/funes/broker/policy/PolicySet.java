@@ -6,6 +6,7 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
+import dev.funes.filter.NamePattern;
 import dev.funes.proto.v1.AppliedPolicies;
 import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.Exchange;
@@ -29,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 public final class PolicySet implements Policies {
   public static final PolicySet EMPTY = new PolicySet(new TreeMap<>());
 
-  private record Compiled(Policy policy, PolicyPattern pattern) {
+  private record Compiled(Policy policy, NamePattern pattern) {
     static Compiled of(Policy policy) {
-      return new Compiled(policy, new PolicyPattern(policy.getPattern()));
+      return new Compiled(policy, NamePattern.ofPolicy(policy.getPattern()));
     }
 
     boolean appliesTo(PolicyTarget target) {

@@ -109,7 +109,8 @@ record Accounts(
       }
       return new PutUser(name, AccountMessages.tags(name, put), null);
     }
-    AccountChange change = AccountMessages.toChange(context, update, user);
+    AccountChange change =
+        AccountMessages.toChange(context, update, user, routing.replica().view().featureLevel());
     if (change instanceof PutUser put && put.password() == null && user == null) {
       warn.accept("user %s has no password, because the export hid it".formatted(name));
     } else if (change instanceof PutUser put

@@ -2,6 +2,7 @@ package dev.funes.broker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.security.HostPermission;
 import dev.funes.security.RabbitAccount;
 import dev.funes.security.User;
@@ -20,13 +21,13 @@ class PermissionPatternsTest {
             "^(?!amq\\.).*",
             "^(?!.*b)a",
             "^(?!a|b)",
+            "^(?!(?i)A)(?i)B",
+            "^(?!a{999}b{999}c{999}d)a{999}b{999}c{999}d",
             "^(?![)|])(a|\\|)",
             "^(?!(a)(b)).+$",
             "^(?!\\)|a$).");
     for (String expression : expressions) {
-      assertThat(PermissionPatterns.problem(HostPermission.uniform("/", expression)))
-          .as(expression)
-          .isNull();
+      assertThat(problem(expression, FeatureLevel.RABBIT_ACCOUNTS)).as(expression).isNull();
       for (String name : List.of("a", "b", "ab", "ba", "ca", "amq.x", "amqx", ")", "|", "c")) {
         assertThat(PermissionPatterns.matches(expression, name))
             .as("%s on %s", expression, name)
@@ -38,18 +39,33 @@ class PermissionPatternsTest {
   }
 
   @Test
+  void theLookaroundOfPoliciesIsEnforcedOnceEveryNodeKnowsIt() {
+    for (String expression :
+        List.of("^((?!Å).)*$", "^(?!a).*|b", "^Å\\.(?!b)", "^(?!a)(?!b)", "^(?=a)", ".*(?<!b)$")) {
+      assertThat(problem(expression, FeatureLevel.LASTING_IMPORTS - 1))
+          .endsWith("requires feature level 13");
+      assertThat(problem(expression, FeatureLevel.LASTING_IMPORTS)).isNull();
+      for (String name : List.of("a", "b", "ab", "Å.a", "Å.b", "c", "c\nc")) {
+        assertThat(PermissionPatterns.matches(expression, name))
+            .as("%s on %s", expression, name)
+            .isEqualTo(java.util.regex.Pattern.compile(expression).matcher(name).find());
+      }
+    }
+  }
+
+  @Test
   void otherExpressionsAreRejected() {
     for (String expression :
         List.of(
-            "^(?!a).*|b",
+            "^(?!a)(?i)b|c",
+            "^(?!a){2}",
             "^(?!a)?b",
             "^(?!a",
-            "^((?!a).)*$",
             "(a)\\1",
             "a++",
             "*",
             "(a{999}){999}")) {
-      assertThat(PermissionPatterns.problem(HostPermission.uniform("/", expression)))
+      assertThat(problem(expression, FeatureLevel.SUPPORTED))
           .as(expression)
           .contains("cannot be enforced");
     }
@@ -74,5 +90,9 @@ class PermissionPatternsTest {
             AccountRoles.acceptsPassword(
                 guest.withAccount(provisioned.withoutPassword()), "192.0.2.1", Set.of("guest")))
         .isTrue();
+  }
+
+  private static String problem(String expression, int featureLevel) {
+    return PermissionPatterns.problem(HostPermission.uniform("/", expression), featureLevel);
   }
 }

@@ -82,8 +82,8 @@ record GatewayRules(Broker broker) implements DeclarationRules {
   }
 
   @Override
-  public AccountUpdate account(String section, Map<String, ?> entry) {
-    return convert(() -> RabbitAccounts.update(section, fields(entry)));
+  public List<AccountUpdate> account(String section, Map<String, ?> entry) {
+    return convert(() -> RabbitAccounts.updates(section, fields(entry)));
   }
 
   @Override
@@ -132,6 +132,25 @@ record GatewayRules(Broker broker) implements DeclarationRules {
         virtualHost,
         declaration,
         DeclaredQueue.of(queue).featureLevel(broker.view().featureLevel()));
+  }
+
+  @Override
+  public void requireEquivalent(Queue queue, String virtualHost, Map<String, ?> declaration) {
+    JsonFields fields = fields(declaration);
+    check(
+        () -> {
+          QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
+          String subject = GatewayException.subject("queue", virtualHost, spec.name());
+          DeclaredQueue declared = DeclaredQueue.of(queue);
+          var received = DeclaredQueue.settings(spec);
+          DeclarationEquivalence.require(subject, received, declared.expectedOf(received));
+          declared
+              .storedArguments()
+              .ifPresent(
+                  stored ->
+                      DeclarationEquivalence.requireSameHandling(
+                          subject, spec.arguments(), stored));
+        });
   }
 
   @Override

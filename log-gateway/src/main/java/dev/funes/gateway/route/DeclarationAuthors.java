@@ -3,6 +3,7 @@ package dev.funes.gateway.route;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.host.HostResource;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
@@ -29,6 +30,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> connection) {
   public void requireWrite(Author author, String topic) {
+    if (author.getConfined()
+        && broker.nodeSecurity().isPresent()
+        && !HostResource.isWithin(broker, author.getVirtualHost(), topic)) {
+      throw denial(
+          author,
+          Operation.WRITE,
+          Resource.topic(topic),
+          "a queue outside the virtual host of its import");
+    }
     require(author, Operation.WRITE, Resource.topic(topic), "the topic of the target");
   }
 

@@ -306,6 +306,11 @@ public final class ConfigSection {
         .toList();
   }
 
+  /** Such as {@code queues[3]}; empty at the top level. */
+  public String path() {
+    return path;
+  }
+
   /** The mapping as it was written. */
   public Mapping mapping() {
     return mapping;

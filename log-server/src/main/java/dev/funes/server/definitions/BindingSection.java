@@ -1,11 +1,15 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.HostIntent;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Binding.DestinationType;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.Exchange;
+import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.server.config.ConfigSection;
@@ -34,13 +38,28 @@ final class BindingSection extends Section<BindingRequest> {
 
   @Override
   Stream<BindingRequest> load() {
-    return cluster.bindings().stream()
+    return visible(cluster.bindings().stream());
+  }
+
+  @Override
+  Stream<BindingRequest> load(String id) {
+    return visible(stored(id));
+  }
+
+  private Stream<StoredBinding> stored(String id) {
+    return Optional.ofNullable(cluster.catalog().get(CatalogKind.BINDING, id))
+        .map(ExchangeEntries::binding)
+        .stream();
+  }
+
+  private Stream<BindingRequest> visible(Stream<StoredBinding> bindings) {
+    return bindings
         .filter(
             stored ->
                 !stored.hasSubscriber()
                     && (toExchange(stored.getBinding()) ? exchanges : queues)
-                        .current()
-                        .containsKey(stored.getBinding().getResource()))
+                            .find(stored.getBinding().getResource())
+                        != null)
         .flatMap(
             stored ->
                 exchanges
@@ -171,6 +190,9 @@ final class BindingSection extends Section<BindingRequest> {
 
   @Override
   List<String> differences(BindingRequest before, BindingRequest after) {
+    if (needsAuthor(before)) {
+      return List.of(ImportAuthors.REPLACED);
+    }
     return Stream.concat(
             missingFrom(before, after).map(each -> "add the types of " + shownTypes(each)),
             missingFrom(after, before).map(each -> "remove the types of " + shownTypes(each)))
@@ -190,7 +212,7 @@ final class BindingSection extends Section<BindingRequest> {
   @Override
   void alter(BindingRequest before, BindingRequest after) {
     authorize(exchanges.needed(after.getVirtualHost(), after.getExchange()), after);
-    missingFrom(before, after).forEach(this::bind);
+    (needsAuthor(before) ? variants(after) : missingFrom(before, after)).forEach(this::bind);
     missingFrom(after, before).forEach(this::unbind);
   }
 
@@ -217,7 +239,31 @@ final class BindingSection extends Section<BindingRequest> {
   }
 
   private void bind(BindingRequest variant) {
-    plan.step(Plan.Phase.BINDINGS, () -> cluster.declarations().bind(cluster.context(), variant));
+    RequestContext author =
+        authors(variant).ofBinding(name(variant), variant.getExchange(), targetTopic(variant));
+    plan.step(Plan.Phase.BINDINGS, () -> cluster.declarations().bind(author, variant));
+  }
+
+  private boolean needsAuthor(BindingRequest value) {
+    return stored(id(value)).anyMatch(each -> authors(value).replaces(each, targetTopic(value)));
+  }
+
+  private String targetTopic(BindingRequest value) {
+    QueueDefinition queue =
+        toExchange(value.getBinding()) ? null : queues.remaining(destination(value));
+    return queue == null ? destination(value) : queue.queue().getTopic();
+  }
+
+  private ImportAuthors authors(BindingRequest value) {
+    return new ImportAuthors(access(value), plan, value.getVirtualHost());
+  }
+
+  private ClusterAccess access(BindingRequest value) {
+    Binding binding = value.getBinding();
+    List<String> ends = List.of(value.getExchange(), binding.getDestination());
+    return cluster.in(
+        value.getVirtualHost(),
+        new HostIntent(HostIntent.Kind.BIND, ends, binding.getRoutingKey()));
   }
 
   private void unbind(BindingRequest variant) {
@@ -260,15 +306,16 @@ final class BindingSection extends Section<BindingRequest> {
   }
 
   private void authorize(Exchange source, BindingRequest value) {
+    ClusterAccess access = access(value);
     variants(value)
         .forEach(
             each ->
                 ClusterAccess.await(
-                    () -> cluster.declarations().check(cluster.context(), source, each)));
+                    () -> cluster.declarations().check(access.context(), source, each)));
     if (toExchange(value.getBinding())) {
-      cluster.require(Operation.WRITE, Resource.topic(destination(value)));
+      access.require(Operation.WRITE, Resource.topic(destination(value)));
     } else {
-      queues.requireWrite(destination(value));
+      queues.requireWrite(access, destination(value));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.DeclarationApi;
+import dev.funes.broker.DefinitionsImporter;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.RequestContext;
 import dev.funes.concurrent.Futures;
@@ -29,13 +30,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Exports and applies definitions files on one node. Each request has a thread of its own.
  * Thread-safe.
  */
-public final class Definitions {
+public final class Definitions implements DefinitionsImporter {
   static final int FILE_BYTES_MAX = 8 << 20;
 
   /** A request holds its parsed file in memory. */
@@ -48,13 +52,14 @@ public final class Definitions {
   private static final int UNAUTHORIZED_BYTES_MAX = 1 << 10;
 
   private static final long RETRY_MILLIS = 200;
+  private static final String UNNAMED = "definitions";
 
   private final Broker broker;
-  private final Optional<DeclarationApi> declarations;
+  private final Supplier<Optional<DeclarationApi>> declarations;
   private final Semaphore requests = new Semaphore(REQUESTS_MAX);
   private final Counter changes;
 
-  public Definitions(Broker broker, Optional<DeclarationApi> declarations) {
+  public Definitions(Broker broker, Supplier<Optional<DeclarationApi>> declarations) {
     this.broker = broker;
     this.declarations = declarations;
     this.changes =
@@ -67,8 +72,8 @@ public final class Definitions {
     return start(
         1,
         _ -> {
-          Plan plan = new Plan("");
-          String yaml = YamlWriter.write(sections(context, plan).export());
+          Plan plan = new Plan("", true);
+          String yaml = YamlWriter.write(new Sections(open(context), plan).export());
           if (yaml.getBytes(UTF_8).length > FILE_BYTES_MAX) {
             plan.note(
                 "the file is larger than %d bytes; split it before applying it"
@@ -129,30 +134,59 @@ public final class Definitions {
     }
   }
 
+  @Override
+  public List<String> importFile(
+      RequestContext context, Authority authority, @Nullable String onlyHost, byte[] file) {
+    Plan plan = new Plan(UNNAMED, false);
+    read(
+        UNNAMED,
+        file,
+        parsed ->
+            new Sections(open(context).importing(authority), plan).planImport(parsed, onlyHost));
+    plan.run(Thread.currentThread()::isInterrupted, changes::increment);
+    if (Thread.currentThread().isInterrupted()) {
+      throw new BrokerException(BrokerErrors.unknownOutcome("the node is shutting down"));
+    }
+    return plan.warnings();
+  }
+
   private Plan plan(RequestContext context, ApplyDefinitionsRequest request) {
     String name =
-        request.getFileName().isEmpty()
-            ? "definitions"
-            : PrintableText.of(request.getFileName(), 200);
+        request.getFileName().isEmpty() ? UNNAMED : PrintableText.of(request.getFileName(), 200);
     if (request.getFile().size() > FILE_BYTES_MAX) {
       throw Plan.invalid("%s: is larger than %d bytes; split it".formatted(name, FILE_BYTES_MAX));
     }
     if (request.getFile().size() > UNAUTHORIZED_BYTES_MAX) {
       ClusterAccess.requireAnyPermission(broker, context);
     }
-    Plan plan = new Plan(name);
-    try {
-      // The node's locale may not allow the client's name in a path, so it is added afterwards.
-      ConfigSection file = DocumentFile.parse(Path.of(""), request.getFile().toByteArray());
-      sections(context, plan).plan(file, request.getPrune());
-    } catch (ConfigException e) {
-      throw Plan.invalid(name + e.getMessage());
-    }
+    Plan plan = new Plan(name, true);
+    read(
+        name,
+        request.getFile().toByteArray(),
+        file -> {
+          if (!RabbitFormat.matches(file)) {
+            new Sections(open(context), plan).plan(file, request.getPrune());
+          } else if (request.getPrune()) {
+            throw Plan.invalid(
+                "RabbitMQ's definitions cannot be applied with pruning, because they cannot list all queues and exchanges of Funes");
+          } else {
+            new Sections(open(context).importing(Authority.NONE), plan).planImport(file, null);
+          }
+        });
     return plan;
   }
 
-  private Sections sections(RequestContext context, Plan plan) {
-    return new Sections(ClusterAccess.open(broker, declarations, context), plan);
+  private static void read(String name, byte[] file, Consumer<ConfigSection> reader) {
+    try {
+      // The node's locale may not allow the client's name in a path, so it is added afterwards.
+      reader.accept(DocumentFile.parse(Path.of(""), file));
+    } catch (ConfigException e) {
+      throw Plan.invalid(name + e.getMessage());
+    }
+  }
+
+  private ClusterAccess open(RequestContext context) {
+    return ClusterAccess.open(broker, declarations.get(), context);
   }
 
   private <T> CompletableFuture<T> start(int permits, Function<BooleanSupplier, T> work) {

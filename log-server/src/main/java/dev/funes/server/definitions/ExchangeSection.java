@@ -3,9 +3,12 @@ package dev.funes.server.definitions;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.TopicSuitability;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.HostIntent;
+import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.DeleteExchangeRequest;
@@ -38,9 +41,19 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
 
   @Override
   Stream<Definition> load() {
-    return cluster.catalog().scan(CatalogKind.EXCHANGE, "").stream()
+    return visible(cluster.catalog().scan(CatalogKind.EXCHANGE, "").stream());
+  }
+
+  @Override
+  Stream<Definition> load(String id) {
+    return visible(Stream.ofNullable(cluster.catalog().get(CatalogKind.EXCHANGE, id)));
+  }
+
+  private Stream<Definition> visible(Stream<CatalogEntry> entries) {
+    return entries
         .map(ExchangeEntries::exchange)
-        .filter(each -> named(each).allMatch(topic -> cluster.allows(Operation.DESCRIBE, topic)))
+        .filter(
+            each -> named(each).allMatch(topic -> access(each).allows(Operation.DESCRIBE, topic)))
         .map(
             each ->
                 new Definition(
@@ -83,7 +96,7 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
 
   /** Returns the entry for a declaration, which says nothing about attributes or storage. */
   Definition declared(Exchange exchange) {
-    Definition existing = current().get(exchange.getTopic());
+    Definition existing = find(exchange.getTopic());
     return existing == null
         ? new Definition(exchange, null)
         : new Definition(
@@ -134,7 +147,13 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
   @Override
   void check(Definition value) {
     cluster.rules().validate(value.exchange());
-    named(value.exchange()).forEach(topic -> cluster.require(Operation.DESCRIBE, topic));
+    ClusterAccess access = access(value.exchange());
+    // As in AMQP, who may create an exchange can declare it. Only a plan would describe it.
+    if (plan.isReviewed()
+        || !(access.allows(Operation.CREATE, Resource.CLUSTER)
+            || access.allows(Operation.CREATE, Resource.topic(id(value))))) {
+      named(value.exchange()).forEach(topic -> access.require(Operation.DESCRIBE, topic));
+    }
     topics.use(id(value));
     Optional.ofNullable(value.storage()).ifPresent(topics::define);
   }
@@ -147,19 +166,19 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
         && !exchange.getOrdered()) {
       plan.note("exchange %s needs 'ordered: true' to be an SNS FIFO topic".formatted(name(value)));
     }
-    TopicSteps steps = new TopicSteps(cluster, plan);
+    ClusterAccess access = access(exchange);
+    TopicSteps steps = new TopicSteps(access, plan);
     if (!isKept(value)) {
       steps.requireCreate(id(value));
     }
     if (exchange.hasAlternateExchange()) {
-      cluster.require(Operation.READ, Resource.topic(id(value)));
-      cluster.require(Operation.WRITE, alternate(exchange));
+      access.require(Operation.READ, Resource.topic(id(value)));
+      access.require(Operation.WRITE, alternate(exchange));
     }
     Optional.ofNullable(topics.preview(id(value)))
         .ifPresent(topic -> TopicSuitability.requireForExchange(topic, exchange));
-    plan.step(
-        Plan.Phase.EXCHANGES,
-        () -> cluster.declarations().createExchange(cluster.context(), exchange));
+    RequestContext author = new ImportAuthors(access, plan, exchange.getVirtualHost()).of(exchange);
+    plan.step(Plan.Phase.EXCHANGES, () -> cluster.declarations().createExchange(author, exchange));
     if (value.storage() != null) {
       steps.configureNew(value.storage(), 1, Plan.Phase.EXCHANGES);
     }
@@ -237,7 +256,13 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
 
   /** Empty if the principal may not see the source. */
   Optional<Exchange> sourceOf(StoredBinding binding) {
-    return Optional.ofNullable(current().get(binding.getSourceTopic())).map(Definition::exchange);
+    return Optional.ofNullable(find(binding.getSourceTopic())).map(Definition::exchange);
+  }
+
+  private ClusterAccess access(Exchange exchange) {
+    return cluster.in(
+        exchange.getVirtualHost(),
+        HostIntent.of(HostIntent.Kind.USE, exchange.getName(), exchange.getAlternateExchange()));
   }
 
   private boolean ownsTopic(Definition value) {

@@ -1,6 +1,7 @@
 package dev.funes.server.definitions;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -64,6 +65,8 @@ final class Plan {
   private record Step(Phase phase, String place, Runnable action) {}
 
   private final String file;
+  private final boolean isReviewed;
+  private final Set<String> warnings = new LinkedHashSet<>();
   private final List<DefinitionChange> changes = new ArrayList<>();
   private final Set<String> notes = new LinkedHashSet<>();
   private final List<Step> steps = new ArrayList<>();
@@ -71,8 +74,14 @@ final class Plan {
   private ReferenceGraph routes = new ReferenceGraph();
   private String place = "";
 
-  Plan(String file) {
+  Plan(String file, boolean isReviewed) {
     this.file = file;
+    this.isReviewed = isReviewed;
+  }
+
+  /** True if the user can read the changes and notes before the steps run. */
+  boolean isReviewed() {
+    return isReviewed;
   }
 
   static BrokerException invalid(String message) {
@@ -90,6 +99,11 @@ final class Plan {
     } catch (BrokerException e) {
       throw located(place, e, "");
     }
+  }
+
+  /** Names the entry by its position too, because RabbitMQ exports a single line. */
+  void at(ConfigSection entry, Runnable work) {
+    at(entry.mapping().line(), entry.path().isEmpty() ? "top level" : entry.path(), work);
   }
 
   /** Lists a change for the user. */
@@ -148,9 +162,38 @@ final class Plan {
     }
   }
 
-  /** Notes an entry of RabbitMQ's definitions that has no effect. */
+  /**
+   * Leaves out something of RabbitMQ's that applications may rely on. Without a review, that is an
+   * error.
+   */
   void skip(ConfigSection entry, String what, String reason) {
-    note("line %d: %s is not carried over: %s".formatted(entry.mapping().line(), what, reason));
+    skip(entry, what, BrokerErrors.invalid("file", reason));
+  }
+
+  void skip(ConfigSection entry, String what, BrokerError reason) {
+    if (!isReviewed) {
+      throw rejected(what, reason);
+    }
+    note(leftOut(entry, what, reason.message()));
+  }
+
+  static BrokerException rejected(String what, BrokerError reason) {
+    return new BrokerException(
+        BrokerErrors.of(reason.code(), what + " cannot be imported: " + reason.message()));
+  }
+
+  static String leftOut(ConfigSection entry, String what, String reason) {
+    return "line %d: %s is not carried over: %s".formatted(entry.mapping().line(), what, reason);
+  }
+
+  /** Adds a note that calls for action, and is therefore reported without a review too. */
+  void warn(String warning) {
+    note(warning);
+    warnings.add(printable(warning));
+  }
+
+  List<String> warnings() {
+    return List.copyOf(warnings);
   }
 
   void note(String note) {

@@ -1,7 +1,11 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Policies;
 import dev.funes.broker.PolicyApi;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.policy.PolicyRules;
 import dev.funes.broker.policy.RabbitPolicies;
 import dev.funes.cluster.FeatureLevel;
@@ -13,16 +17,18 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.server.config.ConfigSection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The policies and operator policies of a file. All their changes are one step, because a queue
- * could otherwise fall under another policy in between, and lose messages.
+ * The policies and operator policies of a file. The changes in a virtual host are one step, because
+ * a queue could otherwise fall under another policy in between, and lose messages.
  */
 final class PolicySection extends Section<Policy> {
   private static final String DEFINITION = RabbitPolicies.DEFINITION;
@@ -30,6 +36,7 @@ final class PolicySection extends Section<Policy> {
   private final PolicyApi api;
   private final ChangePoliciesRequest.Builder changes = ChangePoliciesRequest.newBuilder();
   private @Nullable Policies remaining;
+  private @Nullable Map<String, Policy> storedById;
 
   PolicySection(ClusterAccess cluster, Plan plan) {
     super("policy", cluster, plan);
@@ -45,6 +52,18 @@ final class PolicySection extends Section<Policy> {
   Stream<Policy> load() {
     cluster.require(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
     return stored().all().stream().map(each -> each.toBuilder().clearAuthor().build());
+  }
+
+  @Override
+  Stream<Policy> load(String id) {
+    return withAuthor(id).map(each -> each.toBuilder().clearAuthor().build());
+  }
+
+  private Stream<Policy> withAuthor(String id) {
+    if (storedById == null) {
+      storedById = stored().all().stream().collect(Collectors.toMap(this::id, each -> each));
+    }
+    return Stream.ofNullable(storedById.get(id));
   }
 
   @Override
@@ -133,7 +152,18 @@ final class PolicySection extends Section<Policy> {
 
   @Override
   void check(Policy value) {
-    cluster.require(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+    cluster
+        .onPolicies(value.getVirtualHost())
+        .require(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER);
+  }
+
+  @Override
+  List<String> differences(Policy before, Policy after) {
+    List<String> settings = super.differences(before, after);
+    return settings.isEmpty()
+            && withAuthor(id(before)).anyMatch(authors(before.getVirtualHost())::replaces)
+        ? List.of(ImportAuthors.REPLACED)
+        : settings;
   }
 
   @Override
@@ -159,11 +189,40 @@ final class PolicySection extends Section<Policy> {
           0,
           key(),
           () -> {
-            ClusterAccess.await(() -> api.check(cluster.context(), request));
+            if (cluster.isImport()) {
+              addImportSteps(request);
+            } else {
+              addChange(cluster.context(), request);
+            }
             plan.assess(AssessedChange.newBuilder().setChangePolicies(request));
-            plan.step(Plan.Phase.POLICIES, () -> api.change(cluster.context(), request));
           });
     }
+  }
+
+  /** An author belongs to one virtual host, so each has a step of its own. */
+  private void addImportSteps(ChangePoliciesRequest request) {
+    if (remaining().all().size() > Math.max(PolicyRules.POLICIES_MAX, stored().all().size())) {
+      throw new BrokerException(
+          BrokerErrors.of(
+              ErrorCode.LIMIT_EXCEEDED,
+              "the cluster would have more than " + PolicyRules.POLICIES_MAX + " policies"));
+    }
+    request.getSetList().stream()
+        .collect(Collectors.groupingBy(Policy::getVirtualHost))
+        .forEach(
+            (host, set) ->
+                addChange(
+                    authors(host).ofPolicies(set),
+                    ChangePoliciesRequest.newBuilder().addAllSet(set).build()));
+  }
+
+  private void addChange(RequestContext author, ChangePoliciesRequest request) {
+    ClusterAccess.await(() -> api.check(author, request));
+    plan.step(Plan.Phase.POLICIES, () -> api.change(author, request));
+  }
+
+  private ImportAuthors authors(String host) {
+    return new ImportAuthors(cluster.onPolicies(host), plan, host);
   }
 
   /** The policies as the file would leave them. Call it once the file has been read. */

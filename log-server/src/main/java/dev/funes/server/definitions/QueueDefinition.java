@@ -1,13 +1,20 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.HostIntent;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +69,30 @@ record QueueDefinition(
 
   static String host(Map<String, Object> declaration) {
     return declaration.getOrDefault("vhost", ResourceNames.DEFAULT_VIRTUAL_HOST).toString();
+  }
+
+  /** The name in the declaration, which is empty for the default exchange. */
+  Optional<String> deadLetterExchange() {
+    Map<?, ?> arguments = (Map<?, ?>) declaration.getOrDefault("arguments", Map.of());
+    return Optional.ofNullable(arguments.get("x-dead-letter-exchange")).map(Object::toString);
+  }
+
+  /** The access for declaring this queue. */
+  ClusterAccess access(ClusterAccess cluster) {
+    List<String> names = Stream.concat(Stream.of(name()), deadLetterExchange().stream()).toList();
+    return cluster.in(host(), new HostIntent(HostIntent.Kind.DECLARE_QUEUE, names, null));
+  }
+
+  /** Lets an import succeed if another client has meanwhile declared the same queue. */
+  CompletableFuture<Void> acceptConcurrent(ClusterAccess cluster, Throwable failure) {
+    if (!cluster.isImport() || BrokerErrors.from(failure).code() != ErrorCode.QUEUE_EXISTS) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    return cluster
+        .broker()
+        .queues()
+        .find(access(cluster).context(), queue.getName())
+        .thenAccept(existing -> cluster.rules().requireEquivalent(existing, host(), declaration));
   }
 
   Map<String, String> attributes() {

@@ -3,6 +3,7 @@ package dev.funes.server.definitions;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.TopicSuitability;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
@@ -42,7 +43,16 @@ final class QueueSection extends Section<QueueDefinition> {
 
   @Override
   Stream<QueueDefinition> load() {
-    return cluster.broker().queueLookup().all().values().stream()
+    return visible(cluster.broker().queueLookup().all().values().stream());
+  }
+
+  @Override
+  Stream<QueueDefinition> load(String id) {
+    return visible(Stream.ofNullable(cluster.broker().queueLookup().byName(id)));
+  }
+
+  private Stream<QueueDefinition> visible(Stream<Queue> queues) {
+    return queues
         .filter(
             queue ->
                 cluster.catalog().get(queue.getQueueId()) != null
@@ -86,7 +96,7 @@ final class QueueSection extends Section<QueueDefinition> {
         queue(declared)
             .setTopic(topic)
             .putAllAttributes(attributes)
-            .setSettings(QueueKeys.parse(entry, defaults(declared), current().get(name), plan))
+            .setSettings(QueueKeys.parse(entry, defaults(declared), find(name), plan))
             .build();
     QueueRules.requireValid(request(queue).build());
     boolean onlyReads =
@@ -100,7 +110,7 @@ final class QueueSection extends Section<QueueDefinition> {
 
   /** A name that ends in .fifo implies order, unless the queue already exists without it. */
   private QueueSettings defaults(CreateQueueRequest declared) {
-    QueueDefinition existing = current().get(declared.getName());
+    QueueDefinition existing = find(declared.getName());
     boolean isFifo =
         QueueDefinition.hasFifoName(queue(declared).build())
             && (existing == null || existing.queue().getSettings().getOrderedByKey());
@@ -119,7 +129,7 @@ final class QueueSection extends Section<QueueDefinition> {
             topics.isNew(queue.getTopic())
                 ? new TopicDefinition(queue.getTopic(), 0, STORAGE, STORAGE)
                 : null);
-    QueueDefinition existing = current().get(queue.getName());
+    QueueDefinition existing = find(queue.getName());
     return existing == null
         ? fresh
         : new QueueDefinition(
@@ -150,7 +160,7 @@ final class QueueSection extends Section<QueueDefinition> {
   @Override
   void check(QueueDefinition value) {
     TopicSection.requireNotInternal(id(value));
-    cluster.require(Operation.DESCRIBE, Resource.group(id(value)));
+    value.access(cluster).require(Operation.DESCRIBE, Resource.group(id(value)));
     topics.use(value.queue().getTopic());
     DeadLetterPolicy policy = value.queue().getSettings().getDeadLetters();
     if (forwardsToQueue(value.queue()) && current().containsKey(policy.getTarget())) {
@@ -161,7 +171,7 @@ final class QueueSection extends Section<QueueDefinition> {
   @Override
   void create(QueueDefinition value) {
     Queue queue = value.queue();
-    requireUse(queue);
+    requireUse(value);
     if (!isDefinable(queue)
         || cluster.catalog().get(key(queue)) != null
         || cluster.catalog().get(CatalogKind.TAP, id(value)) != null) {
@@ -194,11 +204,18 @@ final class QueueSection extends Section<QueueDefinition> {
     if (cluster.view().topic(queue.getTopic()) != null) {
       plan.assess(AssessedChange.newBuilder().setCreateQueue(request));
     }
+    RequestContext author = new ImportAuthors(value.access(cluster), plan, value.host()).of(value);
     plan.step(
         storage == null ? Plan.Phase.QUEUES : Plan.Phase.QUEUES_WITH_TOPICS,
-        () -> cluster.broker().queues().create(cluster.context(), request.build()));
+        () ->
+            cluster
+                .broker()
+                .queues()
+                .create(author, request.build())
+                .thenAccept(_ -> {})
+                .exceptionallyCompose(failure -> value.acceptConcurrent(cluster, failure)));
     if (storage != null) {
-      TopicSteps steps = new TopicSteps(cluster, plan);
+      TopicSteps steps = new TopicSteps(value.access(cluster), plan);
       steps.requireCreate(storage.name());
       steps.configureNew(storage, storage.partitions(), Plan.Phase.QUEUES_WITH_TOPICS);
     }
@@ -209,7 +226,7 @@ final class QueueSection extends Section<QueueDefinition> {
     QueueSettings old = before.queue().getSettings();
     QueueSettings settings = after.queue().getSettings();
     if (!old.equals(settings) || !before.attributes().equals(after.attributes())) {
-      requireUse(after.queue());
+      requireUse(after);
       var request =
           AlterQueueRequest.newBuilder()
               .setName(id(after))
@@ -260,11 +277,11 @@ final class QueueSection extends Section<QueueDefinition> {
   }
 
   /** Requires the permission to route messages to a queue, which need not exist. */
-  void requireWrite(String id) {
-    QueueDefinition queue = isListed(id) ? remaining(id) : current().get(id);
+  void requireWrite(ClusterAccess access, String id) {
+    QueueDefinition queue = isListed(id) ? remaining(id) : find(id);
     String topic = queue == null ? id : queue.queue().getTopic();
-    cluster.require(Operation.DESCRIBE, Resource.group(id));
-    cluster.require(Operation.WRITE, Resource.topic(topic));
+    access.require(Operation.DESCRIBE, Resource.group(id));
+    access.require(Operation.WRITE, Resource.topic(topic));
     if (ResourceNames.isReserved(topic)) {
       throw Plan.invalid(
           "queue %s reads an exchange or an internal topic, and accepts no messages".formatted(id));
@@ -298,7 +315,7 @@ final class QueueSection extends Section<QueueDefinition> {
                 plan.note(
                     "line %d: the argument %s has no effect"
                         .formatted(amqp.mapping().line(), key)));
-    QueueDefinition existing = current().get(ResourceNames.queue(host, name));
+    QueueDefinition existing = find(ResourceNames.queue(host, name));
     return existing == null
         ? cluster.rules().queue(host, declaration)
         : cluster.rules().redeclaration(existing.queue(), host, declaration);
@@ -324,14 +341,16 @@ final class QueueSection extends Section<QueueDefinition> {
       Optional.ofNullable(topics.preview(target.getTopic()))
           .ifPresent(topic -> TopicSuitability.requireForDeadLetters(topic, target));
     } else if (policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE) {
-      cluster.require(
-          Operation.WRITE, Resource.topic(ResourceNames.deadLetterTopic(policy.getTarget())));
+      value
+          .access(cluster)
+          .require(
+              Operation.WRITE, Resource.topic(ResourceNames.deadLetterTopic(policy.getTarget())));
     }
   }
 
-  private void requireUse(Queue queue) {
-    cluster.require(Operation.READ, Resource.group(queue.getName()));
-    cluster.require(Operation.READ, Resource.topic(queue.getTopic()));
+  private void requireUse(QueueDefinition value) {
+    value.access(cluster).require(Operation.READ, Resource.group(id(value)));
+    value.access(cluster).require(Operation.READ, Resource.topic(value.queue().getTopic()));
   }
 
   private void addAlteration(QueueDefinition after, AlterQueueRequest request) {

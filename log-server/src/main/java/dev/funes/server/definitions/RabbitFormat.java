@@ -53,6 +53,13 @@ final class RabbitFormat {
     return !Collections.disjoint(sections, MARKS) || (hasMark && isPure);
   }
 
+  /** The entries of a section. RabbitMQ also accepts an empty object for none. */
+  static List<ConfigSection> entries(ConfigSection file, String section) {
+    return file.value(section) instanceof YamlValue.Mapping map && map.entries().isEmpty()
+        ? List.of()
+        : FileValues.entries(file, section);
+  }
+
   private static boolean isMarked(String section, Set<String> keys) {
     return switch (section) {
       case "queues" -> keys.contains("durable");

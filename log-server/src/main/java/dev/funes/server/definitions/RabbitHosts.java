@@ -1,20 +1,19 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.host.VirtualHosts;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.VirtualHost;
-import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import dev.funes.server.config.ConfigSection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the virtual hosts of RabbitMQ's definitions, and notes the settings that it leaves out. */
@@ -31,22 +30,40 @@ final class RabbitHosts {
   }
 
   /** Returns why the principal cannot store users and virtual hosts, or null if it can. */
-  static @Nullable String obstacle(ClusterAccess cluster) {
-    if (cluster.view().featureLevel() < FeatureLevel.RABBIT_ACCOUNTS) {
-      return "it requires feature level " + FeatureLevel.RABBIT_ACCOUNTS;
+  static @Nullable BrokerError obstacle(ClusterAccess cluster) {
+    if (!cluster.isAdministrator()) {
+      return BrokerErrors.of(ErrorCode.PERMISSION_DENIED, "it needs ALTER on the cluster");
     }
-    return cluster.allows(Operation.ALTER, Resource.CLUSTER)
-        ? null
-        : "it needs ALTER on the cluster";
+    return cluster.view().featureLevel() < FeatureLevel.RABBIT_ACCOUNTS
+        ? BrokerErrors.invalid("file", "it requires feature level " + FeatureLevel.RABBIT_ACCOUNTS)
+        : null;
+  }
+
+  void read(ConfigSection file, String defaultHost) {
+    if (!file.has("vhosts") && plan.isReviewed()) {
+      readSettings(file, defaultHost);
+    }
+    RabbitFormat.entries(file, "vhosts")
+        .forEach(entry -> plan.at(entry, () -> add(entry, entry.text("name"))));
   }
 
   /** The export of one virtual host has its settings at the top. */
-  void read(ConfigSection file, String onlyHost) {
-    if (!file.has("vhosts")
-        && Stream.of("metadata", "default_queue_type", "limits").anyMatch(file::has)) {
-      add(file, onlyHost);
+  void readSettings(ConfigSection file, String host) {
+    plan.at(
+        file,
+        () -> {
+          if (file.has("metadata") || file.has("default_queue_type")) {
+            add(file, host);
+          } else if (file.has("limits")) {
+            requireNoLimits(host, FileValues.typed(file.mapping()).get("limits"));
+          }
+        });
+  }
+
+  void requireNoLimits(String host, @Nullable Object limits) {
+    if (limits != null) {
+      var _ = cluster.rules().host(host, Map.of("limits", limits));
     }
-    FileValues.entries(file, "vhosts").forEach(entry -> add(entry, entry.text("name")));
   }
 
   /** Gives a queue without a type the one that it has, or else the default of its virtual host. */
@@ -73,8 +90,9 @@ final class RabbitHosts {
 
   private void add(ConfigSection entry, String name) {
     Map<String, @Nullable Object> settings = FileValues.typed(entry.mapping());
+    requireNoLimits(name, settings.get("limits"));
     if (convert(entry, name, settings) == null) {
-      settings.keySet().removeAll(Set.of("limits", "tracing"));
+      settings.remove("tracing");
     }
     VirtualHost host = convert(entry, name, settings);
     if (host == null || listed.put(name, host) != null) {
@@ -84,22 +102,25 @@ final class RabbitHosts {
     boolean exists =
         VirtualHosts.isStored(cluster.catalog(), name)
             || name.equals(ResourceNames.DEFAULT_VIRTUAL_HOST);
-    String obstacle = obstacle(cluster);
+    BrokerError obstacle = obstacle(cluster);
     if (obstacle != null && !host.equals(current)) {
-      plan.skip(entry, "a setting of vhost " + name, obstacle);
+      String shown = "a setting of vhost " + name;
+      if (host.getQuorumByDefault()
+          || host.getProtectedFromDeletion()
+          || VirtualHosts.isStored(cluster.catalog(), name)) {
+        plan.skip(entry, shown, obstacle);
+      } else {
+        plan.note(Plan.leftOut(entry, shown, obstacle.message()));
+      }
     } else if (obstacle == null && !(exists && host.equals(current))) {
       plan.change(
           exists ? "alter" : "create",
           "vhost",
           name,
           host.getQuorumByDefault() ? List.of("default queue type: quorum") : List.of());
-      plan.at(
-          entry.mapping().line(),
-          "vhost " + name,
-          () ->
-              plan.step(
-                  Plan.Phase.VIRTUAL_HOSTS,
-                  () -> VirtualHosts.put(cluster.broker(), cluster.context(), host)));
+      plan.step(
+          Plan.Phase.VIRTUAL_HOSTS,
+          () -> VirtualHosts.put(cluster.broker(), cluster.context(), host));
     }
   }
 

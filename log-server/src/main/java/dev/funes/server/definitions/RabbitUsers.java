@@ -1,171 +1,156 @@
 package dev.funes.server.definitions;
 
+import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.host.PermissionPatterns;
 import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.AlterAccountsRequest;
 import dev.funes.proto.v1.AlterAccountsResponse;
-import dev.funes.proto.v1.VirtualHostPermission;
-import dev.funes.security.HostPermission;
 import dev.funes.security.SecurityView;
 import dev.funes.server.config.ConfigSection;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the users and permissions of RabbitMQ's definitions. It notes by name what it leaves out,
- * and never gives a user more than the file does.
+ * Plans the users and permissions of RabbitMQ's definitions. It never leaves out an entry if a user
+ * would then have more than the file allows.
  */
 final class RabbitUsers {
-  private record Entry(ConfigSection source, AccountUpdate update) {
-    String kind() {
-      return update.hasPut()
-          ? "user"
-          : update.getGrant().hasExchange() ? "topic permission" : "permission";
-    }
+  private static final List<String> SECTIONS = List.of("users", "topic_permissions", "permissions");
 
-    String name() {
-      VirtualHostPermission grant = update.getGrant();
-      return update.hasPut()
-          ? update.getUser()
-          : Section.inHost(
-              "of "
-                  + update.getUser()
-                  + (grant.hasExchange() ? " on exchange " + grant.getExchange() : ""),
-              grant.getVirtualHost());
-    }
-
-    List<String> userAndHost() {
-      return List.of(update.getUser(), update.getGrant().getVirtualHost());
-    }
-  }
+  /** The changes take effect in this order, and a topic permission confines a permission. */
+  private static final Comparator<AccountEntry> ORDER =
+      Comparator.comparing((AccountEntry each) -> !each.isUser())
+          .thenComparing(each -> !each.update().getGrant().hasExchange());
 
   private final ClusterAccess cluster;
   private final Plan plan;
-
-  /** As in RabbitMQ, the last entry for a user or permission counts. */
-  private final Map<List<?>, Entry> accepted = new LinkedHashMap<>();
+  private final SecurityView view;
 
   RabbitUsers(ClusterAccess cluster, Plan plan) {
     this.cluster = cluster;
     this.plan = plan;
+    this.view = cluster.view().security();
+  }
+
+  /** For an import into one virtual host. */
+  void ignore(ConfigSection file) {
+    if (SECTIONS.stream().anyMatch(section -> !RabbitFormat.entries(file, section).isEmpty())) {
+      plan.warn(
+          "users and permissions are not imported into one vhost; send the file to /api/definitions");
+    }
   }
 
   void read(ConfigSection file) {
-    List<Entry> users = entries(file, "users");
-    // A topic permission confines a permission, so it comes first.
-    List<Entry> permissions =
-        Stream.concat(
-                entries(file, "topic_permissions").stream(), entries(file, "permissions").stream())
-            .toList();
-    String obstacle = RabbitHosts.obstacle(cluster);
+    List<AccountEntry> entries =
+        effective(new CertificateUsers(cluster, plan).rename(entries(file)));
+    BrokerError obstacle = RabbitHosts.obstacle(cluster);
     if (obstacle != null) {
-      Stream.concat(users.stream(), permissions.stream()).forEach(entry -> skip(entry, obstacle));
-      return;
-    }
-    boolean allValid = users.isEmpty() || problem(users) == null;
-    Set<String> names = users.stream().map(Entry::name).collect(Collectors.toSet());
-    Set<String> skippedUsers = new HashSet<>();
-    for (Entry user : users) {
-      if (!accept(user, allValid ? null : problem(List.of(user)))) {
-        skippedUsers.add(user.name());
-      }
-    }
-    Set<List<String>> unconfined = new HashSet<>();
-    for (Entry entry : permissions) {
-      String user = entry.update.getUser();
-      VirtualHostPermission grant = entry.update.getGrant();
-      String problem = PermissionPatterns.problem(PermissionPatterns.fromProto(grant));
-      if (skippedUsers.contains(user)
-          || !(names.contains(user) || cluster.view().security().users().containsKey(user))) {
-        problem = "its user is missing";
-      } else if (!grant.hasExchange() && unconfined.contains(entry.userAndHost())) {
-        problem = "it would allow more without its topic permission";
-      }
-      if (!accept(entry, problem)) {
-        unconfined.add(entry.userAndHost());
-      }
-    }
-    if (!accepted.isEmpty()) {
-      plan.at(0, "users", this::plan);
+      entries.forEach(
+          each -> plan.at(each.source(), () -> skip(each, obstacle, each.mayRestrict(view))));
+    } else if (!entries.isEmpty()) {
+      plan(valid(entries));
     }
   }
 
-  private void plan() {
-    List<Entry> entries = List.copyOf(accepted.values());
-    AlterAccountsResponse predicted = predict(entries);
-    predicted.getWarningsList().forEach(plan::note);
-    SecurityView current = cluster.view().security();
-    List<Entry> changed = predicted.getChangedList().stream().map(entries::get).toList();
-    for (Entry entry : changed) {
-      AccountUpdate update = entry.update;
-      HostPermission permission = PermissionPatterns.fromProto(update.getGrant());
-      boolean exists =
-          update.hasPut()
-              ? current.users().containsKey(update.getUser())
-              : current.account(update.getUser()).permissions().containsKey(permission.key());
-      plan.change(exists ? "alter" : "create", entry.kind(), entry.name(), details(update));
-    }
-    if (!changed.isEmpty()) {
-      plan.step(
-          Plan.Phase.USERS,
-          () ->
-              cluster
-                  .broker()
-                  .security()
-                  .alterAccounts(cluster.context(), request(changed).build()));
-    }
-  }
-
-  private static List<String> details(AccountUpdate update) {
-    if (update.hasPut()) {
-      List<String> tags = update.getPut().getTagsList();
-      return tags.isEmpty() ? List.of() : List.of("tags: " + String.join(", ", tags));
-    }
-    VirtualHostPermission grant = update.getGrant();
-    return Stream.of(
-            "configure: " + grant.getConfigure(),
-            "write: " + grant.getWrite(),
-            "read: " + grant.getRead())
-        .skip(grant.hasExchange() ? 1 : 0)
-        .toList();
-  }
-
-  private List<Entry> entries(ConfigSection file, String section) {
-    List<Entry> entries = new ArrayList<>();
-    for (ConfigSection source : FileValues.entries(file, section)) {
-      Map<String, @Nullable Object> fields = FileValues.typed(source.mapping());
-      if (fields.remove("limits") instanceof Map<?, ?> limits && !limits.isEmpty()) {
-        plan.skip(source, "a limit of user " + fields.get("name"), "set a quota instead");
+  private List<AccountEntry> entries(ConfigSection file) {
+    List<AccountEntry> entries = new ArrayList<>();
+    for (String section : SECTIONS) {
+      for (ConfigSection source : RabbitFormat.entries(file, section)) {
+        plan.at(
+            source,
+            () -> {
+              for (AccountUpdate update :
+                  cluster.rules().account(section, FileValues.typed(source.mapping()))) {
+                entries.add(
+                    new AccountEntry(source, update, section.equals("users") && update.hasGrant()));
+              }
+            });
       }
-      plan.at(
-          source.mapping().line(),
-          section,
-          () -> entries.add(new Entry(source, cluster.rules().account(section, fields))));
     }
     return entries;
   }
 
-  /** Returns false if there is a problem. */
-  private boolean accept(Entry entry, @Nullable String problem) {
-    if (problem == null) {
-      accepted.put(
-          List.of(entry.kind(), entry.userAndHost(), entry.update.getGrant().getExchange()), entry);
-    } else {
-      skip(entry, problem);
+  /** As in RabbitMQ, the last entry for a user or permission counts. */
+  private List<AccountEntry> effective(List<AccountEntry> entries) {
+    Map<List<?>, AccountEntry> byId = new LinkedHashMap<>();
+    entries.forEach(each -> byId.put(each.id(), each));
+    List<AccountEntry> effective = new ArrayList<>();
+    for (AccountEntry entry : byId.values()) {
+      if (!entry.isInline() || !view.users().containsKey(entry.user())) {
+        effective.add(entry);
+      } else if (!entry.isUnchangedIn(view)) {
+        plan.warn(
+            Plan.leftOut(
+                entry.source(),
+                entry.shown(),
+                "as in RabbitMQ, it counts only for a new user; list it under 'permissions'"));
+      }
     }
-    return problem == null;
+    effective.sort(ORDER);
+    return effective;
   }
 
-  private @Nullable String problem(List<Entry> users) {
+  /** Leaves out new users that are invalid, and the permissions of missing users. */
+  private List<AccountEntry> valid(List<AccountEntry> entries) {
+    boolean allValid = problem(entries.stream().filter(AccountEntry::isUser).toList()) == null;
+    Set<String> users = new HashSet<>(view.users().keySet());
+    List<AccountEntry> valid = new ArrayList<>();
+    for (AccountEntry entry : entries) {
+      BrokerError problem;
+      if (entry.isUser()) {
+        problem = allValid ? null : problem(List.of(entry));
+      } else {
+        problem =
+            users.contains(entry.user())
+                ? null
+                : BrokerErrors.invalid("user", "user %s does not exist".formatted(entry.user()));
+      }
+      if (problem == null) {
+        users.add(entry.user());
+        valid.add(entry);
+      } else {
+        plan.at(entry.source(), () -> skip(entry, problem, entry.existsIn(view)));
+      }
+    }
+    return valid;
+  }
+
+  private void plan(List<AccountEntry> entries) {
+    var predicted = AlterAccountsResponse.newBuilder();
+    plan.at(0, "users", () -> predicted.mergeFrom(predict(entries)));
+    predicted.getWarningsList().forEach(plan::warn);
+    var identities = new DistinctIdentities(cluster, plan, entries);
+    List<AccountEntry> changed = new ArrayList<>();
+    for (int index : predicted.getChangedList()) {
+      AccountEntry entry = entries.get(index);
+      plan.at(
+          entry.source(),
+          () -> {
+            if (identities.accepts(entry)) {
+              changed.add(entry);
+              plan.change(
+                  entry.existsIn(view) ? "alter" : "create",
+                  entry.kind(),
+                  entry.name(),
+                  entry.details());
+            }
+          });
+    }
+    if (!changed.isEmpty()) {
+      plan.at(0, "users", () -> plan.step(Plan.Phase.USERS, () -> alter(changed, false)));
+    }
+  }
+
+  private @Nullable BrokerError problem(List<AccountEntry> users) {
     try {
       var _ = predict(users);
       return null;
@@ -173,30 +158,30 @@ final class RabbitUsers {
       if (e.error().code() != ErrorCode.INVALID_ARGUMENT) {
         throw e;
       }
-      return e.error().message();
+      return e.error();
     }
   }
 
-  private AlterAccountsResponse predict(List<Entry> entries) {
+  private AlterAccountsResponse predict(List<AccountEntry> entries) {
     var response = AlterAccountsResponse.newBuilder();
-    var request = request(entries).setDryRun(true).build();
-    ClusterAccess.await(
-        () ->
-            cluster
-                .broker()
-                .security()
-                .alterAccounts(cluster.context(), request)
-                .thenAccept(response::mergeFrom));
+    ClusterAccess.await(() -> alter(entries, true).thenAccept(response::mergeFrom));
     return response.build();
   }
 
-  private static AlterAccountsRequest.Builder request(List<Entry> entries) {
-    return AlterAccountsRequest.newBuilder()
-        .setSkipSuperUsers(true)
-        .addAllUpdates(entries.stream().map(Entry::update).toList());
+  private CompletableFuture<AlterAccountsResponse> alter(
+      List<AccountEntry> entries, boolean dryRun) {
+    var request =
+        AlterAccountsRequest.newBuilder()
+            .setSkipSuperUsers(true)
+            .setDryRun(dryRun)
+            .addAllUpdates(entries.stream().map(AccountEntry::update).toList());
+    return cluster.broker().security().alterAccounts(cluster.context(), request.build());
   }
 
-  private void skip(Entry entry, String reason) {
-    plan.skip(entry.source, entry.kind() + " " + entry.name(), reason);
+  private void skip(AccountEntry entry, BrokerError reason, boolean mayRestrict) {
+    if (mayRestrict) {
+      throw Plan.rejected(entry.shown(), reason);
+    }
+    plan.skip(entry.source(), entry.shown(), reason);
   }
 }

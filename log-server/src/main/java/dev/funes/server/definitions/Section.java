@@ -2,9 +2,11 @@ package dev.funes.server.definitions;
 
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.server.config.ConfigSection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -14,13 +16,14 @@ import org.jspecify.annotations.Nullable;
  * cluster, and leaves the checks and steps to its subclass. It prunes only what it would export.
  */
 abstract class Section<T> {
-  private record Listed<T>(int line, T value) {}
+  private record Listed<T>(int line, String path, T value) {}
 
   final ClusterAccess cluster;
   final Plan plan;
   private final String kind;
   private final Map<String, Listed<T>> listed = new LinkedHashMap<>();
   private @Nullable Map<String, T> current;
+  private final Map<String, Optional<T>> found = new HashMap<>();
   private boolean prunes;
   private Exclusions exclusions = Exclusions.NONE;
 
@@ -32,6 +35,11 @@ abstract class Section<T> {
 
   /** What the cluster has, without internal resources and those that the principal may not see. */
   abstract Stream<T> load();
+
+  /** Like {@link #load()}, for one resource. Override it to avoid loading all. */
+  Stream<T> load(String id) {
+    return Stream.ofNullable(current().get(id));
+  }
 
   abstract T parse(ConfigSection entry);
 
@@ -109,7 +117,8 @@ abstract class Section<T> {
   }
 
   final void add(ConfigSection entry, T value) {
-    Listed<T> first = listed.putIfAbsent(id(value), new Listed<>(entry.mapping().line(), value));
+    Listed<T> first =
+        listed.putIfAbsent(id(value), new Listed<>(entry.mapping().line(), entry.path(), value));
     if (first == null) {
       return;
     }
@@ -117,7 +126,7 @@ abstract class Section<T> {
     if (both == null) {
       throw Plan.invalid("%s is already defined on line %d".formatted(name(value), first.line()));
     }
-    listed.put(id(value), new Listed<>(first.line(), both));
+    listed.put(id(value), new Listed<>(first.line(), first.path(), both));
   }
 
   private void forEachEntry(Consumer<T> work) {
@@ -126,7 +135,12 @@ abstract class Section<T> {
         .forEach(
             each ->
                 plan.at(
-                    each.line(), kind + " " + name(each.value()), () -> work.accept(each.value())));
+                    each.line(),
+                    (cluster.isImport() ? each.path() + ": " : "")
+                        + kind
+                        + " "
+                        + name(each.value()),
+                    () -> work.accept(each.value())));
   }
 
   final void plan() {
@@ -136,7 +150,7 @@ abstract class Section<T> {
 
   private void plan(T value) {
     check(value);
-    T before = current().get(id(value));
+    T before = find(id(value));
     if (before == null) {
       plan.change("create", kind, name(value), fields(value).settings());
       create(value);
@@ -160,7 +174,7 @@ abstract class Section<T> {
 
   /** True if the resource exists, and the file excludes it instead of listing it. */
   final boolean isLeftAlone(String id) {
-    T existing = current().get(id);
+    T existing = find(id);
     return existing != null && !isListed(id) && isExcluded(existing);
   }
 
@@ -197,7 +211,7 @@ abstract class Section<T> {
     if (entry != null) {
       return entry.value();
     }
-    T existing = current().get(id);
+    T existing = find(id);
     return existing == null || (prunes && !isExcluded(existing) && !isKept(existing))
         ? null
         : existing;
@@ -212,11 +226,18 @@ abstract class Section<T> {
               .formatted(
                   kind,
                   name,
-                  current().containsKey(id)
+                  find(id) != null
                       ? "would be pruned; add it to the file"
                       : "is neither in the file nor in the cluster"));
     }
     return value;
+  }
+
+  /** Returns the resource as the cluster has it. */
+  final @Nullable T find(String id) {
+    return current != null
+        ? current.get(id)
+        : found.computeIfAbsent(id, _ -> load(id).findAny()).orElse(null);
   }
 
   final Map<String, T> current() {

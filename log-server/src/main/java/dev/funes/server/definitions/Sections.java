@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sections of a definitions file, in the order in which they depend on each other. Used for one
@@ -57,17 +58,15 @@ final class Sections {
     return file;
   }
 
+  /** Plans RabbitMQ's definitions. The virtual host is null if each entry names its own. */
+  void planImport(ConfigSection file, @Nullable String onlyHost) {
+    new RabbitDefinitions(cluster, plan, exchanges, queues, bindings, policies)
+        .read(file, onlyHost);
+    planLists();
+    policies.addStep();
+  }
+
   void plan(ConfigSection file, boolean prune) {
-    if (RabbitFormat.matches(file)) {
-      if (prune) {
-        throw Plan.invalid(
-            "RabbitMQ's definitions cannot be applied with pruning, because they cannot list all queues and exchanges of Funes");
-      }
-      new RabbitDefinitions(cluster, plan, exchanges, queues, bindings, policies).read(file);
-      planLists();
-      policies.addStep();
-      return;
-    }
     // A misspelt section would otherwise be reported as the absence of its entries.
     Stream.concat(
             lists.stream().map(Section::key),
@@ -97,8 +96,10 @@ final class Sections {
 
   private void planLists() {
     lists.forEach(Section::plan);
-    new MissingTargets(cluster, plan, exchanges, queues).report();
-    plan.routeWith(references().graph());
+    if (plan.isReviewed()) {
+      new MissingTargets(cluster, plan, exchanges, queues).report();
+      plan.routeWith(references().graph());
+    }
   }
 
   private PrunedReferences references() {

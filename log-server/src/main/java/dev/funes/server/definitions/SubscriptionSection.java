@@ -101,7 +101,7 @@ final class SubscriptionSection extends Section<SubscriptionSection.Definition> 
     authorize(value);
     String deadLetters = value.subscriber().getDeadLetterQueue();
     if (!deadLetters.isEmpty()) {
-      queues.requireWrite(resource(deadLetters));
+      queues.requireWrite(cluster, resource(deadLetters));
     }
     plan.step(
         Plan.Phase.BINDINGS,
@@ -147,7 +147,7 @@ final class SubscriptionSection extends Section<SubscriptionSection.Definition> 
 
   private void authorize(Definition value) {
     cluster.require(Operation.READ, Resource.topic(value.source().getTopic()));
-    queues.requireWrite(resource(value.subscriber().getQueue()));
+    queues.requireWrite(cluster, resource(value.subscriber().getQueue()));
   }
 
   private Stream<Definition> visible() {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class DefinitionsLimitsTest {
   private final CompletableFuture<Object> stall = new CompletableFuture<>();
   private final Definitions definitions =
-      new Definitions((Broker) stalling(Broker.class), Optional.empty());
+      new Definitions((Broker) stalling(Broker.class), Optional::empty);
 
   @Test
   void aLargeFileLeavesRoomForOnlyOneSmallFile() {

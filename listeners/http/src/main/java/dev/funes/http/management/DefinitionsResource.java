@@ -5,10 +5,14 @@ import static dev.funes.http.management.ManagementRoutes.object;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.DefinitionsImporter;
+import dev.funes.broker.Grant;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.host.VirtualHosts;
 import dev.funes.cluster.Catalog;
 import dev.funes.gateway.DeclaredQueue;
+import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.VisibleDefinitions.HostBinding;
 import dev.funes.http.web.WebResponse;
@@ -18,24 +22,65 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Exports and imports the definitions of one virtual host, or of all. */
 final class DefinitionsResource {
+  private static final Logger LOG = LoggerFactory.getLogger(DefinitionsResource.class);
+
+  /** What the tags and permissions of the user allow. */
+  private record TagAuthority(ManagementCall call) implements DefinitionsImporter.Authority {
+    @Override
+    public Grant inHost(@Nullable String virtualHost) {
+      return call.user().administering(virtualHost).grant();
+    }
+
+    @Override
+    public Grant onPolicies(String virtualHost) {
+      return new PolicyAccess(call).grant(virtualHost);
+    }
+
+    @Override
+    public boolean isAdministrator() {
+      return call.user().isAdministrator();
+    }
+  }
+
   private DefinitionsResource() {}
 
   static void addTo(ManagementRoutes routes) {
     for (String path : List.of("definitions", "definitions/{vhost}")) {
       routes.item(path, DefinitionsResource::export);
-      routes.add(
-          "POST",
-          path,
-          call -> {
-            List<String> warnings = new DefinitionsImport(call).run();
-            return warnings.isEmpty()
-                ? WebResponse.noContent()
-                : WebResponse.json(object().putPOJO("warnings", warnings));
-          });
+      routes.add("POST", path, DefinitionsResource::importFile);
     }
+  }
+
+  private static WebResponse importFile(ManagementCall call) {
+    var _ = call.body(); // Accepts only JSON, and counts the memory of a parsed file.
+    List<String> warnings;
+    try {
+      warnings =
+          call.node()
+              .component(DefinitionsImporter.class)
+              .importFile(
+                  call.request().context(),
+                  new TagAuthority(call),
+                  call.hasHost() ? call.host() : null,
+                  call.request().body());
+    } catch (BrokerException e) {
+      throw GatewayException.from(e);
+    }
+    // Few clients show the response.
+    warnings.forEach(warning -> LOG.warn("importing definitions: {}", warning));
+    return warnings.isEmpty()
+        ? WebResponse.noContent()
+        : WebResponse.json(object().putPOJO("warnings", warnings));
+  }
+
+  private static boolean isReserved(String name) {
+    return name.isEmpty() || name.startsWith("amq.");
   }
 
   /** Leaves out what a declaration cannot create again, and the bindings of that. */
@@ -45,10 +90,7 @@ final class DefinitionsResource {
         visible.queues().stream()
             .map(each -> DeclaredQueue.of(each.getQueue()))
             .filter(
-                queue ->
-                    !queue.isNative()
-                        && queue.owner().isEmpty()
-                        && !DefinitionsImport.isReserved(queue.name()))
+                queue -> !queue.isNative() && queue.owner().isEmpty() && !isReserved(queue.name()))
             .toList();
     List<Exchange> exchanges =
         visible.exchanges().stream()
@@ -71,7 +113,7 @@ final class DefinitionsResource {
         section(
             call,
             exchanges.stream()
-                .filter(each -> !DefinitionsImport.isReserved(each.getName()))
+                .filter(each -> !isReserved(each.getName()))
                 .map(ExchangeResource::json)));
     json.set(
         "bindings",

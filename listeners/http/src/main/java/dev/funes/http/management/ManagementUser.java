@@ -78,7 +78,7 @@ final class ManagementUser {
   }
 
   /** The context for an import or a deletion, for which an administrator needs no permission. */
-  RequestContext administering(String host) {
+  RequestContext administering(@Nullable String host) {
     return isAdministrator() ? with(host, HostAccess.Reach.COMPLETE) : in(host);
   }
 

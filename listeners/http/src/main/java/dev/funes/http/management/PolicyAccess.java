@@ -25,6 +25,7 @@ record PolicyAccess(ManagementCall call) {
     public boolean allows(Operation operation, Resource resource) {
       return resource.equals(Resource.CLUSTER)
           ? operation == Operation.ALTER_CONFIGS
+              || operation == Operation.DESCRIBE_CONFIGS
               || (isAdministrator && operation == Operation.ALTER)
           : host.allows(operation, resource);
     }
@@ -39,18 +40,18 @@ record PolicyAccess(ManagementCall call) {
   /** The policies that the user may see, in the call's virtual hosts. */
   List<Policy> visible() {
     ManagementUser user = call.user();
-    boolean seesAll = user.mayOnCluster(Operation.DESCRIBE_CONFIGS);
-    if (!seesAll && !user.has(UserTag.POLICYMAKER) && !user.isAdministrator()) {
+    boolean seesAll = user.mayOnCluster(Operation.DESCRIBE_CONFIGS) || user.isAdministrator();
+    if (!seesAll && !user.has(UserTag.MANAGEMENT)) {
       return List.of();
     }
     RequestContext context = withGrant(Grant.onCluster(Operation.DESCRIBE_CONFIGS));
     return call.request().call(() -> api().list(context)).getPoliciesList().stream()
         .filter(each -> !call.hasHost() || each.getVirtualHost().equals(call.host()))
-        .filter(each -> seesAll || isPolicymakerIn(each.getVirtualHost()))
+        .filter(each -> seesAll || user.hasPermissionIn(each.getVirtualHost()))
         .toList();
   }
 
-  /** Rejects a user who may see no policies of the call's virtual host. */
+  /** As in RabbitMQ, any tag lists policies, but only a policymaker gets one by name. */
   void requireVisible() {
     if (!isPolicymakerIn(call.host())) {
       RequestContext context = call.request().context();
@@ -64,23 +65,16 @@ record PolicyAccess(ManagementCall call) {
     }
   }
 
-  /** Fails as {@link #change} would, but changes nothing. */
-  void check(String host, ChangePoliciesRequest change) {
-    RequestContext context = context(host);
-    call.request().call(() -> api().check(context, change));
-  }
-
   /** Every policy of the change must be in the virtual host. */
   ChangePoliciesResponse change(String host, ChangePoliciesRequest change) {
-    RequestContext context = context(host);
+    RequestContext context = withGrant(grant(host));
     return call.request().call(() -> api().change(context, change));
   }
 
-  private RequestContext context(String host) {
+  Grant grant(String host) {
     ManagementUser user = call.user();
     var inHost = HostAccess.of(call.node().broker(), user.name(), host, HostAccess.Reach.COMPLETE);
-    return withGrant(
-        isPolicymakerIn(host) ? new TagGrant(inHost, user.isAdministrator()) : Grant.NONE);
+    return isPolicymakerIn(host) ? new TagGrant(inHost, user.isAdministrator()) : Grant.NONE;
   }
 
   private boolean isPolicymakerIn(String host) {

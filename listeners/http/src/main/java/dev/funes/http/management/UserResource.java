@@ -114,7 +114,12 @@ final class UserResource {
     }
     String name = call.request().path("user");
     boolean isNew = !call.security().users().containsKey(name);
-    call.alter(AlterAccountsRequest.newBuilder().addUpdates(RabbitAccounts.user(name, body)));
+    call.alter(
+        AlterAccountsRequest.newBuilder()
+            .addAllUpdates(
+                isNew
+                    ? RabbitAccounts.newUser(name, body)
+                    : List.of(RabbitAccounts.user(name, body))));
     return ManagementRoutes.declared(isNew);
   }
 

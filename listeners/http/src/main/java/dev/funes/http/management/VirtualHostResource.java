@@ -55,7 +55,7 @@ record VirtualHostResource(QueueRates rates) {
    * Checks a change, and returns what makes it. Every virtual host exists, so a request that only
    * names one needs neither a permission nor a feature level.
    */
-  static Runnable prepare(ManagementCall call, VirtualHost host) {
+  private static Runnable prepare(ManagementCall call, VirtualHost host) {
     Broker broker = call.node().broker();
     VirtualHosts.validate(host);
     Catalog catalog = call.request().call(broker.catalog()::sync);

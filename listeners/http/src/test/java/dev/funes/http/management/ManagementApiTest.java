@@ -160,7 +160,8 @@ class ManagementApiTest {
             + "'exchanges':[{'name':'e','type':'x-delayed-message','durable':true,'auto_delete':false,'internal':false,'arguments':{'x-delayed-type':'headers'}}],"
             + "'bindings':[{'source':'e','destination':'q','destination_type':'queue','routing_key':'','arguments':{'x-match':'any','a':null}}]}";
     Map.of(
-            "bindings[0].destination", file.replace("'destination':'q'", "'destination':'absent'"),
+            "bindings[0]: binding e -> queue absent",
+                file.replace("'destination':'q'", "'destination':'absent'"),
             "x-match", file.replace("'any'", "'some'"),
             "queues[0]", file.replace(":3", ":'3'"),
             "policies", file.replace("{'queues'", "{'policies':[{'name':'ttl'}],'queues'"),

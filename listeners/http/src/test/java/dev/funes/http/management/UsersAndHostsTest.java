@@ -98,21 +98,21 @@ class UsersAndHostsTest {
     Map.of(
             "user '@sha256': the write permission 'a(?!b)' in vhost '@v'",
             FILE.replace("^in$", "a(?!b)"),
-            "the write permission '^(?!a)|b' on exchange 'in'",
-            FILE.replace("'^a'", "'^(?!a)|b'"),
+            "the write permission '(?!a)b' on exchange 'in'",
+            FILE.replace("'^a'", "'(?!a)b'"),
             "user '@md5': password_hash must have 36 bytes",
             FILE.replace("_md5'", "_sha256'"),
             "user '@md5': hashing_algorithm",
             FILE.replace("_md5'", "_bcrypt'"),
             "user @eve does not exist",
             FILE.replace("'user':'@plain'", "'user':'@eve'"),
-            "users[0].limits of user '@sha256'",
+            "users[0]: limits of user '@sha256'",
             FILE.replace("'limits':{}", "'limits':{'max-channels':1}"),
             "default_queue_type of vhost '@v'",
             FILE.replace("quorum", "stream"),
-            "parameters[0].value of vhost-limits",
+            "parameters[0]: limits of vhost '@v'",
             FILE.replace("'value':[]", "'value':{'max-queues':1}"),
-            "bindings[0].source",
+            "bindings[0]: binding out -> queue q with key # in vhost @v: exchange out is neither",
             FILE.replace("'source':'in'", "'source':'out'"))
         .forEach(
             (named, file) -> {
@@ -127,20 +127,13 @@ class UsersAndHostsTest {
   void applyingAFileCreatesItsUsersAndNotesWhatItLeavesOut() throws Exception {
     ProvisionedBroker.onlyFunes();
     try (Admin client = TestHttp.admin(BROKER.cluster())) {
-      String faulty =
-          FILE.replaceFirst("'parameters':.*?}],", "")
-              .replace("'^a'", "'a(?!b)'")
-              .replace("_md5'", "_bcrypt'");
-      assertThat(apply(client, faulty).notes())
+      assertThat(apply(client, FILE.replace("_sha256'", "_bcrypt'")).notes())
           .satisfiesExactly(
-              note -> assertThat(note).contains(BROKER.named("user @md5 is not carried over")),
+              note -> assertThat(note).contains(BROKER.named("user @sha256 is not carried over")),
               note ->
                   assertThat(note)
-                      .contains(
-                          BROKER.named(
-                              "topic permission of @sha256 on exchange in in vhost @v is not carried over")),
-              note ->
-                  assertThat(note).endsWith("it would allow more without its topic permission"));
+                      .contains(BROKER.named("topic permission of @sha256 on exchange in")),
+              note -> assertThat(note).contains(BROKER.named("permission of @sha256 in vhost @v")));
       root.expect("404 GET permissions/@v/@sha256\n200 GET permissions/@v/@plain");
 
       apply(client, FILE);

@@ -1,6 +1,5 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.DeclarationApi;
 import dev.funes.broker.ListenerContext;
 import dev.funes.proto.v1.ApplyDefinitionsRequest;
 import dev.funes.proto.v1.ApplyDefinitionsResponse;
@@ -18,7 +17,7 @@ final class DefinitionsService extends DefinitionsServiceGrpc.DefinitionsService
   private final UnaryResponder unary;
 
   DefinitionsService(ListenerContext node, UnaryResponder unary) {
-    this.definitions = new Definitions(node.broker(), node.find(DeclarationApi.class));
+    this.definitions = node.component(Definitions.class);
     this.unary = unary;
   }
 

@@ -1,26 +1,34 @@
-package dev.funes.broker.policy;
+package dev.funes.filter;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import dev.funes.filter.ClientPatterns;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 
 /**
- * The pattern of a policy. It is matched on the apply thread, so it must take linear time, and is
- * compiled with RE2. RE2 has no lookaround, which RabbitMQ's users write to exclude names, so the
- * usual forms are split into expressions that a name must and must not contain. Immutable.
+ * The pattern of a policy or permission. It is matched on the apply thread or for every message, so
+ * it must take linear time, and is compiled with RE2. RE2 has no lookaround, which RabbitMQ's users
+ * write to exclude names, so the usual forms are split into expressions that a name must and must
+ * not contain. Immutable.
  */
-final class PolicyPattern {
-  static final int LENGTH_MAX = 500;
+public final class NamePattern {
+  private static final int POLICY_CHARS_MAX = 500;
 
   /** For all the expressions of a pattern together. */
-  static final int INSTRUCTIONS_MAX = 1_000;
+  private static final int POLICY_INSTRUCTIONS_MAX = 1_000;
+
+  /** For each expression of a permission. Together they may have twice as many. */
+  private static final int PERMISSION_INSTRUCTIONS_MAX = 3_000;
 
   /** The start of a name and fixed text, up to a lookahead. */
   private static final java.util.regex.Pattern PREFIX =
       java.util.regex.Pattern.compile("\\^(?:[\\w:/@=,%~# -]|\\\\\\p{Punct}|\\.)*+(?=\\(\\?[!=])");
+
+  /** The same with any literal character, which the name of a user may contain. */
+  private static final java.util.regex.Pattern PERMISSION_PREFIX =
+      java.util.regex.Pattern.compile("\\^(?:[^\\\\^$|?*+()\\[{]|\\\\\\p{Punct})*+(?=\\(\\?[!=])");
 
   /** The idiom {@code ^((?!X).)*$}, for a name that does not contain X. */
   private static final java.util.regex.Pattern NOWHERE =
@@ -40,24 +48,48 @@ final class PolicyPattern {
   /** A name matches if it meets all the conditions of one alternative. */
   private final List<List<Condition>> alternatives = new ArrayList<>();
 
+  private final boolean isPermission;
   private int instructions;
+  private boolean isSplit;
+  private boolean isBasic = true;
 
   /** Throws IllegalArgumentException with a message for the user. */
-  PolicyPattern(String pattern) {
-    if (pattern.length() > LENGTH_MAX) {
+  public static NamePattern ofPolicy(String pattern) {
+    if (pattern.length() > POLICY_CHARS_MAX) {
       throw new IllegalArgumentException(
-          "must have at most %d characters, has %d".formatted(LENGTH_MAX, pattern.length()));
+          "must have at most %d characters, has %d".formatted(POLICY_CHARS_MAX, pattern.length()));
     }
+    return new NamePattern(pattern, false);
+  }
+
+  /** Like {@link #ofPolicy}, but the result matches the bytes of UTF-8, as in RabbitMQ. */
+  public static NamePattern ofPermission(String pattern) {
+    return new NamePattern(pattern, true);
+  }
+
+  private NamePattern(String pattern, boolean isPermission) {
+    this.isPermission = isPermission;
     try {
       alternatives.add(List.of(condition(pattern, true)));
     } catch (PatternSyntaxException notPlain) {
+      isSplit = true;
       addAlternatives(pattern);
     }
   }
 
-  boolean matches(String name) {
+  /** True if the pattern has no lookaround, or only one exclusion that precedes all the rest. */
+  public boolean isBasic() {
+    return isBasic;
+  }
+
+  public int instructions() {
+    return instructions;
+  }
+
+  public boolean matches(String name) {
+    String text = encoded(name);
     for (List<Condition> conditions : alternatives) {
-      if (conditions.stream().allMatch(c -> c.expression.matcher(name).find() == c.occurs)) {
+      if (conditions.stream().allMatch(c -> c.expression.matcher(text).find() == c.occurs)) {
         return true;
       }
     }
@@ -65,9 +97,7 @@ final class PolicyPattern {
   }
 
   private void addAlternatives(String pattern) {
-    if (UNSPLITTABLE.matcher(pattern).find()) {
-      throw unsupported();
-    }
+
     try {
       int start = 0;
       for (int i = 0; i < pattern.length(); i = endOfTerm(pattern, i)) {
@@ -80,6 +110,16 @@ final class PolicyPattern {
     } catch (PatternSyntaxException e) {
       throw unsupported();
     }
+    isBasic =
+        pattern.startsWith("^(?!")
+            && alternatives.size() == 1
+            && alternatives.getFirst().size() == 2;
+    // In that form, a flag stays within its part.
+    if ((isPermission && isBasic)
+        ? pattern.contains("\\Q")
+        : UNSPLITTABLE.matcher(pattern).find()) {
+      throw unsupported();
+    }
   }
 
   private List<Condition> conditions(String alternative) {
@@ -90,10 +130,11 @@ final class PolicyPattern {
       if (condition(excluded, true).expression.matcher("").find()) {
         throw unsupported();
       }
-      return List.of(condition(excluded, false));
+      // The dot does not match a line feed, and a permission must allow no more than it says.
+      return List.of(condition(isPermission ? excluded + "|\\n" : excluded, false));
     }
     List<Condition> conditions = new ArrayList<>();
-    Matcher start = PREFIX.matcher(alternative);
+    Matcher start = (isPermission ? PERMISSION_PREFIX : PREFIX).matcher(alternative);
     String prefix = start.lookingAt() ? start.group() : "";
     int from = prefix.length();
     while (from > 0
@@ -106,7 +147,8 @@ final class PolicyPattern {
       from = end;
     }
     String rest = alternative.substring(from);
-    if (!rest.isEmpty() && "*+?{".indexOf(rest.charAt(0)) >= 0) {
+    // In a permission, a brace may start a variable that has no value.
+    if (rest.matches(isPermission ? "(?s)([*+?]|\\{\\d+(,\\d*)?}).*" : "(?s)[*+?{].*")) {
       throw unsupported();
     }
     for (int i = 0; i < rest.length(); i = endOfTerm(rest, i)) {
@@ -143,15 +185,29 @@ final class PolicyPattern {
   }
 
   private Condition condition(String expression, boolean occurs) {
+    // Splitting adds an anchor to each part.
+    int each = PERMISSION_INSTRUCTIONS_MAX + (isSplit ? 1 : 0);
+    int limit =
+        isPermission
+            ? Math.min(each, 2 * each - instructions)
+            : POLICY_INSTRUCTIONS_MAX - instructions;
     Pattern compiled;
     try {
-      compiled = ClientPatterns.compile(expression, INSTRUCTIONS_MAX - instructions);
+      compiled = ClientPatterns.compile(encoded(expression), limit);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "must compile to at most " + INSTRUCTIONS_MAX + " instructions", e);
+          "must compile to at most %d instructions"
+              .formatted(isPermission ? PERMISSION_INSTRUCTIONS_MAX : POLICY_INSTRUCTIONS_MAX),
+          e);
     }
     instructions += compiled.programSize();
     return new Condition(compiled, occurs);
+  }
+
+  private String encoded(String text) {
+    return isPermission
+        ? new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
+        : text;
   }
 
   private static IllegalArgumentException unsupported() {

@@ -1,4 +1,4 @@
-package dev.funes.broker.policy;
+package dev.funes.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** Java's backtracking engine has the lookaround of RabbitMQ's, and gives the expected results. */
-class PolicyPatternTest {
+class NamePatternTest {
   private static final List<String> NAMES = names();
 
   @Test
@@ -68,7 +68,7 @@ class PolicyPatternTest {
           .ints(1 + random.nextInt(5), 0, parts.size())
           .forEach(n -> pattern.append(parts.get(n)));
       try {
-        var _ = new PolicyPattern(pattern.toString());
+        var _ = NamePattern.ofPolicy(pattern.toString());
         var _ = Pattern.compile(pattern.toString());
       } catch (IllegalArgumentException rejected) {
         continue;
@@ -84,21 +84,22 @@ class PolicyPatternTest {
   void rejectsWhatItCannotMatchInLinearTime() {
     for (String pattern :
         List.of("(", "a\\", "(?!a).*", "^a*(?!b)", "^(?!a)*", "(a)\\1", "(?i)a|^(?!b)", "^(?!a")) {
-      assertThatThrownBy(() -> new PolicyPattern(pattern), "%s", pattern)
+      assertThatThrownBy(() -> NamePattern.ofPolicy(pattern), "%s", pattern)
           .hasMessageStartingWith("must be an RE2 expression");
     }
-    assertThatThrownBy(() -> new PolicyPattern("((a{999}){999}){999}"))
+    assertThatThrownBy(() -> NamePattern.ofPolicy("((a{999}){999}){999}"))
         .hasMessageContaining("1000 instructions");
-    assertThatThrownBy(() -> new PolicyPattern("^(?!a{600})(?!b{600})"))
+    assertThatThrownBy(() -> NamePattern.ofPolicy("^(?!a{600})(?!b{600})"))
         .hasMessageContaining("1000 instructions");
-    assertThatThrownBy(() -> new PolicyPattern("a".repeat(501)))
+    assertThatThrownBy(() -> NamePattern.ofPolicy("a".repeat(501)))
         .hasMessageContaining("500 characters");
-    assertThat(new PolicyPattern("^(a+)+$").matches("a".repeat(254) + "b")).isFalse();
+    assertThat(NamePattern.ofPolicy("^(a+)+$").matches("a".repeat(254) + "b")).isFalse();
   }
 
   private static void assertSameMatches(String pattern) {
-    assertThat(NAMES.stream().filter(new PolicyPattern(pattern)::matches).toList())
+    assertThat(NAMES.stream().filter(NamePattern.ofPolicy(pattern)::matches).toList())
         .as("%s", pattern)
+        .isEqualTo(NAMES.stream().filter(NamePattern.ofPermission(pattern)::matches).toList())
         .isEqualTo(NAMES.stream().filter(Pattern.compile(pattern).asPredicate()).toList());
   }
 
