@@ -2,7 +2,6 @@ package dev.funes.gateway.forward;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.funes.broker.InternalNames;
 import dev.funes.broker.PlainRecords;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.exchange.DeadLetterNames.ClientName;
@@ -10,7 +9,6 @@ import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.forward.ForwardMeters.DeadLetterResult;
@@ -25,13 +23,12 @@ import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.record.LogRecord;
-import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes dead letters to the queue or exchange that their queue names. Thread-safe. */
@@ -41,6 +38,10 @@ final class DeadLetterTargets implements OverflowTarget {
   private final DeadLetterCopies copies;
   private final boolean ignoresLengthLimits;
 
+  /** Completes when the last dead letter has its place in the order. */
+  private final AtomicReference<CompletableFuture<Void>> last =
+      new AtomicReference<>(CompletableFuture.allOf());
+
   DeadLetterTargets(ForwardContext node) {
     this(node, false);
   }
@@ -48,7 +49,7 @@ final class DeadLetterTargets implements OverflowTarget {
   private DeadLetterTargets(ForwardContext node, boolean ignoresLengthLimits) {
     this.ignoresLengthLimits = ignoresLengthLimits;
     this.node = node;
-    this.subscribers = new SubscriberSearch(node.broker());
+    this.subscribers = node.dispatcher().subscribers();
     this.copies = new DeadLetterCopies(node.dispatcher());
   }
 
@@ -105,9 +106,12 @@ final class DeadLetterTargets implements OverflowTarget {
           ClientName name = source.deadLetterExchange(node.routes().catalog()).orElse(null);
           if (name != null) {
             Message message = dead.to(name.name(), policy);
-            return owed == null
-                ? publish(author, name, message, dead.cycles(), awaitsBinding)
-                : publishAtLeastOnce(author, name, message, dead.cycles(), owed);
+            return inOrder(
+                subscribers.resolve(node.dispatcher().route(name.virtualHost(), message, author)),
+                targets ->
+                    owed == null
+                        ? publish(author, name, message, targets, dead.cycles(), awaitsBinding)
+                        : publishAtLeastOnce(author, name, message, targets, dead.cycles(), owed));
           }
           Queue target = node.broker().queueLookup().byName(policy.getTarget());
           if (target == null) {
@@ -157,6 +161,23 @@ final class DeadLetterTargets implements OverflowTarget {
             });
   }
 
+  private CompletableFuture<DeadLetterResult> inOrder(
+      CompletableFuture<RouteTargets> targets,
+      Function<RouteTargets, CompletableFuture<DeadLetterResult>> publish) {
+    CompletableFuture<Void> placed = new CompletableFuture<>();
+    CompletableFuture<Void> turn = Futures.ended(last.getAndSet(placed).thenCompose(_ -> targets));
+    Function<Void, CompletableFuture<DeadLetterResult>> start =
+        _ -> {
+          try {
+            return targets.thenCompose(publish);
+          } finally {
+            placed.complete(null);
+          }
+        };
+    // Another thread keeps a long chain from overflowing the stack.
+    return turn.isDone() ? turn.thenCompose(start) : turn.thenComposeAsync(start);
+  }
+
   private static DeadLetterPolicy policy(DeclaredQueue source) {
     return source.queue().getSettings().getDeadLetters();
   }
@@ -169,9 +190,9 @@ final class DeadLetterTargets implements OverflowTarget {
       Author author,
       ClientName exchange,
       Message message,
+      RouteTargets targets,
       Set<String> cycles,
       boolean awaitsBinding) {
-    RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
     if (awaitsBinding && reachesNoQueue(exchange, targets) && !targets.reachesSessions()) {
       throw new GatewayException(
           GatewayException.Kind.INVALID, "no binding of the new exchange matches them yet");
@@ -186,8 +207,12 @@ final class DeadLetterTargets implements OverflowTarget {
   }
 
   private CompletableFuture<DeadLetterResult> publishAtLeastOnce(
-      Author author, ClientName exchange, Message message, Set<String> cycles, Set<String> owed) {
-    RouteTargets targets = node.dispatcher().route(exchange.virtualHost(), message, author);
+      Author author,
+      ClientName exchange,
+      Message message,
+      RouteTargets targets,
+      Set<String> cycles,
+      Set<String> owed) {
     boolean loops = removeQueues(targets, queue -> returnsTo(cycles, queue));
     if (!owed.isEmpty()) {
       var _ = removeQueues(targets, queue -> !owed.contains(queue));
@@ -233,7 +258,11 @@ final class DeadLetterTargets implements OverflowTarget {
       targets.ignoreLengthLimits();
     }
     return Futures.call(() -> copies.write(exchange.virtualHost(), message, targets))
-        .exceptionallyCompose(failure -> explained(failure, () -> rejection(targets, author)));
+        .exceptionallyCompose(
+            failure ->
+                DeadLetterRejections.explained(
+                    failure,
+                    () -> DeadLetterRejections.ofExchange(node.broker(), targets, author)));
   }
 
   /** False for a full queue that passes what it rejects to its own target. */
@@ -295,42 +324,12 @@ final class DeadLetterTargets implements OverflowTarget {
             transferId)
         .exceptionallyCompose(
             failure ->
-                explained(
+                DeadLetterRejections.explained(
                     failure,
                     () ->
                         "queue %s rejects them because of the size limit, compaction or schema of its topic, or because that is a mirror"
                             .formatted(target.getName())))
         .thenApply(_ -> DeadLetterResult.FORWARDED);
-  }
-
-  /**
-   * Replaces the text of a rejection, which can quote the record, and would not name the target.
-   */
-  private static <T> CompletableFuture<T> explained(Throwable failure, Supplier<String> text) {
-    GatewayException cause = GatewayException.from(failure);
-    return CompletableFuture.failedFuture(
-        BlockingCalls.isPermanent(cause) && cause.kind() != GatewayException.Kind.ACCESS_DENIED
-            ? new GatewayException(cause.kind(), text.get())
-            : cause);
-  }
-
-  private String rejection(RouteTargets targets, Author author) {
-    if (targets.refusals().isEmpty()) {
-      return targets.limitedCount(node.broker().queueLookup()) > GatewayLimits.COPIES_MAX
-          ? "they match more than " + GatewayLimits.COPIES_MAX + " queues"
-          : "a target of the exchange rejects them";
-    }
-    RouteTargets.Refusal first = targets.refusals().getFirst();
-    boolean isNamed =
-        !first.queue().isEmpty()
-            && !InternalNames.isRouter(first.queue())
-            && node.broker()
-                .authorizer()
-                .allowsAuthor(author, Operation.DESCRIBE, Resource.group(first.queue()));
-    return "%s rejects them (%s)"
-        .formatted(
-            isNamed ? "queue " + first.queue() : "the exchange or one of its targets",
-            first.reason().label());
   }
 
   /** A copy for a queue reaches every queue that reads the same topic. */

@@ -32,10 +32,12 @@ import dev.funes.record.MessageHeaders;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +66,9 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
    * then finds the ones at fault.
    */
   private static final int REJECTED_ATTEMPTS_MAX = 5;
+
+  /** So many records can share one search for topic subscribers. */
+  private static final int ROUTED_AHEAD_MAX = 100;
 
   private record Routed(Message message, RouteTargets targets) {}
 
@@ -155,8 +160,14 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     // With an old catalog, a record could miss a queue that was bound before it was written.
     await(node.routes().sync());
     List<CompletableFuture<Settlement.Builder>> results = new ArrayList<>();
+    Iterator<CompletableFuture<Routed>> routes =
+        deliveries.stream()
+            .map(delivery -> resolved(routed(StoredMessages.toRoute(exchange, delivery))))
+            .gather(Gatherers.windowFixed(ROUTED_AHEAD_MAX))
+            .flatMap(List::stream)
+            .iterator();
     for (Delivery delivery : deliveries) {
-      Routed routed = routed(StoredMessages.toRoute(exchange, delivery));
+      Routed routed = await(routes.next());
       results.add(publish(delivery, routed.message(), routed.targets()));
       if (routed.targets().storedCount() > GatewayLimits.COPIES_MAX) {
         await(Futures.ended(results.getLast())); // Bounds the copies in memory.
@@ -190,6 +201,13 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     return deliveries.stream()
         .sorted(Comparator.comparingLong(StoredMessages::scheduledMillis))
         .toList();
+  }
+
+  private CompletableFuture<Routed> resolved(Routed routed) {
+    return node.dispatcher()
+        .subscribers()
+        .resolve(routed.targets())
+        .thenApply(targets -> new Routed(routed.message(), targets));
   }
 
   private Routed routed(Message message) {

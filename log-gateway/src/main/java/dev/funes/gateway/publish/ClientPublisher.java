@@ -57,6 +57,7 @@ public final class ClientPublisher {
   private final DefinitionWriter definitions;
   private final ConnectionQuota quota;
   private final PublishSource sender;
+  private final AlternateChoice alternates;
 
   /** The messages without a result, and one more until {@link #drain} is called. */
   private final AtomicLong pending = new AtomicLong(1);
@@ -80,6 +81,7 @@ public final class ClientPublisher {
     this.dispatcher = dispatcher;
     this.routes = routes;
     this.router = router;
+    this.alternates = new AlternateChoice(dispatcher.subscribers());
     this.definitions = definitions;
     this.quota = caller.context().connection().quota();
     this.sender =
@@ -150,12 +152,14 @@ public final class ClientPublisher {
         message.exchange().isEmpty() && keys.size() == 1
             ? ReplyAddress.parse(message.routingKey())
             : null;
+    var resolve = alternates.prepare(keys, !queued.isDone());
     return inOrder(
         record,
         () ->
             requester != null
                 ? reply(requester, message, record)
                 : route(message, keys, author)
+                    .thenCompose(resolve)
                     .thenApply(targets -> dispatch(message, record, targets, acceptance)),
         result);
   }

@@ -19,6 +19,7 @@ import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
 import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.route.RoutingTable;
+import dev.funes.gateway.route.SubscriberSearch;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.record.Header;
@@ -46,6 +47,7 @@ public final class MessageDispatcher implements AutoCloseable {
   private final ExchangeCopyRule exchangeCopies;
   private final CopyAppender appender;
   private final DropCounts drops;
+  private final SubscriberSearch subscribers;
 
   /**
    * The forwarders to one exchange or queue, so that a target without a leader delays no others.
@@ -94,6 +96,7 @@ public final class MessageDispatcher implements AutoCloseable {
     this.drops = new DropCounts(node.broker());
     this.appender = new CopyAppender(node, contexts, drops);
     this.routes = routes;
+    this.subscribers = new SubscriberSearch(node.broker());
     this.authors =
         new DeclarationAuthors(node.broker(), () -> appender.publisher(LISTENER).connection());
     this.router = new BindingRouter(routes, authors, node.clock());
@@ -181,6 +184,10 @@ public final class MessageDispatcher implements AutoCloseable {
   /** Call it before any message is published. */
   public void setOverflowTarget(OverflowTarget target) {
     appender.setOverflowTarget(target);
+  }
+
+  public SubscriberSearch subscribers() {
+    return subscribers;
   }
 
   public DropCounts drops() {

@@ -48,6 +48,7 @@ public final class BindingRouter {
 
   /**
    * Visits each exchange once, so cycles end. An exchange that does not exist routes nothing.
+   * {@link SubscriberSearch#resolve} makes the result final.
    *
    * @param author of the declaration that publishes the message; empty if the caller authorizes it
    * @param isFromClient true if the content type is a property, which bindings do not match
@@ -55,6 +56,16 @@ public final class BindingRouter {
    */
   public RouteTargets route(
       String virtualHost, Message message, List<String> keys, Author author, boolean isFromClient) {
+    return route(virtualHost, message, keys, author, isFromClient, false);
+  }
+
+  private RouteTargets route(
+      String virtualHost,
+      Message message,
+      List<String> keys,
+      Author author,
+      boolean isFromClient,
+      boolean isSubscribed) {
     String exchange = message.exchange();
     String firstTopic = ResourceNames.exchangeTopic(virtualHost, exchange);
     RoutingTable.Source first = routes.source(firstTopic);
@@ -82,10 +93,11 @@ public final class BindingRouter {
         continue;
       }
       boolean isFirst = visited.size() == 1;
+      boolean hasSessions = source.exchange().getName().equals(TopicSession.EXCHANGE);
       if (isFirst) {
         targets.setOrdered(source.exchange().getOrdered());
         targets.setHasReaders(exchange.equals(TopicSession.EXCHANGE));
-      } else if (source.exchange().getName().equals(TopicSession.EXCHANGE)) {
+      } else if (hasSessions) {
         targets.setSessionTopic(topic);
       }
       boolean notified = notifySubscribers(source, message, isFirst, targets);
@@ -99,7 +111,7 @@ public final class BindingRouter {
                   ? HeadersMatcher.visible(message.headers(), isFromClient)
                   : message.headers(),
               bindings::add);
-      boolean followed = false;
+      boolean followed = hasSessions && isSubscribed;
       for (StoredBinding binding : bindings) {
         followed |= follow(binding, keys, targets, topics);
       }
@@ -107,6 +119,14 @@ public final class BindingRouter {
         Exchange withPolicy = authors.broker().queueLookup().policies().applyTo(source.exchange());
         if (withPolicy.hasAlternateExchange()) {
           followAlternate(withPolicy, matched, targets, topics);
+          Topic read = hasSessions ? authors.broker().view().topic(topic) : null;
+          if (read != null) {
+            targets.setDiversion(
+                new RouteTargets.Diversion(
+                    read,
+                    matched,
+                    () -> route(virtualHost, message, keys, author, isFromClient, true)));
+          }
         }
       }
     }

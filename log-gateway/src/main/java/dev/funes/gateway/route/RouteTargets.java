@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Where a message is routed to, each place once. Not thread-safe. */
@@ -33,6 +34,14 @@ public final class RouteTargets {
    */
   public record Refusal(String queue, RoutingDropReason reason, RuntimeException cause) {}
 
+  /**
+   * The alternate of the sessions' exchange was followed, which is right only if no session
+   * subscribes to one of the keys.
+   *
+   * @param otherwise routes the message without that alternate
+   */
+  public record Diversion(Topic topic, List<String> keys, Supplier<RouteTargets> otherwise) {}
+
   private final List<Refusal> refusals = new ArrayList<>(0);
   private final Map<String, Topic> queues = LinkedHashMap.newLinkedHashMap(1);
   private final Set<TransientQueueAddress> transientQueues = new HashSet<>();
@@ -46,6 +55,7 @@ public final class RouteTargets {
   private boolean ignoresLengthLimits;
   private boolean isDue;
   private @Nullable String sessionTopic;
+  private @Nullable Diversion diversion;
   private final String router;
 
   /**
@@ -195,6 +205,26 @@ public final class RouteTargets {
 
   public void setSessionTopic(String topic) {
     sessionTopic = topic;
+  }
+
+  /** Null if the targets do not depend on the sessions. */
+  public @Nullable Diversion diversion() {
+    return diversion;
+  }
+
+  /** Returns the final targets, once it is known whether a session subscribes to the message. */
+  public RouteTargets resolved(boolean subscribed) {
+    if (diversion == null || !subscribed) {
+      return this;
+    }
+    RouteTargets direct = diversion.otherwise().get();
+    direct.isDue = isDue;
+    direct.sessionTopic = sessionTopic;
+    return direct;
+  }
+
+  void setDiversion(Diversion followed) {
+    diversion = followed;
   }
 
   void setHasReaders(boolean readers) {

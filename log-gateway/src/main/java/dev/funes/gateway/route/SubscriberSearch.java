@@ -42,6 +42,20 @@ public final class SubscriberSearch {
     return question.subscribed;
   }
 
+  /** Like {@link #isSubscribed}, for any of the keys. */
+  public CompletableFuture<Boolean> isAnySubscribed(Topic topic, List<String> keys) {
+    return Futures.results(keys.stream().map(key -> isSubscribed(topic, key)).toList())
+        .thenApply(subscribed -> subscribed.contains(true));
+  }
+
+  /** Leaves out the alternate of the sessions' exchange if a session gets the message. */
+  public CompletableFuture<RouteTargets> resolve(RouteTargets targets) {
+    RouteTargets.Diversion diversion = targets.diversion();
+    return diversion == null
+        ? CompletableFuture.completedFuture(targets)
+        : isAnySubscribed(diversion.topic(), diversion.keys()).thenApply(targets::resolved);
+  }
+
   private CompletableFuture<Void> askAll() {
     List<Question> all = new ArrayList<>();
     waiting.drainTo(all);

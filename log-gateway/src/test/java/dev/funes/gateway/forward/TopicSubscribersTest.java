@@ -10,9 +10,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.OffsetQuery;
+import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.Policy;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.Message;
@@ -38,6 +42,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -225,6 +230,54 @@ class TopicSubscribersTest {
     assertThat(roomy.until("end")).containsExactly("first", "second", "end");
     assertThat(full.acknowledging().until("end")).containsExactly("first", "end");
     assertThat(session(20, Duration.ofHours(1)).until("end")).containsExactly("end");
+  }
+
+  @Test
+  void theAlternateExchangeGetsOnlyWhatNoSubscriberMatches() throws Exception {
+    String rest = key + "-rest";
+    client.fanout(rest, rest);
+    TestSession session = subscriber();
+    client.fanout(key + "-plain");
+    client.delayedExchange(key + "-delayed");
+    client.fanout(key + "-dying");
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(CLUSTER.addresses()).build())) {
+      admin
+          .queues()
+          .create(
+              key,
+              dev.funes.client.QueueSettings.DEFAULTS
+                  .withLengthMax(0)
+                  .withDeadLetters(DeadLetterPolicy.toExchange(EXCHANGE, null)));
+      client.bind(key + "-dying", key, "");
+      for (String source : List.of(key + "-plain", key + "-delayed")) {
+        client.api.bind(new BindingSpec(source, EXCHANGE, true, "", Map.of(), Set.of())).join();
+      }
+      admin.policies().set(Policy.of(key, "^amq.topic$", Map.of("alternate-exchange", rest)));
+      try {
+        var alternate = client.consume(rest);
+        for (String exchange :
+            List.of(EXCHANGE, key + "-plain", key + "-delayed", key + "-dying")) {
+          List<Header> headers =
+              exchange.endsWith("delayed") ? List.of(header("x-delay", "1")) : List.of();
+          Futures.all(
+                  Stream.of(key, "first", key, "second")
+                      .map(to -> new Message(exchange, to, null, bytes(exchange), headers))
+                      .map(message -> client.api.publish(message, List.of()))
+                      .toList())
+              .join();
+
+          assertThat(alternate.next().routingKey()).as(exchange).isEqualTo("first");
+          assertThat(alternate.next().routingKey()).as(exchange).isEqualTo("second");
+          session.until(exchange);
+        }
+        produce("exchange.amq.topic", "produced");
+        produce("exchange.amq.topic", "unmatched", header(MessageHeaders.ROUTING_KEY, "third"));
+        assertThat(text(alternate.next())).isEqualTo("unmatched");
+        assertThat(session.until("produced")).hasSize(9);
+      } finally {
+        admin.policies().delete("/", key, false);
+      }
+    }
   }
 
   private void scheduleHoursAgo(String value, long dueMillis) {
