@@ -1,13 +1,16 @@
-package dev.funes.http.management;
+package dev.funes.amqp;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.rabbitmq.client.Channel;
+import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
+import dev.funes.client.Policy;
+import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Tag;
@@ -17,22 +20,26 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A policy makes exclusive queues stored ones, which must not limit their number. */
 @Tag("slow")
 class WideBroadcastTest {
-  @RegisterExtension static final ProvisionedBroker BROKER = new ProvisionedBroker();
+  @RegisterExtension
+  static final FunesCluster cluster = FunesCluster.ofNodes(1).withListener("amqp");
 
   private static final int CONNECTIONS = 13;
   private static final int QUEUES_EACH = 77;
 
   @Test
   void moreThanAThousandExclusiveQueuesGetAMessageAndKeepThePolicysLimit() throws Exception {
-    BROKER.root().expect("201 PUT vhosts/@v {}");
-    BROKER
-        .root()
-        .expect("201 PUT operator-policies/@v/cap {'pattern':'.*','definition':{'max-length':1}}");
-    BROKER.user("@u", "");
-    BROKER.permit("@u", "@v", ".*", ".*", ".*");
+    try (Admin admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build())) {
+      admin
+          .policies()
+          .set(
+              Policy.of("cap", ".*", Map.of("max-length", "1"))
+                  .withApplyTo("queues")
+                  .withOperator(true));
+    }
+    // The connections end with the node, which saves the deletion of each queue.
     List<Channel> channels = new ArrayList<>();
     for (int i = 0; i < CONNECTIONS; i++) {
-      channels.add(BROKER.connect("@u", "@v").createChannel());
+      channels.add(Amqp.factory(cluster.address("amqp", 1)).newConnection().createChannel());
     }
     forEachQueue(
         channels,
@@ -50,13 +57,8 @@ class WideBroadcastTest {
     forEachQueue(
         channels,
         (channel, queue) -> {
-          await()
-              .atMost(Duration.ofSeconds(60))
-              .pollDelay(Duration.ZERO)
-              .pollInSameThread()
-              .until(() -> channel.messageCount(queue) == 1);
+          Amqp.eventually().until(() -> channel.messageCount(queue) == 1);
           assertThat(channel.basicGet(queue, true).getEnvelope().getRoutingKey()).isEqualTo("new");
-          channel.queueDelete(queue);
         });
   }
 
