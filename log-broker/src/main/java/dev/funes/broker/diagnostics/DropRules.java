@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 final class DropRules {
   private static final String CODE = "dropped";
 
-  /** The reasons that a client or a setting has asked for. The others cause a warning. */
-  private static final Set<String> REQUESTED = Set.of("expired", "rejected", "purged", "deleted");
+  /** The reasons that follow from what clients declare and do. The others cause a warning. */
+  private static final Set<String> REQUESTED =
+      Set.of("expired", "rejected", "purged", "deleted", "unroutable");
 
   private DropRules() {}
 

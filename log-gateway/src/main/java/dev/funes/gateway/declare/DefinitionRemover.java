@@ -41,6 +41,7 @@ public final class DefinitionRemover {
   private final RoutingTable routes;
   private final DefinitionWriter definitions;
   private final Counter droppedDeadLetters;
+  private final Counter droppedUnused;
   private volatile DeadLetterFlush deadLetters = _ -> completedFuture(0L);
 
   public DefinitionRemover(
@@ -49,6 +50,11 @@ public final class DefinitionRemover {
     this.node = node;
     this.routes = routes;
     this.definitions = definitions;
+    this.droppedUnused =
+        Counter.builder("gateway.unused.dropped")
+            .description("Messages in unused queues and ended shared subscriptions")
+            .tag("reason", "deleted")
+            .register(broker.metrics().registry());
     this.droppedDeadLetters =
         Counter.builder("gateway.dead.letters.dropped")
             .description("Dead letters that had no destination when their queue was deleted")
@@ -62,6 +68,21 @@ public final class DefinitionRemover {
 
   public CompletableFuture<Void> deleteQueue(Queue queue) {
     return deleteQueue(node, queue);
+  }
+
+  /** Deletes a queue that its consumers have left, and counts its messages if a leader responds. */
+  public CompletableFuture<Void> deleteUnusedQueue(Queue queue) {
+    var request = DescribeQueueRequest.newBuilder().setName(queue.getName()).build();
+    return Futures.call(() -> broker.queues().describe(node, request))
+        .thenApply(response -> response.getSummary().getFigures())
+        .exceptionally(_ -> QueueFigures.getDefaultInstance())
+        .thenCompose(figures -> deleteUnusedQueue(queue, figures));
+  }
+
+  /** Like the other method, with the figures that the caller has just read. */
+  public CompletableFuture<Void> deleteUnusedQueue(Queue queue, QueueFigures figures) {
+    return deleteQueue(
+        node, queue, figures.getReady() + figures.getLeased() + figures.getDelayed());
   }
 
   /** Leaves a later transient queue with the same name alone. */
@@ -113,6 +134,10 @@ public final class DefinitionRemover {
   }
 
   CompletableFuture<Void> deleteQueue(RequestContext context, Queue queue) {
+    return deleteQueue(context, queue, 0);
+  }
+
+  private CompletableFuture<Void> deleteQueue(RequestContext context, Queue queue, long unused) {
     var request =
         DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
     Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
@@ -124,7 +149,7 @@ public final class DefinitionRemover {
                         BrokerCalls.ignoring(
                             ErrorCode.UNKNOWN_QUEUE,
                             Futures.call(() -> broker.queues().delete(context, request.build()))
-                                .thenRun(() -> droppedDeadLetters.increment((double) left)))))
+                                .thenRun(() -> countDropped(left, unused)))))
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
@@ -167,5 +192,10 @@ public final class DefinitionRemover {
         .filter(each -> each.key().kind() == CatalogKind.BINDING)
         .map(binding -> ExchangeEntries.binding(binding).getSourceTopic())
         .collect(Collectors.toSet());
+  }
+
+  private void countDropped(long letters, long unused) {
+    droppedDeadLetters.increment((double) letters);
+    droppedUnused.increment((double) unused);
   }
 }

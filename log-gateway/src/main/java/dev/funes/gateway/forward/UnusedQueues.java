@@ -127,11 +127,11 @@ final class UnusedQueues {
     long leftMillis =
         declared.expiresMillis().orElse(Long.MAX_VALUE) - countedMillis(queue, unusedMillis);
     if (!isConsumed && leftMillis <= 0) {
-      return delete(queue, SweepReason.EXPIRED);
+      return delete(summary, SweepReason.EXPIRED);
     }
     if (declared.isAutoDelete() && queue.containsAttributes(CONSUMED)) {
       if (unusedMillis >= graceMillis) {
-        return delete(queue, SweepReason.AUTO_DELETE);
+        return delete(summary, SweepReason.AUTO_DELETE);
       }
       leftMillis = Math.min(leftMillis, graceMillis - unusedMillis);
     } else if (declared.isAutoDelete()) {
@@ -145,8 +145,10 @@ final class UnusedQueues {
     return CompletableFuture.completedFuture(null);
   }
 
-  private CompletableFuture<Void> delete(Queue queue, SweepReason reason) {
-    return node.removals().deleteQueue(queue).thenRun(() -> meters.count(reason));
+  private CompletableFuture<Void> delete(QueueSummary summary, SweepReason reason) {
+    return node.removals()
+        .deleteUnusedQueue(summary.getQueue(), summary.getFigures())
+        .thenRun(() -> meters.count(reason));
   }
 
   /** The mark is replicated, because this node may be the one that crashes. */

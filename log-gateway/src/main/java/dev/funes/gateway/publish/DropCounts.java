@@ -10,6 +10,7 @@ import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.route.RoutingDropReason;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.Queue;
+import io.micrometer.core.instrument.Counter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class DropCounts {
   private final Broker broker;
+  private final Counter ofDefaultExchange;
 
   /**
    * The counts by reason, for the catalog entry of a queue or, if its router counts, an exchange.
@@ -31,13 +33,23 @@ public final class DropCounts {
 
   DropCounts(Broker broker) {
     this.broker = broker;
+    this.ofDefaultExchange =
+        Counter.builder("gateway.default.exchange.dropped")
+            .description("Messages for queues that do not exist")
+            .tag("reason", RoutingDropReason.UNROUTABLE.label())
+            .register(broker.metrics().registry());
   }
 
-  /** Does nothing if the queue does not exist, unless it is the future router of an exchange. */
+  /**
+   * Does nothing if the queue does not exist, unless it is the future router of an exchange. The
+   * empty name stands for the default exchange.
+   */
   public void count(String queue, RoutingDropReason reason) {
     Queue known = broker.queueLookup().byName(queue);
     if (known != null) {
       add(known.getQueueId(), reason.label(), 1);
+    } else if (queue.isEmpty() && reason == RoutingDropReason.UNROUTABLE) {
+      ofDefaultExchange.increment();
     } else if (InternalNames.isRouter(queue)) {
       add(Long.parseLong(queue.substring(InternalNames.QUEUE_PREFIX.length())), reason.label(), 1);
     }

@@ -156,7 +156,7 @@ final class SharedSubscriptions {
             found ->
                 found
                     .filter(each -> each.getQueueId() == id)
-                    .map(node.removals()::deleteQueue)
+                    .map(node.removals()::deleteUnusedQueue)
                     .orElse(DONE));
   }
 

@@ -11,6 +11,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.LogPosition;
+import dev.funes.client.Policy;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.Replay;
@@ -104,6 +105,29 @@ class NoSilentDropTest {
                 .anyMatch(
                     line -> line.matches("OK Messages that left exclusive queues .* 1 purged.*"))
                 .contains("WARNING Wills that were rejected when they were due: 1 total."));
+  }
+
+  @Test
+  void messagesInAnUnusedQueueAndForAMissingOneAreCounted() {
+    double deleted = client.count("gateway.unused.dropped", "reason", "deleted");
+    double unroutable = client.count("gateway.default.exchange.dropped", "reason", "unroutable");
+    client.fanout("unused", "unused.expiring", "unused.left");
+    client.publish("unused", "", "a");
+
+    client
+        .parts()
+        .removals()
+        .deleteUnusedQueue(client.broker.queueLookup().byName("unused.left"))
+        .join();
+    admin.policies().set(Policy.of("unused", "^unused", Map.of("expires", "1")));
+    await(
+        () ->
+            assertThat(client.count("gateway.unused.dropped", "reason", "deleted"))
+                .isEqualTo(deleted + 2));
+
+    assertThat(client.publish("", "unused.left", "b")).isFalse();
+    assertThat(client.count("gateway.default.exchange.dropped", "reason", "unroutable"))
+        .isEqualTo(unroutable + 1);
   }
 
   @Test
