@@ -214,7 +214,7 @@ public final class FeedSubscriber {
     // A topic permission judges patterns, and may have changed since the client subscribed.
     outbox.restrictTo(
         key -> keys.allows(key, Scope.NAME),
-        keys.topics().isUniform() ? null : each -> keys.allows(access.filter(each), Scope.SOME));
+        keys.topics().isUniform() ? null : each -> access.allows(keys, each));
     List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
     List<Integer> released = outbox.takeReleases();
     if (outbox.backlog.isNodeFull()) {

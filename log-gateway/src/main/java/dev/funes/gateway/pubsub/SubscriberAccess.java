@@ -1,5 +1,6 @@
 package dev.funes.gateway.pubsub;
 
+import dev.funes.broker.host.HostAccess;
 import dev.funes.broker.host.HostIntent;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
@@ -46,11 +47,32 @@ record SubscriberAccess(GatewayCaller caller, SessionSpec.Dialect dialect) {
   }
 
   CompletableFuture<Void> require(String pattern) {
-    return caller.requireOnKey(Operation.READ, TopicSession.EXCHANGE, filter(pattern), Scope.SOME);
+    return binding(pattern)
+        .requireOnKey(Operation.READ, TopicSession.EXCHANGE, filter(pattern), Scope.SOME);
+  }
+
+  /** Like {@link #require(String)}, given the result of {@link #current}. */
+  boolean allows(RoutingKeyAccess current, String pattern) {
+    RoutingKeyAccess keys =
+        isExact(pattern) ? current : binding(pattern).keys(Operation.READ, TopicSession.EXCHANGE);
+    return keys.allows(filter(pattern), Scope.SOME);
+  }
+
+  /** A topic permission must see the pattern as the client wrote it. */
+  private GatewayCaller binding(String pattern) {
+    return !isExact(pattern) && caller.context().grant() instanceof HostAccess access
+        ? caller.intending(new HostIntent(access.intent().kind(), access.intent().names(), pattern))
+        : caller;
+  }
+
+  /** False if the MQTT dialect may have no equivalent of the pattern. */
+  private boolean isExact(String pattern) {
+    return dialect == SessionSpec.Dialect.MQTT
+        || !(pattern.contains("#.") || pattern.contains("+"));
   }
 
   /** Returns a pattern of the client in the MQTT dialect. */
-  String filter(String pattern) {
+  private String filter(String pattern) {
     return dialect == SessionSpec.Dialect.MQTT ? pattern : RoutingKeyAccess.filterOf(pattern);
   }
 }
