@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.client.AccessRule.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -92,7 +93,8 @@ class StompAccessTest {
 
     for (int version = 2; version <= 3; version++) {
       NODE.admin.security().deleteUser("v" + (version - 1));
-      Login successor = user("v" + version, "/");
+      Login successor = NODE.createUser("v" + version);
+      NODE.allow(successor.name(), Operation.ALL, "stomp-subscription-", "exchange.amq.topic");
       for (int connection = 0; connection < 2; connection++) {
         StompAccess client = topic(successor, "/", "rotated").subscribe(DURABLE);
         assertReceives(client, "backlog");
@@ -121,6 +123,21 @@ class StompAccessTest {
         assertReceives(client, prefix);
       }
     }
+  }
+
+  @Test
+  void aTopicPermissionMatchesTheWholePattern() throws Exception {
+    Login login = user("reader", "/");
+    for (String pattern : List.of("#.pub", "a+b.*")) {
+      NODE.confine("reader", "\\.pub$|^a\\+b");
+      StompAccess client = topic(login, "/", pattern).subscribe(Map.of());
+      topic(ADMIN, "/", "a+b.pub").send("public");
+      assertReceives(client, "public");
+    }
+
+    NODE.confine("reader", "^#$");
+    assertThatThrownBy(() -> topic(login, "/", "#.pub").subscribe())
+        .hasMessageContaining("ACCESS_DENIED");
   }
 
   /** The headers that leave the queue and binding of a subscription from feature level 12. */

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the queue of a durable subscription. Each user has its own, because many clients number
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
  */
 final class DurableSubscription {
   private static final String ARGUMENT = "x-stomp-subscription";
+  private static final String LOGIN = "x-stomp-login";
 
   private final GatewayCaller caller;
   private final Broker broker;
@@ -76,40 +78,38 @@ final class DurableSubscription {
   }
 
   private Optional<SubscriptionQueue> own(Catalog catalog) {
-    if (isBound(catalog, Map.of())) {
-      return Optional.of(SubscriptionQueue.named(queueOf(user)));
-    }
-    Optional<String> queue =
-        isBound(catalog, arguments(user))
-            ? Optional.of(queueOf(user))
-            : ExchangeEntries.bindingsLike(catalog, exchangeTopic(), binding(arguments(user)))
-                .stream()
-                .map(ExchangeEntries::binding)
-                // Any AMQP client can give a binding these arguments.
-                .filter(stored -> owner(stored).equals(Optional.of(user)))
-                .map(stored -> stored.getBinding().getDestination())
-                .findFirst();
-    return queue.map(name -> new SubscriptionQueue(name, arguments(user), null));
+    var marked = List.of(arguments(user, true), arguments(user, false));
+    return Stream.concat(Stream.of(Map.<String, String>of()), marked.stream())
+        .filter(arguments -> isBound(catalog, arguments))
+        .map(arguments -> new SubscriptionQueue(queueOf(user), arguments, null))
+        .findFirst()
+        .or(() -> marked.stream().flatMap(arguments -> acquired(catalog, arguments)).findFirst());
+  }
+
+  private Stream<SubscriptionQueue> acquired(Catalog catalog, Map<String, String> arguments) {
+    return ExchangeEntries.bindingsLike(catalog, exchangeTopic(), binding(arguments)).stream()
+        .map(ExchangeEntries::binding)
+        // Any AMQP client can give a binding these arguments.
+        .filter(stored -> owner(stored).equals(Optional.of(user)))
+        .map(
+            stored -> new SubscriptionQueue(stored.getBinding().getDestination(), arguments, null));
   }
 
   private SubscriptionQueue acquire(Catalog catalog) {
+    var arguments = arguments(user, caller.context().principal().hasStoredCredential());
     List<Owned> others = broker.nodeSecurity().isEmpty() ? List.of() : ofAllUsers(catalog);
     Set<String> inUse =
-        others.stream()
-            .filter(each -> canReturn(each.owner()))
-            .map(Owned::queue)
-            .collect(Collectors.toSet());
+        others.stream().filter(this::canReturn).map(Owned::queue).collect(Collectors.toSet());
     for (Owned each : others) {
       if (!inUse.contains(each.queue()) && mayRead(each.queue())) {
-        return new SubscriptionQueue(
-            each.queue(), arguments(user), each.binding().getArgumentsMap());
+        return new SubscriptionQueue(each.queue(), arguments, each.binding().getArgumentsMap());
       }
     }
     String name = queueOf(user);
     while (inUse.contains(name)) { // Another user has taken over this user's earlier queue.
       name = queueOf(name);
     }
-    return new SubscriptionQueue(name, arguments(user), null);
+    return new SubscriptionQueue(name, arguments, null);
   }
 
   private List<Owned> ofAllUsers(Catalog catalog) {
@@ -127,16 +127,22 @@ final class DurableSubscription {
     Binding binding = stored.getBinding();
     String author = stored.getAuthor().getPrincipal();
     String owner = author.isEmpty() ? Principal.ANONYMOUS.name() : author;
-    return binding.getArgumentsMap().equals(arguments(owner))
+    return binding.getArgumentsOrDefault(ARGUMENT, "").equals(hash(owner))
             || binding.getDestination().equals(queueOf(owner))
         ? Optional.of(owner)
         : Optional.empty();
   }
 
-  private boolean canReturn(String owner) {
-    return owner.equals(Principal.ANONYMOUS.name())
-        ? broker.nodeSecurity().orElseThrow().tls().mode().acceptsPlaintext()
-        : HostAdmission.admits(broker, owner, caller.virtualHost());
+  private boolean canReturn(Owned subscription) {
+    String owner = subscription.owner();
+    if (owner.equals(Principal.ANONYMOUS.name())) {
+      return broker.nodeSecurity().orElseThrow().tls().mode().acceptsPlaintext();
+    }
+    // The rules of a deleted user stay, and a certificate or token needs no user.
+    boolean isDeleted =
+        subscription.binding().containsArguments(LOGIN)
+            && !broker.view().security().users().containsKey(owner);
+    return !isDeleted && HostAdmission.admits(broker, owner, caller.virtualHost());
   }
 
   private boolean mayRead(String queue) {
@@ -161,8 +167,10 @@ final class DurableSubscription {
         .build();
   }
 
-  private Map<String, String> arguments(String owner) {
-    return Map.of(ARGUMENT, hash(owner));
+  private Map<String, String> arguments(String owner, boolean hasPassword) {
+    return hasPassword
+        ? Map.of(ARGUMENT, hash(owner), LOGIN, "password")
+        : Map.of(ARGUMENT, hash(owner));
   }
 
   private String exchangeTopic() {
