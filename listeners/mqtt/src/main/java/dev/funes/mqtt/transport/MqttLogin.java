@@ -39,24 +39,28 @@ final class MqttLogin {
   CompletableFuture<Verified> verify(MqttConnectPayload credentials) {
     byte[] bytes = credentials.passwordInBytes();
     String password = bytes == null ? null : new String(bytes, UTF_8);
+    String login = Objects.toString(credentials.userName(), "");
     // Many clients send a user name together with their certificate.
-    String login =
+    CompletableFuture<Verified> verified =
         password == null && client.hasCertificate()
-            ? ""
-            : Objects.toString(credentials.userName(), "");
-    return parse(login)
-        .thenCompose(
-            name ->
-                logins
-                    .passwordOrCertificate(name.user, password)
-                    .thenApply(principal -> new Verified(principal, virtualHost(principal, name))))
-        .exceptionally(
-            failure -> {
-              GatewayException cause = GatewayException.from(failure);
-              throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
-                  ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
-                  : cause;
-            });
+            ? logins
+                .passwordOrCertificate(null, null)
+                .thenCompose(holder -> certified(holder, login))
+            : parse(login)
+                .thenCompose(
+                    name ->
+                        logins
+                            .passwordOrCertificate(name.user, password)
+                            .thenApply(
+                                principal ->
+                                    new Verified(principal, virtualHost(principal, name))));
+    return verified.exceptionally(
+        failure -> {
+          GatewayException cause = GatewayException.from(failure);
+          throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
+              ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
+              : cause;
+        });
   }
 
   /** Returns the error that ends the connection, if its credential is no longer valid. */
@@ -69,6 +73,15 @@ final class MqttLogin {
             && server.clock().millis() >= principal.expiresAtMillis();
     ReasonCode reason = hasExpired ? ReasonCode.MAXIMUM_CONNECT_TIME : ReasonCode.NOT_AUTHORIZED;
     return Optional.of(reason.error("the credential has expired or was revoked"));
+  }
+
+  /** The user name counts only if it is a virtual host in use, a colon and the holder's name. */
+  private CompletableFuture<Verified> certified(Principal holder, String login) {
+    Name standard = new Name(server.settings().virtualHost(), holder.name());
+    return parse(login.endsWith(":" + holder.name()) ? login : "")
+        .thenApply(
+            name -> name.user.equals(holder.name()) && isInUse(name.virtualHost) ? name : standard)
+        .thenApply(name -> new Verified(holder, virtualHost(holder, name)));
   }
 
   private String virtualHost(Principal principal, Name name) {
