@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.security.oauthbearer.ClientJwtValidator;
 import org.apache.kafka.common.security.oauthbearer.JwtRetriever;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginCallbackHandler;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
@@ -68,6 +69,7 @@ final class KafkaAccess extends ProtocolClient {
         useSasl("OAUTHBEARER", OAuthBearerLoginModule.class, login);
         settings.put("sasl.login.callback.handler.class", OAuthBearerLoginCallbackHandler.class);
         settings.put("sasl.oauthbearer.jwt.retriever.class", GivenToken.class);
+        settings.put("sasl.oauthbearer.jwt.validator.class", ClientJwtValidator.class);
       }
       default -> useSasl("SCRAM-SHA-256", ScramLoginModule.class, login);
     }

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +42,7 @@ final class SecureNode implements BeforeAllCallback, AfterEachCallback, AfterAll
   Vertx vertx;
 
   private final Map<Login, SSLContext> contexts = new ConcurrentHashMap<>();
+  private final Map<Login, KeyManager[]> keyManagers = new HashMap<>();
   private final Set<ProtocolClient> clients = ConcurrentHashMap.newKeySet();
   private HttpCalls management;
 
@@ -162,17 +164,19 @@ final class SecureNode implements BeforeAllCallback, AfterEachCallback, AfterAll
     return contexts.get(login);
   }
 
-  KeyManager[] keyManagers(Login login) throws Exception {
-    return login.isCertificate()
-        ? keys(login).getKeyManagerFactory(vertx).getKeyManagers()
-        : new KeyManager[0];
+  /** Cached, because a key store takes long to encrypt its key. */
+  synchronized KeyManager[] keyManagers(Login login) throws Exception {
+    if (login.isCertificate() && !keyManagers.containsKey(login)) {
+      keyManagers.put(login, keys(login).getKeyManagerFactory(vertx).getKeyManagers());
+    }
+    return keyManagers.getOrDefault(login, new KeyManager[0]);
   }
 
   TrustManager[] trustManagers() throws Exception {
     return trust().getTrustManagerFactory(vertx).getTrustManagers();
   }
 
-  PemKeyCertOptions keys(Login login) {
+  private PemKeyCertOptions keys(Login login) {
     return new PemKeyCertOptions()
         .setCertPath(cluster.certificateFile(login.name()).toString())
         .setKeyPath(cluster.keyFile(login.name()).toString());

@@ -5,6 +5,7 @@ import static dev.funes.access.SecureNode.PATIENCE;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.ext.stomp.StompClient;
 import io.vertx.ext.stomp.StompClientConnection;
 import io.vertx.ext.stomp.StompClientOptions;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.X509KeyManager;
 
 /** The STOMP client of Vert.x. */
 final class StompAccess extends ProtocolClient {
@@ -37,7 +39,7 @@ final class StompAccess extends ProtocolClient {
             .setHeartbeat(JsonObject.of("x", 0, "y", 0));
     options.setSsl(true).setTrustOptions(node.trust()).setHostnameVerificationAlgorithm("HTTPS");
     if (login.isCertificate()) {
-      options.setKeyCertOptions(node.keys(login));
+      options.setKeyCertOptions(KeyCertOptions.wrap((X509KeyManager) node.keyManagers(login)[0]));
     } else {
       options.setLogin(login.name()).setPasscode(login.secret());
     }

@@ -48,7 +48,11 @@ final class TokenIssuer {
     if (!keys.containsKey(user)) {
       addKey(user);
     }
-    var claims = new JWTClaimsSet.Builder().subject(user).audience(AUDIENCE);
+    var claims =
+        new JWTClaimsSet.Builder()
+            .subject(user)
+            .audience(AUDIENCE)
+            .issueTime(Date.from(Instant.now()));
     var token =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(user).build(),
