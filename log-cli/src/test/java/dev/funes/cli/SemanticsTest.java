@@ -1,40 +1,42 @@
 package dev.funes.cli;
 
-import java.util.UUID;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.proto.v1.ClusterServiceGrpc;
+import dev.funes.proto.v1.UpgradeClusterRequest;
+import dev.funes.server.dev.DevCluster;
+import dev.funes.server.dev.DevOptions;
+import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.FreePorts;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.time.Duration;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.Grpc;
-import dev.funes.proto.v1.UpgradeClusterRequest;
-import dev.funes.proto.v1.ClusterServiceGrpc;
-import dev.funes.cli.common.ExitCode;
-import dev.funes.testing.FreePorts;
-import dev.funes.cluster.NodeId;
-import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.Placement;
-import dev.funes.server.dev.DevOptions;
-import dev.funes.server.dev.DevCluster;
-import dev.funes.server.testing.FunesCluster;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import static org.awaitility.Awaitility.await;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Filters, subjects and schemas keep the meaning that they had when they were stored. */
 @Tag("cluster")
 class SemanticsTest {
   @RegisterExtension static final FunesCluster FRESH = FunesCluster.ofNodes(1);
 
-  private static final String SHOP = "{'type':'record','name':'K','fields':[{'name':'shop','type':'string'}]}";
+  private static final String SHOP =
+      "{'type':'record','name':'K','fields':[{'name':'shop','type':'string'}]}";
   private static final String FRAMED_KEY = "\0\0\0\0\1\ba-eu";
 
   @TempDir Path data;
@@ -43,7 +45,9 @@ class SemanticsTest {
 
   @AfterEach
   void stop() {
-    if (cluster != null) { cluster.close(); }
+    if (cluster != null) {
+      cluster.close();
+    }
   }
 
   @Test
@@ -51,7 +55,8 @@ class SemanticsTest {
     startAt(9, 9);
     createObjects();
     assertLegacy();
-    run("cluster semantics --set current --subject orders-key").failedWith(ExitCode.USAGE, "level 13");
+    run("cluster semantics --set current --subject orders-key")
+        .failedWith(ExitCode.USAGE, "level 13");
     assertThatThrownBy(() -> raiseTo(12)).hasMessageContaining("raise the level to 13");
     assertThat(ok("cluster upgrade --dry-run")).containsPattern("queue +eu +legacy");
 
@@ -82,26 +87,35 @@ class SemanticsTest {
     startAt(9, 12);
     createObjects();
     ok("queue create unaffected --topic orders --filter key!=null&&json.id==1");
-    run("schema register blobs-key - --type protobuf", "syntax='proto3'; message Later {}").succeeded();
-    assertThat(run("doctor -f json").text()).contains(": queue eu, subject events-value, subject orders-key, schema 3.");
-    assertThat(ok("cluster upgrade --dry-run")).containsPattern("schema +3 +current \\(undecided").doesNotContain("blobs-key");
+    run("schema register blobs-key - --type protobuf", "syntax='proto3'; message Later {}")
+        .succeeded();
+    assertThat(run("doctor -f json").text())
+        .contains(": queue eu, subject events-value, subject orders-key, schema 3.");
+    assertThat(ok("cluster upgrade --dry-run"))
+        .containsPattern("schema +3 +current \\(undecided")
+        .doesNotContain("blobs-key");
     run("cluster semantics --set legacy --queue eu").failedWith(ExitCode.USAGE, "level 13");
 
     ok("cluster upgrade --yes");
     assertThat(written("blobs", "'aGk='", "%v")).isEqualTo("00000000036869");
     assertThat(written("events", "{'id':7}", "%v")).startsWith("0000000002");
-    run("cluster semantics --set legacy --schema 3 --queue typo").failedWith(ExitCode.NOT_FOUND, "queue typo");
-    assertThat(ok("cluster semantics --set current --subject orders-key")).containsPattern("orders-key +current\n").doesNotContain("legacy");
+    run("cluster semantics --set legacy --schema 3 --queue typo")
+        .failedWith(ExitCode.NOT_FOUND, "queue typo");
+    assertThat(ok("cluster semantics --set current --subject orders-key"))
+        .containsPattern("orders-key +current\n")
+        .doesNotContain("legacy");
 
     ok("cluster semantics --set legacy --undecided --subject orders-key");
     assertThat(run("doctor").text()).doesNotContain("semantics");
-    assertThat(ok("consume blobs -e --decode -f %v")).as("written without a length").isEqualTo("\"aGk=\"");
+    assertThat(ok("consume blobs -e --decode -f %v"))
+        .as("written without a length")
+        .isEqualTo("\"aGk=\"");
     assertLegacy();
 
     produceFramedKey();
     Cli.Result refused = run("cluster semantics --set current --queue eu");
-assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
-assertThat(refused.err()).contains("would be skipped", "--allow-data-loss");
+    assertThat(refused.exitCode()).isEqualTo(ExitCode.USAGE);
+    assertThat(refused.err()).contains("would be skipped", "--allow-data-loss");
     ok("cluster semantics --set current --subject orders-key");
     assertThat(ok("queue consume eu -n 1 --decode -f %k")).isEqualTo("{\"shop\":\"a-eu\"}");
   }
@@ -110,7 +124,9 @@ assertThat(refused.err()).contains("would be skipped", "--allow-data-loss");
   void aClusterThatWasCreatedAtLevel12HasNothingToDecide() throws IOException {
     startAt(12, 12);
     createObjects();
-    assertThat(ok("cluster semantics")).contains("orders-key").doesNotContain("undecided", "legacy");
+    assertThat(ok("cluster semantics"))
+        .contains("orders-key")
+        .doesNotContain("undecided", "legacy");
   }
 
   private void createObjects() {
@@ -156,21 +172,28 @@ assertThat(refused.err()).contains("would be skipped", "--allow-data-loss");
   /** Produces one record, and returns a part of it in hexadecimal. */
   private String written(String topic, String arguments, String part) {
     ok("produce " + topic + " " + arguments);
-    return HexFormat.of().formatHex(run("consume " + topic + " -e -o -1 -f " + part).succeeded().out());
+    return HexFormat.of()
+        .formatHex(run("consume " + topic + " -e -o -1 -f " + part).succeeded().out());
   }
 
   /** Starts a node on an empty directory like that of an earlier build. */
   private void startAt(int initialLevel, int level) throws IOException {
     List<Integer> ports = FreePorts.pick(2);
-    var placement = Placement.of("test", List.of(new NodeEndpoint(new NodeId(1), "127.0.0.1", ports.get(0), ports.get(1))));
+    var placement =
+        Placement.of(
+            "test",
+            List.of(new NodeEndpoint(new NodeId(1), "127.0.0.1", ports.get(0), ports.get(1))));
     Files.writeString(
         Files.createDirectories(data.resolve("node-1")).resolve("node.json"),
         """
         {"format": 2, "cluster": "test", "node": 1, "nodes": [1], "replicationFactor": 1, "raftGroups": %d,
          "dataId": "%s", "joined": false, "started": false, "initialFeatureLevel": %d}
-        """.formatted(placement.dataRaftGroupCount(), UUID.randomUUID(), initialLevel));
+        """
+            .formatted(placement.dataRaftGroupCount(), UUID.randomUUID(), initialLevel));
     cluster = DevCluster.start(placement, data, new DevOptions());
-    await().atMost(Duration.ofMinutes(1)).until(() -> cluster.node(1).replica().view().featureLevel() == initialLevel);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> cluster.node(1).replica().view().featureLevel() == initialLevel);
     cli = new Cli(cluster.addresses().getFirst());
     raiseTo(level);
   }
@@ -178,7 +201,9 @@ assertThat(refused.err()).contains("would be skipped", "--allow-data-loss");
   private void raiseTo(int level) {
     var channel = Grpc.newChannelBuilder(cli.server(), InsecureChannelCredentials.create()).build();
     try {
-      var _ = ClusterServiceGrpc.newBlockingStub(channel).upgradeCluster(UpgradeClusterRequest.newBuilder().setFeatureLevel(level).build());
+      var _ =
+          ClusterServiceGrpc.newBlockingStub(channel)
+              .upgradeCluster(UpgradeClusterRequest.newBuilder().setFeatureLevel(level).build());
     } finally {
       channel.shutdownNow();
     }
@@ -188,12 +213,17 @@ assertThat(refused.err()).contains("would be skipped", "--allow-data-loss");
     cli.runWithInput(file.getBytes(UTF_8), "apply", "-", "--yes").succeeded();
   }
 
-  private String ok(String command) { return run(command).succeeded().text(); }
+  private String ok(String command) {
+    return run(command).succeeded().text();
+  }
 
-  private Cli.Result run(String command) { return run(command, ""); }
+  private Cli.Result run(String command) {
+    return run(command, "");
+  }
 
   /** A single quote stands for a double quote. */
   private Cli.Result run(String command, String input) {
-    return cli.runWithInput(input.replace('\'', '"').getBytes(UTF_8), command.replace('\'', '"').split(" "));
+    return cli.runWithInput(
+        input.replace('\'', '"').getBytes(UTF_8), command.replace('\'', '"').split(" "));
   }
 }

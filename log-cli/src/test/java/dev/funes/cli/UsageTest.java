@@ -157,6 +157,7 @@ class UsageTest {
             "cluster scrub",
             "cluster transfer-leader",
             "cluster upgrade",
+            "cluster semantics",
             "backup",
             "backup create",
             "backup list",

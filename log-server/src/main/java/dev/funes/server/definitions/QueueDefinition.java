@@ -42,7 +42,8 @@ record QueueDefinition(
         declaration.isEmpty()
             ? QueueRules.DEFAULTS
             : settingsOf(cluster.rules().queue(host(declaration), declaration));
-    return new QueueDefinition(FilterSemanticsKey.complete(queue, cluster), declaration, base, claimsTopic, storage);
+    return new QueueDefinition(
+        FilterSemanticsKey.complete(queue, cluster), declaration, base, claimsTopic, storage);
   }
 
   static QueueSettings settingsOf(CreateQueueRequest request) {
