@@ -16,6 +16,7 @@ public final class ClientIdentity {
   private volatile String user = "";
   private volatile String name = "";
   private volatile String software = "";
+private volatile boolean mayBeCopier;
   private volatile String virtualHost = "";
   private volatile @Nullable Principal renewed;
 
@@ -81,6 +82,15 @@ public final class ClientIdentity {
   public Principal current(Principal loggedIn) {
     Principal newest = renewed;
     return newest != null && newest.name().equals(loggedIn.name()) ? newest : loggedIn;
+  }
+
+  /** True once the client has made a gRPC call with which every mirror's copier begins. */
+  public boolean mayBeCopier() {
+    return mayBeCopier;
+  }
+
+  public void actedAsCopier() {
+    mayBeCopier = true;
   }
 
   /** Records the client id or connection name. */

@@ -1,5 +1,11 @@
 package dev.funes.cli;
 
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.junit.jupiter.api.io.TempDir;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.funes.cli.MirrorCli.assertFailure;
 import static dev.funes.cli.MirrorCli.info;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -132,6 +138,44 @@ class MirrorAccountingTest {
     assertFailure(mirror.verify("kept"), "retention.ms");
     mirror.promote("kept").succeeded();
     assertThat(admin.topicWithDetails("kept").configs()).containsEntry("retention.ms", "-1");
+  }
+
+  @Test
+  void onlyACopierAddsPartitionsToAMirror(@TempDir Path directory) throws Exception {
+    source.create("keyed", 1, Map.of());
+    mirror.copy("keyed").succeeded();
+    String reason = "it is a mirror";
+
+    cli.run("topic", "alter", "keyed", "--partitions", "4").failedWith(ExitCode.USAGE, reason);
+    assertThatThrownBy(() -> admin.addPartitions("keyed", 4)).hasMessageContaining(reason);
+    assertThatThrownBy(() -> grow(target, "keyed", 4)).hasCauseInstanceOf(InvalidPartitionsException.class).hasMessageContaining(reason);
+    Path file = Files.writeString(directory.resolve("funes.yaml"), "topics:\n  - name: keyed\n    partitions: 4\n");
+    assertThat(cli.run("apply", file.toString(), "--yes").err()).contains(reason);
+    assertThat(admin.topic("keyed").partitionCount()).isEqualTo(1);
+
+    grow(source, "keyed", 2);
+    mirror.copy("keyed").succeeded();
+    assertThat(admin.topic("keyed").partitionCount()).isEqualTo(2);
+    mirror.promote("keyed").succeeded();
+    cli.run("topic", "alter", "keyed", "--partitions", "4").succeeded();
+  }
+
+  @Test
+  void aPartitionThatOnlyTheMirrorHasIsADifference() throws Exception {
+    source.create("wider", 1, Map.of());
+    mirror.copy("wider").succeeded();
+    // These are the calls of a released copier.
+    admin.addPartitions(info(admin, "wider").topic(), 2);
+
+    assertFailure(mirror.copy("wider"), "only the mirror has this partition");
+    mirror.assertRejected("wider", "only the mirror has this partition");
+
+    grow(source, "wider", 2);
+    mirror.promote("wider").succeeded();
+  }
+
+  private static void grow(MirrorSide side, String topic, int partitions) throws Exception {
+    side.admin().createPartitions(Map.of(topic, NewPartitions.increaseTo(partitions))).all().get();
   }
 
   @Test

@@ -32,12 +32,14 @@ public final class MirrorAdmin {
   private static final int REPORTS_MAX = 100;
 
   private final UnaryCalls calls;
+private final TopicCalls topics;
   private final MirrorAppends appends;
   private final StoredBatchReads reads;
 
-  MirrorAdmin(UnaryCalls calls, MirrorAppends appends, StoredBatchReads reads) {
+  MirrorAdmin(UnaryCalls calls, TopicCalls topics, MirrorAppends appends, StoredBatchReads reads) {
     this.reads = reads;
     this.calls = calls;
+this.topics = topics;
     this.appends = appends;
   }
 
@@ -60,6 +62,16 @@ public final class MirrorAdmin {
                 MirrorServiceGrpc.getCreateMirrorMethod(),
                 CreateMirrorRequest.newBuilder().setTopic(topic).setOrigin(origin).build())
             .getMirror());
+  }
+
+  /**
+   * Gives a mirror the partitions that were added to its source.
+   *
+   * @param partitionCount the source's total
+   * @throws FunesException INVALID_ARGUMENT with the field {@code mirror} if the topic is promoted
+   */
+  public void addPartitions(MirrorInfo mirror, int partitionCount) {
+    topics.addPartitions(mirror.topic(), partitionCount, mirror.topicId());
   }
 
   /** Returns the mirrors that the caller may describe, sorted by topic. */

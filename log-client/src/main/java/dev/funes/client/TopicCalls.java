@@ -166,11 +166,7 @@ final class TopicCalls {
     return request.build();
   }
 
-  TopicDetails addPartitions(String name, int partitionCount) {
-    UnaryCalls.Result<AlterTopicResponse> result =
-        calls.execute(
-            TopicServiceGrpc.getAddPartitionsMethod(),
-            AddPartitionsRequest.newBuilder()
+  TopicDetails addPartitions(String name, int partitionCount, long mirrorTopicId) { UnaryCalls.Result<AlterTopicResponse> result = calls.execute( TopicServiceGrpc.getAddPartitionsMethod(), AddPartitionsRequest.newBuilder().setMirrorTopicId(mirrorTopicId)
                 .setName(name)
                 .setPartitionCount(partitionCount)
                 .build(),

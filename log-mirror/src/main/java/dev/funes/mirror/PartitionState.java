@@ -54,20 +54,11 @@ record PartitionState(
         (each, mirror) -> {
           KafkaSource.Topic original = originals.get(each.topic());
           boolean isSame = original != null && original.id().equals(mirror.sourceId());
-          if (original != null && isSame && each.partition() >= original.partitionCount()) {
-            return; // It was added only here.
-          }
           boolean compacted =
               requireNonNull(copies.get(each.topic()))
                   .configs()
                   .getOrDefault("cleanup.policy", "")
                   .contains("compact");
-          String absence =
-              isSame
-                  ? OFFLINE
-                  : original == null
-                      ? "the source topic was deleted"
-                      : "the source topic was re-created; delete the mirror to copy the new one";
           states.add(
               new PartitionState(
                   mirror,
@@ -76,9 +67,21 @@ record PartitionState(
                   starts.offset(each),
                   ends.offset(each),
                   isSame ? extents.get(each) : null,
-                  absence));
+                  absence(original, mirror, each)));
         });
     return states;
+  }
+
+  private static String absence(KafkaSource.@Nullable Topic original, MirrorInfo mirror, TopicPartition partition) {
+    if (original == null) {
+      return "the source topic was deleted";
+    }
+    if (!original.id().equals(mirror.sourceId())) {
+      return "the source topic was re-created; delete the mirror to copy the new one";
+    }
+    return partition.partition() < original.partitionCount()
+        ? OFFLINE
+        : "only the mirror has this partition, so keys would move to other partitions; delete the mirror and copy it again";
   }
 
   /** Returns the first offset that must still be copied. */

@@ -83,7 +83,7 @@ final class TopicCopier {
           () -> {
             if (original != null && original.id().equals(mirror.sourceId())) {
               if (original.partitionCount() > copy.info().partitionCount()) {
-                target.admin().addPartitions(mirror.topic(), original.partitionCount());
+                target.admin().mirrors().addPartitions(mirror, original.partitionCount());
               }
               configure(
                   copy,

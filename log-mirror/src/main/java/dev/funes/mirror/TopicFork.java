@@ -51,8 +51,12 @@ public final class TopicFork {
     if (!original.configs().isEmpty()) {
       admin.alterTopicConfigs(name, original.configs(), List.of());
     }
-    if (admin.topic(name).partitionCount() < before.offsets().size()) {
-      admin.addPartitions(name, before.offsets().size());
+    int partitions = admin.topic(name).partitionCount();
+    if (partitions > before.offsets().size()) {
+      throw new MirrorException("the unfinished fork %s has more partitions than its source; delete it first".formatted(name));
+    }
+    if (partitions < before.offsets().size()) {
+      admin.mirrors().addPartitions(mirror, before.offsets().size());
     }
     Cut ends = admin.cut(List.of(name), new LogPosition.End());
 

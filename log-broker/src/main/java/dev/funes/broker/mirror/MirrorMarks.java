@@ -26,6 +26,14 @@ public final class MirrorMarks {
     }
   }
 
+  /** Rejects a topic whose partition count follows a source. */
+  public static void requireOwnPartitions(Catalog catalog, Topic topic) {
+    if (catalog.get(CatalogKind.MIRROR, topic.name()) != null) {
+      throw new BrokerException(BrokerErrors.invalid("partition_count",
+          "cannot add partitions to topic %s: it is a mirror, and keys would move to other partitions than in its source; add them there, or promote it first".formatted(topic.name())));
+    }
+  }
+
   /** Checks that a copier may write to the topic. */
   public static void requireMirror(
       Catalog catalog, String topic, long topicId, boolean mayBeFenced) {

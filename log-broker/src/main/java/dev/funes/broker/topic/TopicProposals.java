@@ -1,5 +1,7 @@
 package dev.funes.broker.topic;
 
+import dev.funes.broker.mirror.MirrorMarks;
+import dev.funes.cluster.Catalog;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.RequestContext;
@@ -88,7 +90,7 @@ final class TopicProposals {
       RequestContext context, AddPartitionsRequest request) {
     return features
         .require(FeatureLevel.KAFKA, "adding partitions")
-        .thenCompose(_ -> current(request.getName()))
+        .thenCompose(_ -> current(request.getName())).thenApply(topic -> requireCopierIfMirror(context, request, topic))
         .thenCompose(
             topic ->
                 check(
@@ -103,6 +105,17 @@ final class TopicProposals {
                         replica
                             .metadata()
                             .growTopic(topic, request.getPartitionCount(), request.getDryRun())));
+  }
+
+  /** Only the first node knows the client's connection, so it checks for the others. */
+  private Topic requireCopierIfMirror(RequestContext context, AddPartitionsRequest request, Topic topic) {
+    Catalog catalog = replica.metadata().catalog();
+    if (request.getMirrorTopicId() != 0) {
+      MirrorMarks.requireMirror(catalog, topic.name(), request.getMirrorTopicId(), /* mayBeFenced= */ true);
+    } else if (!request.getForwarded() && !context.connection().identity().mayBeCopier()) {
+      MirrorMarks.requireOwnPartitions(catalog, topic);
+    }
+    return topic;
   }
 
   CompletableFuture<TopicOutcome> alter(RequestContext context, AlterTopicRequest request) {

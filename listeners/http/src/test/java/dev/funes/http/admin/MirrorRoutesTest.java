@@ -90,6 +90,12 @@ class MirrorRoutesTest {
   }
 
   @Test
+  void aMirrorRejectsMorePartitions() {
+    api.get("/mirrors");
+    assertThat(api.problem("PATCH", "/topics/orders", "{'partitionCount':4}")).startsWith("400 INVALID_ARGUMENT partition");
+  }
+
+  @Test
   void aMirrorRejectsRecords() {
     assertThat(api.problem("POST", "/topics/orders/records", "{}"))
         .isEqualTo("400 INVALID_ARGUMENT mirror");

@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.MirrorApi;
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorResponse;
@@ -28,13 +29,13 @@ final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
   @Override
   public void createMirror(
       CreateMirrorRequest request, StreamObserver<CreateMirrorResponse> responses) {
-    unary.call(responses, false, context -> api.create(context, request));
+    unary.call(responses, false, context -> api.create(ofCopier(context), request));
   }
 
   @Override
   public void listMirrors(
       ListMirrorsRequest request, StreamObserver<ListMirrorsResponse> responses) {
-    unary.call(responses, false, context -> api.list(context, request));
+    unary.call(responses, false, context -> api.list(ofCopier(context), request));
   }
 
   @Override
@@ -53,5 +54,11 @@ final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
   public void copyShareGroup(
       CopyShareGroupRequest request, StreamObserver<CopyShareGroupResponse> responses) {
     unary.call(responses, false, context -> api.copyShareGroup(context, request));
+  }
+
+  /** Older copiers add partitions with the same request as an operator. */
+  private static RequestContext ofCopier(RequestContext context) {
+    context.connection().identity().actedAsCopier();
+    return context;
   }
 }
