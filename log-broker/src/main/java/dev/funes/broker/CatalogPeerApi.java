@@ -4,6 +4,8 @@ import dev.funes.proto.v1.AwaitCatalogRequest;
 import dev.funes.proto.v1.AwaitCatalogResponse;
 import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ChangeCatalogResponse;
+import dev.funes.proto.v1.DropDeletedPartitionsRequest;
+import dev.funes.proto.v1.DropDeletedPartitionsResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** The calls that other nodes make for the catalog. {@code catalog.proto} describes them. */
@@ -11,4 +13,6 @@ public interface CatalogPeerApi {
   CompletableFuture<ChangeCatalogResponse> propose(ChangeCatalogRequest request);
 
   CompletableFuture<AwaitCatalogResponse> await(AwaitCatalogRequest request);
+
+  CompletableFuture<DropDeletedPartitionsResponse> drop(DropDeletedPartitionsRequest request);
 }

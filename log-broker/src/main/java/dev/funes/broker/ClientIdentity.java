@@ -16,7 +16,7 @@ public final class ClientIdentity {
   private volatile String user = "";
   private volatile String name = "";
   private volatile String software = "";
-private volatile boolean mayBeCopier;
+  private volatile boolean mayBeCopier;
   private volatile String virtualHost = "";
   private volatile @Nullable Principal renewed;
 

@@ -1,15 +1,10 @@
 package dev.funes.cli;
 
-import org.apache.kafka.common.errors.InvalidPartitionsException;
-import org.apache.kafka.clients.admin.NewPartitions;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static dev.funes.cli.MirrorCli.assertFailure;
 import static dev.funes.cli.MirrorCli.info;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cli.common.ExitCode;
@@ -26,6 +21,8 @@ import dev.funes.mirror.TopicSelection;
 import dev.funes.mirror.Verification;
 import dev.funes.record.LogRecord;
 import dev.funes.server.testing.FunesCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,15 +30,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Verify and promote succeed only if everything selected on the source has arrived. */
 @Timeout(180)
@@ -148,8 +148,12 @@ class MirrorAccountingTest {
 
     cli.run("topic", "alter", "keyed", "--partitions", "4").failedWith(ExitCode.USAGE, reason);
     assertThatThrownBy(() -> admin.addPartitions("keyed", 4)).hasMessageContaining(reason);
-    assertThatThrownBy(() -> grow(target, "keyed", 4)).hasCauseInstanceOf(InvalidPartitionsException.class).hasMessageContaining(reason);
-    Path file = Files.writeString(directory.resolve("funes.yaml"), "topics:\n  - name: keyed\n    partitions: 4\n");
+    assertThatThrownBy(() -> grow(target, "keyed", 4))
+        .hasCauseInstanceOf(InvalidPartitionsException.class)
+        .hasMessageContaining(reason);
+    Path file =
+        Files.writeString(
+            directory.resolve("funes.yaml"), "topics:\n  - name: keyed\n    partitions: 4\n");
     assertThat(cli.run("apply", file.toString(), "--yes").err()).contains(reason);
     assertThat(admin.topic("keyed").partitionCount()).isEqualTo(1);
 

@@ -51,7 +51,8 @@ public final class Admin implements AutoCloseable {
     this.partitionMoves = new PartitionMoveAdmin(calls);
     this.mirrors =
         new MirrorAdmin(
-            calls, topics,
+            calls,
+            topics,
             new MirrorAppends(config, connections),
             new StoredBatchReads(config, connections));
     this.offsets = new OffsetCalls(calls);
@@ -250,7 +251,8 @@ public final class Admin implements AutoCloseable {
    *
    * @param partitionCount the new total
    * @throws FunesException UNKNOWN_TOPIC; LIMIT_EXCEEDED; INVALID_ARGUMENT if the count is not
-   *     greater than the current one, if the topic is a mirror, or if the cluster is below feature level 1
+   *     greater than the current one, if the topic is a mirror, or if the cluster is below feature
+   *     level 1
    */
   public TopicDetails addPartitions(String name, int partitionCount) {
     return topics.addPartitions(name, partitionCount, /* mirrorTopicId= */ 0);

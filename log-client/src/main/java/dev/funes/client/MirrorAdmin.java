@@ -32,14 +32,14 @@ public final class MirrorAdmin {
   private static final int REPORTS_MAX = 100;
 
   private final UnaryCalls calls;
-private final TopicCalls topics;
+  private final TopicCalls topics;
   private final MirrorAppends appends;
   private final StoredBatchReads reads;
 
   MirrorAdmin(UnaryCalls calls, TopicCalls topics, MirrorAppends appends, StoredBatchReads reads) {
     this.reads = reads;
     this.calls = calls;
-this.topics = topics;
+    this.topics = topics;
     this.appends = appends;
   }
 

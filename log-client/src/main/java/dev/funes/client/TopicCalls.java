@@ -166,7 +166,12 @@ final class TopicCalls {
     return request.build();
   }
 
-  TopicDetails addPartitions(String name, int partitionCount, long mirrorTopicId) { UnaryCalls.Result<AlterTopicResponse> result = calls.execute( TopicServiceGrpc.getAddPartitionsMethod(), AddPartitionsRequest.newBuilder().setMirrorTopicId(mirrorTopicId)
+  TopicDetails addPartitions(String name, int partitionCount, long mirrorTopicId) {
+    UnaryCalls.Result<AlterTopicResponse> result =
+        calls.execute(
+            TopicServiceGrpc.getAddPartitionsMethod(),
+            AddPartitionsRequest.newBuilder()
+                .setMirrorTopicId(mirrorTopicId)
                 .setName(name)
                 .setPartitionCount(partitionCount)
                 .build(),

@@ -72,7 +72,8 @@ record PartitionState(
     return states;
   }
 
-  private static String absence(KafkaSource.@Nullable Topic original, MirrorInfo mirror, TopicPartition partition) {
+  private static String absence(
+      KafkaSource.@Nullable Topic original, MirrorInfo mirror, TopicPartition partition) {
     if (original == null) {
       return "the source topic was deleted";
     }

@@ -53,7 +53,9 @@ public final class TopicFork {
     }
     int partitions = admin.topic(name).partitionCount();
     if (partitions > before.offsets().size()) {
-      throw new MirrorException("the unfinished fork %s has more partitions than its source; delete it first".formatted(name));
+      throw new MirrorException(
+          "the unfinished fork %s has more partitions than its source; delete it first"
+              .formatted(name));
     }
     if (partitions < before.offsets().size()) {
       admin.mirrors().addPartitions(mirror, before.offsets().size());

@@ -24,6 +24,8 @@ public enum CatalogKind {
   POLICY(15),
   /** The origin of a former mirror. It does not count as a use of its topic. */
   PROMOTION(14),
+  /** See {@link DeletedTopic}. */
+  DELETED_TOPIC(25),
   /** The settings of a virtual host. */
   VIRTUAL_HOST(20);
 

@@ -58,12 +58,16 @@ class RecreatedTopicTest {
       }
     }
 
-    await().atMost(WAIT_MAX).ignoreException(StatusRuntimeException.class).until(() -> {
-      if (leader.view().topic(kind) == null) {
-        create(kind, leader);
-      }
-      return true;
-    });
+    await()
+        .atMost(WAIT_MAX)
+        .ignoreException(StatusRuntimeException.class)
+        .until(
+            () -> {
+              if (leader.view().topic(kind) == null) {
+                create(kind, leader);
+              }
+              return true;
+            });
     assertThat(acceptsRecords(stale, old)).isFalse();
   }
 
@@ -74,10 +78,16 @@ class RecreatedTopicTest {
     try {
       admin.deleteTopic("again");
 
-      assertThat(admin.createTopic("again", 1, TopicSettings.DEFAULTS).topicId()).isGreaterThan(first);
+      assertThat(admin.createTopic("again", 1, TopicSettings.DEFAULTS).topicId())
+          .isGreaterThan(first);
       var metadata = CLUSTER.node(1).replica().metadata();
       metadata.syncedView().join();
-      await().atMost(WAIT_MAX).until(() -> metadata.catalog().entries().stream().noneMatch(each -> each.name().equals("again")));
+      await()
+          .atMost(WAIT_MAX)
+          .until(
+              () ->
+                  metadata.catalog().entries().stream()
+                      .noneMatch(each -> each.name().equals("again")));
     } finally {
       CLUSTER.restart(3);
     }
@@ -85,12 +95,17 @@ class RecreatedTopicTest {
 
   /** Makes one attempt, which the Java client would repeat. */
   private static void create(String kind, Replica node) {
-    ManagedChannel channel = ManagedChannelBuilder.forTarget(CLUSTER.address(node.self().value())).usePlaintext().build();
+    ManagedChannel channel =
+        ManagedChannelBuilder.forTarget(CLUSTER.address(node.self().value()))
+            .usePlaintext()
+            .build();
     try {
       if (kind.equals("topic")) {
-        TopicServiceGrpc.newBlockingStub(channel).createTopic(CreateTopicRequest.newBuilder().setName(kind).build());
+        TopicServiceGrpc.newBlockingStub(channel)
+            .createTopic(CreateTopicRequest.newBuilder().setName(kind).build());
       } else {
-        QueueServiceGrpc.newBlockingStub(channel).createQueue(CreateQueueRequest.newBuilder().setName(kind).build());
+        QueueServiceGrpc.newBlockingStub(channel)
+            .createQueue(CreateQueueRequest.newBuilder().setName(kind).build());
       }
     } finally {
       channel.shutdownNow();
@@ -98,10 +113,16 @@ class RecreatedTopicTest {
   }
 
   private static boolean acceptsRecords(Replica node, Topic topic) {
-    return topic.partitions().anyMatch(id -> {
-      var batch = new RecordBatchBuilder(Compression.NONE, 1_000);
-      batch.append(1, null, new byte[1], List.of());
-      return node.append(topic, id.partition(), batch.build(), Command.Append.ANY_OFFSET, false).join() instanceof Outcome.Appended;
-    });
+    return topic
+        .partitions()
+        .anyMatch(
+            id -> {
+              var batch = new RecordBatchBuilder(Compression.NONE, 1_000);
+              batch.append(1, null, new byte[1], List.of());
+              return node.append(
+                          topic, id.partition(), batch.build(), Command.Append.ANY_OFFSET, false)
+                      .join()
+                  instanceof Outcome.Appended;
+            });
   }
 }

@@ -10,6 +10,7 @@ import dev.funes.broker.Retry;
 import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.topic.PartitionReadiness;
+import dev.funes.broker.topic.RecreationFence;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogResult;
@@ -21,6 +22,8 @@ import dev.funes.proto.v1.AwaitCatalogRequest;
 import dev.funes.proto.v1.AwaitCatalogResponse;
 import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ChangeCatalogResponse;
+import dev.funes.proto.v1.DropDeletedPartitionsRequest;
+import dev.funes.proto.v1.DropDeletedPartitionsResponse;
 import dev.funes.replication.node.Replica;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +48,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   private final PeerClient peers;
   private final Executor executor;
   private final PartitionReadiness readiness;
+  private final RecreationFence recreations;
   private final AtomicLong latestVersion = new AtomicLong();
   private volatile boolean closed;
 
@@ -54,6 +58,11 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     this.peers = peers;
     this.executor = executor;
     this.readiness = new PartitionReadiness(replica, routing.barriers());
+    this.recreations = new RecreationFence(routing, peers, executor);
+  }
+
+  public RecreationFence recreations() {
+    return recreations;
   }
 
   @Override
@@ -128,8 +137,8 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   }
 
   private CompletableFuture<ChangeCatalogResponse> propose(CatalogChange change) {
-    return replica
-        .changeCatalog(change)
+    return recreations
+        .create(createdTopics(change), () -> replica.changeCatalog(change))
         .thenApply(outcome -> CatalogMessages.response(outcome, replica.placement()));
   }
 
@@ -159,15 +168,20 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
 
   private CompletableFuture<Void> partitionsReady(CatalogChange change) {
     List<CompletableFuture<Void>> topics = new ArrayList<>();
-    for (CatalogChange.Step step : change.steps()) {
-      if (step instanceof CatalogChange.CreateTopic(String name, _, _, _)) {
-        Topic topic = replica.view().topic(name);
-        if (topic != null) {
-          topics.add(readiness.await(topic));
-        }
+    for (String name : createdTopics(change)) {
+      Topic topic = replica.view().topic(name);
+      if (topic != null) {
+        topics.add(readiness.await(topic));
       }
     }
     return CompletableFuture.allOf(topics.toArray(CompletableFuture<?>[]::new));
+  }
+
+  private static List<String> createdTopics(CatalogChange change) {
+    return change.steps().stream()
+        .filter(CatalogChange.CreateTopic.class::isInstance)
+        .map(step -> ((CatalogChange.CreateTopic) step).name())
+        .toList();
   }
 
   private MetadataPropagation.Barrier barrier(long version) {
@@ -184,6 +198,12 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   @Override
   public CompletableFuture<AwaitCatalogResponse> await(AwaitCatalogRequest request) {
     return applied(request.getVersion()).thenApply(_ -> AwaitCatalogResponse.getDefaultInstance());
+  }
+
+  @Override
+  public CompletableFuture<DropDeletedPartitionsResponse> drop(
+      DropDeletedPartitionsRequest request) {
+    return recreations.dropHere(request);
   }
 
   /** Stops retries. */

@@ -29,8 +29,11 @@ public final class MirrorMarks {
   /** Rejects a topic whose partition count follows a source. */
   public static void requireOwnPartitions(Catalog catalog, Topic topic) {
     if (catalog.get(CatalogKind.MIRROR, topic.name()) != null) {
-      throw new BrokerException(BrokerErrors.invalid("partition_count",
-          "cannot add partitions to topic %s: it is a mirror, and keys would move to other partitions than in its source; add them there, or promote it first".formatted(topic.name())));
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "partition_count",
+              "cannot add partitions to topic %s: it is a mirror, and keys would move to other partitions than in its source; add them there, or promote it first"
+                  .formatted(topic.name())));
     }
   }
 

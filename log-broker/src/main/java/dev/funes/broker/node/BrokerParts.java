@@ -225,7 +225,7 @@ public final class BrokerParts {
     ChangeGuard guard =
         new ChangeGuard(
             catalog::current, queueDefinitions.lookup(), queues::describe, access.authorizer());
-    TopicAdmin topicAdmin = new TopicAdmin(routing, guard);
+    TopicAdmin topicAdmin = new TopicAdmin(routing, guard, catalog.recreations());
     this.topics = access.protect(topicAdmin);
     this.classicGroups =
         new ClassicOperations(routing, coordinator, clock, initialRebalanceDelayMillis);
@@ -325,6 +325,7 @@ public final class BrokerParts {
     reports.start(threads.timer());
     metrics.start(threads.timer());
     deduplication.start(threads.timer());
+    catalog.recreations().start(threads.timer());
     BrokerCapacities.register(this, monitored.registry());
     activity.start();
     transactions.start();

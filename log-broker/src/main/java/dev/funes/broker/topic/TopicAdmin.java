@@ -49,7 +49,7 @@ public final class TopicAdmin implements TopicApi {
   private final TopicTrims trims;
   private final TopicProposals proposals;
 
-  public TopicAdmin(Routing routing, ChangeGuard guard) {
+  public TopicAdmin(Routing routing, ChangeGuard guard, RecreationFence recreations) {
     this.replica = routing.replica();
     this.topics = routing.topics();
     this.barriers = routing.barriers();
@@ -58,7 +58,7 @@ public final class TopicAdmin implements TopicApi {
     this.readiness = new PartitionReadiness(replica, barriers);
     this.propagation = routing.propagation();
     this.trims = new TopicTrims(routing, guard);
-    this.proposals = new TopicProposals(routing, guard);
+    this.proposals = new TopicProposals(routing, guard, recreations);
   }
 
   @Override

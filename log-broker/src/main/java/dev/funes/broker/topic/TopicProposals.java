@@ -1,15 +1,15 @@
 package dev.funes.broker.topic;
 
-import dev.funes.broker.mirror.MirrorMarks;
-import dev.funes.cluster.Catalog;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.ChangeGuard;
+import dev.funes.broker.mirror.MirrorMarks;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
@@ -37,9 +37,11 @@ final class TopicProposals {
   private final ReadBarriers barriers;
   private final FeatureGate features;
   private final ChangeGuard guard;
+  private final RecreationFence recreations;
   private CompletableFuture<?> lastAlteration = completedFuture(0);
 
-  TopicProposals(Routing routing, ChangeGuard guard) {
+  TopicProposals(Routing routing, ChangeGuard guard, RecreationFence recreations) {
+    this.recreations = recreations;
     this.guard = guard;
     this.replica = routing.replica();
     this.topics = routing.topics();
@@ -82,7 +84,13 @@ final class TopicProposals {
                       ? complete(new ConfigRequests.Changes(configs, List.of()), Map.of()).set()
                       : Map.of();
               return replica.addPartitions(
-                  () -> replica.metadata().createTopic(name, partitions, settings, stored, dryRun));
+                  () ->
+                      recreations.create(
+                          dryRun ? List.of() : List.of(name),
+                          () ->
+                              replica
+                                  .metadata()
+                                  .createTopic(name, partitions, settings, stored, dryRun)));
             });
   }
 
@@ -90,7 +98,8 @@ final class TopicProposals {
       RequestContext context, AddPartitionsRequest request) {
     return features
         .require(FeatureLevel.KAFKA, "adding partitions")
-        .thenCompose(_ -> current(request.getName())).thenApply(topic -> requireCopierIfMirror(context, request, topic))
+        .thenCompose(_ -> current(request.getName()))
+        .thenApply(topic -> requireCopierIfMirror(context, request, topic))
         .thenCompose(
             topic ->
                 check(
@@ -108,10 +117,12 @@ final class TopicProposals {
   }
 
   /** Only the first node knows the client's connection, so it checks for the others. */
-  private Topic requireCopierIfMirror(RequestContext context, AddPartitionsRequest request, Topic topic) {
+  private Topic requireCopierIfMirror(
+      RequestContext context, AddPartitionsRequest request, Topic topic) {
     Catalog catalog = replica.metadata().catalog();
     if (request.getMirrorTopicId() != 0) {
-      MirrorMarks.requireMirror(catalog, topic.name(), request.getMirrorTopicId(), /* mayBeFenced= */ true);
+      MirrorMarks.requireMirror(
+          catalog, topic.name(), request.getMirrorTopicId(), /* mayBeFenced= */ true);
     } else if (!request.getForwarded() && !context.connection().identity().mayBeCopier()) {
       MirrorMarks.requireOwnPartitions(catalog, topic);
     }

@@ -25,6 +25,7 @@ import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.propose.BatchSplitter;
 import dev.funes.replication.propose.DirectAppends;
 import dev.funes.replication.propose.EntryBatcher;
@@ -34,8 +35,10 @@ import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.PartitionSlot;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -289,13 +292,45 @@ public final class DataGroup {
         && state.partitions().all().stream().anyMatch(each -> !each.log().tier().isEmpty());
   }
 
-  /** Drops a partition if its topic is deleted in the newest view; otherwise returns null. */
-  @Nullable CompletableFuture<Outcome> drop(PartitionId partition) {
+  private CompletableFuture<Outcome> drop(PartitionId ofDeletedTopic) {
     synchronized (partitionChangeLock) {
-      return isDeleted(views.get(), partition.topicId())
-          ? propose(new DropPartition(partition))
-          : null;
+      return propose(new DropPartition(ofDeletedTopic));
     }
+  }
+
+  /** Drops the partitions of all topics that are deleted in the newest view. */
+  List<CompletableFuture<Outcome>> dropDeleted() {
+    ClusterView view = views.get();
+    return Stream.concat(
+            state.partitions().all().stream().map(LocalPartitions.Partition::id),
+            moves().all().keySet().stream())
+        .filter(each -> isDeleted(view, each.topicId()))
+        .distinct()
+        .map(this::drop)
+        .toList();
+  }
+
+  /**
+   * Returns true once no leader of this Raft group can append to a topic that is deleted in this
+   * node's view.
+   *
+   * @param topicId one of those topics; the result is false for any other
+   */
+  public CompletableFuture<Boolean> confirmDropped(long topicId, Executor executor) {
+    if (!isDeleted(views.get(), topicId)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    // The first command is applied after any that an older view caused to create a partition.
+    return allApplied(List.of(drop(new PartitionId(topicId, 0))))
+        .thenComposeAsync(
+            applied ->
+                applied ? allApplied(dropDeleted()) : CompletableFuture.completedFuture(false),
+            executor);
+  }
+
+  private static CompletableFuture<Boolean> allApplied(List<CompletableFuture<Outcome>> outcomes) {
+    return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
+        .thenApply(_ -> outcomes.stream().allMatch(each -> each.join() instanceof Outcome.Applied));
   }
 
   /** Returns false for a topic that is merely newer than the view. */

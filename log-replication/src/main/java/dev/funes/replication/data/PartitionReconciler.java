@@ -8,13 +8,11 @@ import dev.funes.concurrent.Scheduler;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.command.Outcome;
-import dev.funes.replication.disk.LocalPartitions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,12 +81,7 @@ final class PartitionReconciler {
     view.partitionsOf(group.id())
         .filter(id -> !isUpToDate(view, id))
         .forEach(id -> addUnlessNull(proposed, group.put(id)));
-    Stream.concat(
-            group.groupState().partitions().all().stream().map(LocalPartitions.Partition::id),
-            group.moves().all().keySet().stream())
-        .filter(id -> DataGroup.isDeleted(view, id.topicId()))
-        .distinct()
-        .forEach(id -> addUnlessNull(proposed, group.drop(id)));
+    proposed.addAll(group.dropDeleted());
     if (!proposed.isEmpty()) {
       LOG.debug("raft group {}: created or deleted {} partitions", group.id(), proposed.size());
     }

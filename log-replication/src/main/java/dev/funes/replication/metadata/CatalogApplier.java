@@ -13,6 +13,9 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.DeletedTopic;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.replication.metadata.CatalogOutcome.Conflict;
 import dev.funes.replication.metadata.CatalogOutcome.Failed;
@@ -35,6 +38,9 @@ final class CatalogApplier {
   private ClusterView view;
   private Catalog catalog;
   private long createdTopicId;
+
+  /** Exempt from the size limit, which must not prevent a deletion. */
+  private long markBytes;
 
   CatalogApplier(ClusterView view, Catalog catalog) {
     this.view = view;
@@ -67,19 +73,36 @@ final class CatalogApplier {
     if (catalog.queueCount() > Math.max(command.queuesMax(), before.queueCount())) {
       return new CatalogOutcome.TooManyQueues(command.queuesMax());
     }
-    if (catalog.sizeBytes() > Math.max(command.bytesMax(), before.sizeBytes())) {
+    if (catalog.sizeBytes() - markBytes > Math.max(command.bytesMax(), before.sizeBytes())) {
       return new CatalogOutcome.TooLarge(command.bytesMax());
     }
     // Also after a change of topics only, because nodes wait for the version.
     return new CatalogOutcome.Changed(nextVersion());
   }
 
-  /** Deletes the entries of a topic that is being deleted. */
-  void topicDeleted(long topicId) {
-    List<CatalogEntry> entries = catalog.ofTopic(topicId);
+  /**
+   * Replaces the entries of a topic that is being deleted with its mark.
+   *
+   * @param placement from before the deletion
+   */
+  void topicDeleted(Topic topic, Placement placement) {
+    List<CatalogEntry> entries = catalog.ofTopic(topic.topicId());
     if (!entries.isEmpty()) {
       delete(entries);
       nextVersion();
+    }
+    if (view.featureLevel() >= FeatureLevel.DELETED_TOPICS) {
+      long bytes = catalog.sizeBytes();
+      CatalogKey key = CatalogKind.DELETED_TOPIC.key(topic.name());
+      var _ =
+          put(
+              new Put(
+                  key,
+                  CatalogChange.ANY,
+                  DeletedTopic.of(topic, placement).encode(),
+                  0,
+                  List.of()));
+      markBytes += catalog.sizeBytes() - bytes;
     }
   }
 
@@ -114,8 +137,8 @@ final class CatalogApplier {
       case DeleteTopic(long topicId, boolean ifUnused) -> {
         Topic topic = view.topic(topicId);
         if (topic != null && (!ifUnused || isUnused(topicId))) {
+          topicDeleted(topic, view.placement());
           view = view.without(topic);
-          topicDeleted(topicId);
         }
         yield null;
       }

@@ -239,7 +239,7 @@ public final class MetadataState implements GroupStateMachine {
     if (changed != view) {
       CatalogApplier entries = new CatalogApplier(changed, catalog());
       if (outcome instanceof TopicOutcome.Deleted(var topic)) {
-        entries.topicDeleted(topic.topicId());
+        entries.topicDeleted(topic, view.placement());
       }
       published.publish(changed, entries.update());
     }

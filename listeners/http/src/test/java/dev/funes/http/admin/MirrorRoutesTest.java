@@ -92,7 +92,8 @@ class MirrorRoutesTest {
   @Test
   void aMirrorRejectsMorePartitions() {
     api.get("/mirrors");
-    assertThat(api.problem("PATCH", "/topics/orders", "{'partitionCount':4}")).startsWith("400 INVALID_ARGUMENT partition");
+    assertThat(api.problem("PATCH", "/topics/orders", "{'partitionCount':4}"))
+        .startsWith("400 INVALID_ARGUMENT partition");
   }
 
   @Test

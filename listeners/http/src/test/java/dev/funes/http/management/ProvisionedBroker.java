@@ -8,6 +8,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ShutdownSignalException;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.http.TestHttp;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
@@ -148,6 +149,7 @@ final class ProvisionedBroker implements BeforeAllCallback, BeforeEachCallback, 
         cluster.node(1).replica().view().security(),
         metadata.catalog().entries().stream()
             .filter(entry -> !entry.name().startsWith("funes."))
+            .filter(entry -> entry.key().kind() != CatalogKind.DELETED_TOPIC)
             .map(entry -> entry.name() + " " + entry.version())
             .toList());
   }

@@ -6,6 +6,8 @@ import dev.funes.proto.v1.AwaitCatalogResponse;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
 import dev.funes.proto.v1.ChangeCatalogRequest;
 import dev.funes.proto.v1.ChangeCatalogResponse;
+import dev.funes.proto.v1.DropDeletedPartitionsRequest;
+import dev.funes.proto.v1.DropDeletedPartitionsResponse;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
@@ -29,5 +31,12 @@ final class CatalogPeerService extends CatalogPeerServiceGrpc.CatalogPeerService
   public void awaitCatalog(
       AwaitCatalogRequest request, StreamObserver<AwaitCatalogResponse> responses) {
     unary.respond(responses, () -> api.await(request));
+  }
+
+  @Override
+  public void dropDeletedPartitions(
+      DropDeletedPartitionsRequest request,
+      StreamObserver<DropDeletedPartitionsResponse> responses) {
+    unary.respond(responses, () -> api.drop(request));
   }
 }

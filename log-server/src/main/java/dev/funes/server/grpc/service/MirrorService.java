@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.RequestContext;
 import dev.funes.broker.MirrorApi;
+import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorResponse;
 import dev.funes.proto.v1.CopyShareGroupRequest;

@@ -219,7 +219,11 @@ public enum RpcAccess {
                   "DecideMove",
                   "ReportMove"),
               NODES.to(AddressServiceGrpc.SERVICE_NAME, "AdvertisedAddress"),
-              NODES.to(CatalogPeerServiceGrpc.SERVICE_NAME, "ChangeCatalog", "AwaitCatalog"),
+              NODES.to(
+                  CatalogPeerServiceGrpc.SERVICE_NAME,
+                  "ChangeCatalog",
+                  "AwaitCatalog",
+                  "DropDeletedPartitions"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),
               NODES.to(SharedAppendPeerServiceGrpc.SERVICE_NAME, "AppendShared"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
