@@ -22,7 +22,7 @@ public record MessageAttribute(String name, String dataType, byte[] value) {
   private static final int DIGITS_MAX = 38;
   private static final BigDecimal MAGNITUDE_MIN = new BigDecimal("1e-128");
   private static final BigDecimal MAGNITUDE_MAX = new BigDecimal("1e126");
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]+");
+  private static final Pattern NAME = Pattern.compile("[\\p{L}0-9_.-]+");
   private static final Pattern TYPE = Pattern.compile("(String|Number|Binary)(\\.\\P{Cc}{1,249})?");
 
   public static MessageAttribute ofText(String name, String text) {

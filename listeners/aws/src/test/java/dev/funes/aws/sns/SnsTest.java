@@ -52,7 +52,7 @@ class SnsTest extends SnsFixture {
                     r.topicArn(topic)
                         .message(body)
                         .subject("Hi")
-                        .messageAttributes(Map.of("n", attribute("Number", "7"), "b", bytes)))
+                        .messageAttributes(Map.of("n", attribute("Number", "7"), "ß", bytes)))
             .messageId();
 
     Message wrapped = aws.receive("fan-envelope", 1).getFirst();
@@ -67,11 +67,11 @@ class SnsTest extends SnsFixture {
         .isEqualTo(
             json(
                 quoted(
-                    "{'Type':'Notification','MessageId':'%s','TopicArn':'%s','Subject':'Hi','MessageAttributes':{'n':{'Type':'Number','Value':'7'},'b':{'Type':'Binary','Value':'AP8='}}}"
+                    "{'Type':'Notification','MessageId':'%s','TopicArn':'%s','Subject':'Hi','MessageAttributes':{'n':{'Type':'Number','Value':'7'},'ß':{'Type':'Binary','Value':'AP8='}}}"
                         .formatted(id, topic))));
     Message raw = aws.receive("fan-raw", 1).getFirst();
     assertThat(raw.body()).isEqualTo(body);
-    assertThat(raw.messageAttributes()).containsOnlyKeys("n", "b");
+    assertThat(raw.messageAttributes()).containsOnlyKeys("n", "ß");
     assertThat(raw.messageAttributes().get("n").dataType()).isEqualTo("Number");
   }
 

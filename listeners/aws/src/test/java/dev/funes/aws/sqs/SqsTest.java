@@ -44,7 +44,8 @@ class SqsTest {
         Map.of(
             "order.id", value("Number.int", "42"),
             "order.note", value("String.é", "<a>\r\n😀"),
-            "funes-deliver-at", value("String", "99999999999999"),
+            "größe.1ø", value("Number", "7"),
+"funes-deliver-at", value("String", "99999999999999"),
             "raw",
                 MessageAttributeValue.builder()
                     .dataType("Binary.gif")
