@@ -1,5 +1,7 @@
 package dev.funes.gateway;
 
+import java.util.SequencedMap;
+import java.util.LinkedHashMap;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,17 +22,14 @@ public final class HeldMessages {
 
   private static final int HEAP_BYTES = 350;
 
-  private record Held(ReceivedMessage message, long sinceMillis, long timeoutMillis) {
-    long deadlineMillis() {
-      return sinceMillis + Math.min(timeoutMillis, Long.MAX_VALUE / 2);
-    }
-  }
+  private record Held(ReceivedMessage message, long sinceMillis) {}
 
   private final HoldingLimits limits;
-  private final Map<ReceivedMessage.Position, Held> held = new HashMap<>();
+  
+/** By queue id, oldest first. {@link #timedOut} removes the empty ones. */
+private final Map<Long, SequencedMap<ReceivedMessage.Position, Held>> queues = new HashMap<>();
 
-  /** No message times out earlier. */
-  private long checkMillis = Long.MAX_VALUE;
+private int size;
 
   public HeldMessages(HoldingLimits limits) {
     this.limits = limits;
@@ -41,7 +40,7 @@ public final class HeldMessages {
    * settles the copy.
    */
   public boolean absorb(ReceivedMessage copy) {
-    Held first = held.isEmpty() ? null : held.get(copy.position());
+    Held first = size == 0 ? null : ofQueue(copy).get(copy.position());
     if (first != null) {
       first.message.merge(copy);
     }
@@ -50,56 +49,56 @@ public final class HeldMessages {
 
   /** Adds a message that was not {@linkplain #absorb absorbed}. */
   public void add(ReceivedMessage message) {
-    Held added = new Held(message, nowMillis(), message.timeoutMillis(limits.timeoutMillis));
-    checkMillis = Math.min(checkMillis, added.deadlineMillis());
-    if (held.put(message.position(), added) == null && held.size() > RESERVED) {
+    Held added = new Held(message, nowMillis());
+    if (ofQueue(message).put(message.position(), added) == null && ++size > RESERVED) {
       limits.sharedRoom.decrementAndGet();
     }
   }
 
   /** Call it before the message is settled. */
   public void remove(ReceivedMessage message) {
-    if (held.remove(message.position()) != null && held.size() >= RESERVED) {
+    if (ofQueue(message).remove(message.position()) != null && --size >= RESERVED) {
       limits.sharedRoom.incrementAndGet();
     }
   }
 
   public void clear() {
-    limits.sharedRoom.addAndGet(Math.max(0, held.size() - RESERVED));
-    held.clear();
+    limits.sharedRoom.addAndGet(Math.max(0, size - RESERVED));
+    queues.clear(); size = 0;
   }
 
   public int size() {
-    return held.size();
+    return size;
   }
 
   /** How many more messages it may hold now. Other channels change this too. */
   public int room() {
-    return Math.max(0, RESERVED - held.size())
+    return Math.max(0, RESERVED - size)
         + Math.clamp(limits.sharedRoom.get(), 0, Integer.MAX_VALUE - RESERVED);
   }
 
   /** The memory that the shared limit does not cover. */
   public long heapBytes() {
-    return (long) Math.min(held.size(), RESERVED) * HEAP_BYTES;
+    return (long) Math.min(size, RESERVED) * HEAP_BYTES;
   }
 
-  /** Returns the reason to close the channel, if it has held a message for too long. */
+  /** Returns the reason to close the channel, if it has held a message for too long. A queue's current timeout applies, also to earlier deliveries. */
   public Optional<String> timedOut() {
     long now = nowMillis();
-    if (now < checkMillis) {
-      return Optional.empty();
-    }
-    Optional<Held> first =
-        held.values().stream().min(Comparator.comparingLong(Held::deadlineMillis));
-    checkMillis = first.map(Held::deadlineMillis).orElse(Long.MAX_VALUE);
-    return first
-        .filter(_ -> now >= checkMillis)
-        .map(
-            late ->
-                "delivery acknowledgement timed out after %d ms for queue '%s'; raise x-consumer-timeout or the node's consumer timeout"
-                    .formatted(late.timeoutMillis, GatewayException.shown(late.message.queue())));
-  }
+    queues.values().removeIf(Map::isEmpty);
+for (var held : queues.values()) {
+ Held oldest = held.firstEntry().getValue();
+ long timeoutMillis = oldest.message.timeoutMillis(limits.timeoutMillis);
+ if (now - oldest.sinceMillis >= timeoutMillis) {
+  return Optional.of("delivery acknowledgement timed out after %d ms for queue '%s'; raise x-consumer-timeout or the node's consumer timeout".formatted(timeoutMillis, GatewayException.shown(oldest.message.queue())));
+ }
+}
+return Optional.empty();
+}
+
+private Map<ReceivedMessage.Position, Held> ofQueue(ReceivedMessage message) {
+ return queues.computeIfAbsent(message.position().queueId(), _ -> new LinkedHashMap<>());
+}
 
   private static long nowMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
