@@ -1,5 +1,8 @@
 package dev.funes.broker.queue;
 
+import java.util.HashMap;
+import java.util.function.ToIntFunction;
+import java.util.function.BiFunction;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -45,7 +48,7 @@ final class QueueChanges {
   }
 
   CompletableFuture<RedriveResponse> redrive(QueueLayout layout, RedriveRequest request) {
-    return changeAll(retry, layout, current -> redrives(current, request), leaders::redrive)
+    return redriveAll(layout, request)
         .thenApply(
             responses ->
                 RedriveResponse.newBuilder()
@@ -54,32 +57,19 @@ final class QueueChanges {
                     .build());
   }
 
-  private static List<RedrivePartsRequest> redrives(QueueLayout layout, RedriveRequest request) {
-    Map<QueueParts, List<QueuePosition>> positions =
-        layout.split(request.getPositionsList(), QueuePosition::getPartition);
-    return (positions.isEmpty() ? layout.parts() : positions.keySet())
-        .stream()
-            .map(
-                parts ->
-                    RedrivePartsRequest.newBuilder()
-                        .setParts(parts)
-                        .addAllPositions(positions.getOrDefault(parts, List.of()))
-                        .setDiscard(request.getDiscard())
-                        .setDiscardReason(request.getDiscardReason())
-                        .build())
-            .toList();
-  }
+  private CompletableFuture<List<RedriveResponse>> redriveAll(QueueLayout layout, RedriveRequest request) {
+ Function<QueueParts, RedrivePartsRequest.Builder> call = parts -> RedrivePartsRequest.newBuilder().setParts(parts).setDiscard(request.getDiscard()).setDiscardReason(request.getDiscardReason());
+ return request.getPositionsCount() == 0
+  ? changePartitions(layout, (parts, some) -> leaders.redrive(call.apply(parts).addAllPartitions(some).build()))
+  : changePositions(layout, request.getPositionsList(), (parts, some) -> leaders.redrive(call.apply(parts).addAllPositions(some).build()));
+}
 
   CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout, PurgeQueueRequest request) {
-    return changeAll(
-            retry,
-            layout,
-            QueueLayout::parts,
-            parts ->
+    return changePartitions(layout, (parts, partitions) ->
                 leaders.purge(
                     PurgePartsRequest.newBuilder()
                         .setParts(parts)
-                        .setIncludeLeased(request.getIncludeLeased())
+                        .addAllPartitions(partitions).setIncludeLeased(request.getIncludeLeased())
                         .build()))
         .thenApply(
             responses ->
@@ -95,28 +85,14 @@ final class QueueChanges {
         .idempotent(
             () -> offsets.list(queries, false, peers).thenApply(found -> positions(queries, found)))
         .thenCompose(
-            targets ->
-                changeAll(
-                    retry,
-                    layout,
-                    current ->
-                        current.split(targets, QueuePosition::getPartition).entrySet().stream()
-                            .map(
-                                each ->
-                                    RewindPartsRequest.newBuilder()
-                                        .setParts(each.getKey())
-                                        .addAllPositions(each.getValue())
-                                        .setSkip(request.getSkip())
-                                        .build())
-                            .toList(),
-                    leaders::rewind))
+            targets -> changePositions(layout, targets, (parts, positions) -> leaders.rewind(RewindPartsRequest.newBuilder().setParts(parts).addAllPositions(positions).setSkip(request.getSkip()).build())))
         .thenApply(
             responses ->
                 RewindQueueResponse.newBuilder()
                     .addAllPositions(
                         responses.stream()
                             .flatMap(response -> response.getPositionsList().stream())
-                            .distinct()
+                            
                             .sorted(Comparator.comparingInt(QueuePosition::getPartition))
                             .toList())
                     .build());
@@ -159,29 +135,25 @@ final class QueueChanges {
         .toList();
   }
 
-  /**
-   * Runs one change on each of several leaders. If only some succeed, the outcome is unknown. If a
-   * partition moves meanwhile, all leaders get the change again, and both of their responses count.
-   */
-  static <Q, R> CompletableFuture<List<R>> changeAll(
-      Retry retry,
-      QueueLayout layout,
-      Function<QueueLayout, List<Q>> requests,
-      Function<Q, CompletableFuture<R>> change) {
-    return changeAll(retry, layout, requests, change, List.of());
-  }
+  private <R> CompletableFuture<List<R>> changePartitions(QueueLayout layout, BiFunction<QueueParts, List<Integer>, CompletableFuture<R>> change) {
+ return changeAll(layout, layout.all().toList(), Integer::intValue, change, List.of());
+}
 
-  private static <Q, R> CompletableFuture<List<R>> changeAll(
-      Retry retry,
-      QueueLayout layout,
-      Function<QueueLayout, List<Q>> requests,
-      Function<Q, CompletableFuture<R>> change,
-      List<CompletableFuture<R>> earlier) {
-    List<CompletableFuture<R>> calls = new ArrayList<>(earlier);
-    Retry untilMoved = retry.until(layout::isOutdated);
-    requests
-        .apply(layout)
-        .forEach(request -> calls.add(untilMoved.nonIdempotent(() -> change.apply(request))));
+private <R> CompletableFuture<List<R>> changePositions(QueueLayout layout, List<QueuePosition> positions, BiFunction<QueueParts, List<QueuePosition>, CompletableFuture<R>> change) {
+ return changeAll(layout, positions, QueuePosition::getPartition, change, List.of());
+}
+
+/**
+ * Changes each item once, on the leader of its partition. If only some succeed, the outcome is unknown. If a partition moves meanwhile, only the rejected items are sent again.
+ *
+ * @param earlier the calls that succeeded before a move
+ */
+private <T, R> CompletableFuture<List<R>> changeAll(QueueLayout layout, List<T> items, ToIntFunction<T> partition, BiFunction<QueueParts, List<T>, CompletableFuture<R>> change, List<CompletableFuture<R>> earlier) {
+ Retry untilMoved = retry.until(layout::isOutdated);
+ Map<List<T>, CompletableFuture<R>> sent = new HashMap<>();
+ layout.split(items, partition).forEach((parts, some) -> sent.put(some, untilMoved.nonIdempotent(() -> change.apply(parts, some))));
+ List<CompletableFuture<R>> calls = new ArrayList<>(earlier);
+ calls.addAll(sent.values());
     return Futures.results(calls)
         .exceptionallyCompose(
             failure -> {
@@ -189,7 +161,8 @@ final class QueueChanges {
                   calls.stream().filter(call -> !wasRejected(call)).toList();
               if (layout.isOutdated()
                   && made.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
-                return changeAll(retry, layout.current(), requests, change, made);
+                List<T> rejected = sent.entrySet().stream().filter(each -> wasRejected(each.getValue())).flatMap(each -> each.getKey().stream()).toList();
+return changeAll(layout.current(), rejected, partition, change, made);
               }
               BrokerError error = BrokerErrors.from(failure);
               boolean partly = !made.isEmpty();

@@ -91,7 +91,7 @@ record QueueLayout(
     return split;
   }
 
-  private Stream<Integer> all() {
+  Stream<Integer> all() {
     return IntStream.range(0, partitionCount).boxed();
   }
 

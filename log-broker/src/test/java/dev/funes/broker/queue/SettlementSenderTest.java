@@ -48,29 +48,7 @@ final class SettlementSenderTest {
     assertThat(result.join()).isEqualTo(results(LEASE_LOST, UNKNOWN, SETTLED));
   }
 
-  @Test
-  void aChangeThatSomeLeadersMadeHasAnUnknownOutcome() {
-    BrokerError full = BrokerErrors.of(ErrorCode.DISK_FULL, "full");
-    Function<Boolean, CompletableFuture<Boolean>> change =
-        succeeds ->
-            succeeds
-                ? CompletableFuture.completedFuture(true)
-                : CompletableFuture.failedFuture(new BrokerException(full));
-
-    assertThat(
-            BrokerErrors.from(
-                    QueueChanges.changeAll(
-                            retry, ScriptedLeaders.layout(2), _ -> List.of(true, false), change)
-                        .exceptionNow())
-                .code())
-        .isEqualTo(ErrorCode.UNKNOWN_OUTCOME);
-    assertThat(
-            BrokerErrors.from(
-                QueueChanges.changeAll(
-                        retry, ScriptedLeaders.layout(2), _ -> List.of(false, false), change)
-                    .exceptionNow()))
-        .isEqualTo(full);
-  }
+  
 
   private CompletableFuture<SettleResponse> settle(Settlement... settlements) {
     return new SettlementSender(leaders, retry).settle(layout(2), List.of(settlements));

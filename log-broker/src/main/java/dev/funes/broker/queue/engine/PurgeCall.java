@@ -23,10 +23,13 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
   private final Map<Integer, Long> ends = new HashMap<>();
 
   private final boolean includeLeased;
+private final List<Integer> partitions;
   private long count;
 
-  PurgeCall(boolean includeLeased) {
-    super(Phase.SLICED);
+  PurgeCall(boolean includeLeased) { this(includeLeased, List.of()); }
+
+/** Purges only the given partitions, unless there are none. */
+PurgeCall(boolean includeLeased, List<Integer> partitions) { super(Phase.SLICED); this.partitions = partitions;
     this.includeLeased = includeLeased;
   }
 
@@ -53,7 +56,7 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
       scans.forEach((state, scan) -> skipUnread(step, state, scan));
       resume(step);
     }
-    for (QueuePartitionState state : machine.partitions()) {
+    for (QueuePartitionState state : machine.partitions(partitions)) {
       if (!dropRows(step, state, ends.getOrDefault(state.partition(), 0L))) {
         return false;
       }
@@ -65,7 +68,7 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
   /** Pauses the partitions, so that they deliver no record that a scan has counted. */
   private boolean scanTails(QueueStateMachine machine, QueueStep step) {
     if (scans.isEmpty()) {
-      for (QueuePartitionState state : machine.partitions()) {
+      for (QueuePartitionState state : machine.partitions(partitions)) {
         scans.put(state, new TailScan(step, state));
         state.cursor().pause(true);
       }

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import java.util.Objects;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
@@ -74,7 +75,12 @@ final class QueueStateMachine {
     return partitions.values();
   }
 
-  @Nullable QueuePartitionState partition(int partition) {
+  /** Those of the given partitions that are here; all if none is given. */
+Collection<QueuePartitionState> partitions(List<Integer> selected) {
+ return selected.isEmpty() ? partitions() : selected.stream().map(partitions::get).filter(Objects::nonNull).toList();
+}
+
+@Nullable QueuePartitionState partition(int partition) {
     return partitions.get(partition);
   }
 

@@ -33,7 +33,7 @@ final class RedriveCall extends QueueCall<RedriveResponse> {
     boolean all = request.getPositionsCount() == 0;
     boolean done =
         all
-            ? machine.partitions().stream().allMatch(state -> redriveAll(step, state))
+            ? machine.partitions(request.getPartitionsList()).stream().allMatch(state -> redriveAll(step, state))
             : redriveListed(machine, step);
     if (!done && (!all || step.elapsedMillis() < deadlineMillis)) {
       return false;
