@@ -161,7 +161,7 @@ final class StoredQueue implements QueueHandle {
     PurgeQueueRequest request = PurgeQueueRequest.newBuilder().setQueue(resource).build();
     return withClientName(
             BrokerCalls.retryNonIdempotent(() -> queues.purge(caller.context(), request)))
-        .thenApply(PurgeQueueResponse::getCount);
+        .thenCompose(purged -> new DeadLetterPurge(caller, id()).run().thenApply(_ -> purged.getCount()));
   }
 
   @Override
