@@ -33,4 +33,9 @@ public final class DeadLetterSyntax {
       case UNRECOGNIZED -> "unknown";
     };
   }
+
+/** True if the policy forwards dead letters to a queue or an exchange. */
+public static boolean hasTarget(DeadLetterPolicy policy) {
+ return policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE || policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE;
+}
 }

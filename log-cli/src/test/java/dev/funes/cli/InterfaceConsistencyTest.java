@@ -65,6 +65,11 @@ class InterfaceConsistencyTest {
       dead_letters.discard_expired | dead_letters {discard_expired: true} | --discard-expired | 'discardExpired':true
       keep_at_delivery_limit | keep_at_delivery_limit: true | --keep-at-delivery-limit | 'keepAtDeliveryLimit':true
       keep_unroutable | keep_unroutable: true | --keep-unroutable | 'keepUnroutable':true
+      unlimited_nacks | unlimited_nacks: true | --unlimited-nacks | 'unlimitedNacks':true
+      delayed_retry | delayed_retry: DELAYED_RETRY_FAILED delayed_retry_min_millis: 1000 | --delayed-retry failed --delayed-retry-min 1s | 'delayedRetry':'failed','delayedRetryMinMillis':1000
+      delayed_retry_min_millis | delayed_retry_min_millis: 3000 | --delayed-retry-min 3s | 'delayedRetryMinMillis':3000
+      delayed_retry_max_millis | delayed_retry_max_millis: 9000 | --delayed-retry-max 9s | 'delayedRetryMaxMillis':9000
+      dead_letters_max | dead_letters_max: 0 | --max-dead-letters 0 | 'deadLettersMax':0
       """;
 
   /** Deliberately omitted: these fields say how a request changes others, and are not stored. */

@@ -20,9 +20,11 @@ public interface AmqpMapping {
       String exchange, String routingKey, Map<String, Object> properties, byte[] body);
 
   /** Returns the properties that an AMQP consumer would get. */
-  Map<String, Object> properties(Message message, int deliveryCount, long nowMillis);
+  Map<String, Object> properties(Message message, EarlierDeliveries earlier, long nowMillis);
 
-  /** Throws UNSUPPORTED if the AMQP listener is not on the class path. */
+  default Map<String, Object> properties(Message message, int deliveryCount, long nowMillis) { return properties(message, EarlierDeliveries.of(deliveryCount - 1), nowMillis); }
+
+/** Throws UNSUPPORTED if the AMQP listener is not on the class path. */
   static AmqpMapping installed() {
     return ServiceLoader.load(AmqpMapping.class, AmqpMapping.class.getClassLoader())
         .findFirst()

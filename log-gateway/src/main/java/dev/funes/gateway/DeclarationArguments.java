@@ -83,7 +83,8 @@ public final class DeclarationArguments {
     if (queue.deadLetterRoutingKey().isPresent() && queue.deadLetterExchange().isEmpty()) {
       throw invalid(DEAD_LETTER_ROUTING_KEY, "it requires " + DEAD_LETTER_EXCHANGE);
     }
-    rejectUnsupported();
+    if (queue.quorum()) { var _ = RetryArguments.take(unread); }
+rejectUnsupported();
     return queue;
   }
 

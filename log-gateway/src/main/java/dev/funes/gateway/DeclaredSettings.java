@@ -53,7 +53,8 @@ public final class DeclaredSettings {
     if (hasQuorumRules && arguments.deadLettersAtLeastOnce()) {
       settings.setKeepUnroutable(true);
     }
-    return settings.build();
+    if (isQuorum && featureLevel >= FeatureLevel.DELAYED_RETRIES) { settings.mergeFrom(RetryArguments.take(arguments.table().values())); }
+return settings.build();
   }
 
   private static DeadLetterPolicy deadLetters(String virtualHost, QueueArguments arguments) {

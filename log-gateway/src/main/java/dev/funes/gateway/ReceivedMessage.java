@@ -14,6 +14,8 @@ public interface ReceivedMessage {
   /** 1 for the first delivery. */
   int deliveryCount();
 
+default EarlierDeliveries earlierDeliveries() { return EarlierDeliveries.of(deliveryCount() - 1); }
+
   /** The record's timestamp. */
   long timestampMillis();
 

@@ -1,5 +1,6 @@
 package dev.funes.fuzz;
 
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.amqp.message.InboundAmqpMessage;
 import dev.funes.amqp.message.OutboundAmqpMessage;
 import dev.funes.amqp.wire.AmqpException;
@@ -44,6 +45,6 @@ final class AmqpTarget implements FuzzTarget {
     } catch (AmqpException rejected) {
       return;
     }
-    var _ = ContentHeader.read(OutboundAmqpMessage.header(message, 2, 4096, 1).toBytes());
+    var _ = ContentHeader.read(OutboundAmqpMessage.header(message, EarlierDeliveries.of(1), 4096, 1).toBytes());
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.fuzz;
 
+import dev.funes.gateway.EarlierDeliveries;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.funes.amqp.message.OutboundAmqpMessage;
@@ -38,7 +39,7 @@ final class HeadersTarget implements FuzzTarget {
                     new Header(parts[0], parts.length == 1 ? null : parts[1].getBytes(ISO_8859_1)))
             .toList();
     var message = new Message("e", "k", null, null, headers);
-    var _ = ContentHeader.read(OutboundAmqpMessage.header(message, 1, 4096, 1).toBytes());
+    var _ = ContentHeader.read(OutboundAmqpMessage.header(message, EarlierDeliveries.of(0), 4096, 1).toBytes());
     HeaderMapping.addToFrame(message, 1, (_, _) -> true, new HashMap<>());
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.broker.impact;
 
+import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.broker.Policies;
 import dev.funes.broker.PolicyTtls;
 import dev.funes.broker.schema.StoredSemantics;
@@ -77,7 +78,11 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
           true,
           discards || after.getDeadLetters().getDiscardExpired());
     }
-    if (dropsMore(before, after)) {
+    if (keepsFewerDeadLetters(before, after)) {
+ long excess = state.getPartitionsList().stream().mapToLong(each -> Math.max(0, each.getFigures().getDead() - deadLettersMax(after))).sum();
+ lose(state, LossCause.LENGTH_LIMIT, excess, true);
+}
+if (dropsMore(before, after)) {
       long excess =
           state.getPartitionsList().stream()
               .mapToLong(each -> excess(each.getFigures(), before, after))
@@ -137,7 +142,7 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
     return expiresSooner(queue)
         || hasNewFilter(queue)
         || hasNewRoute(before, after)
-        || dropsMore(before, after)
+        || keepsFewerDeadLetters(before, after)|| dropsMore(before, after)
         || lowersTtl(queue);
   }
 
@@ -193,4 +198,12 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
             || OptionalLimits.isLower(after.getLengthMax(), before.getLengthMax())
             || OptionalLimits.isLower(after.getLengthBytesMax(), before.getLengthBytesMax()));
   }
+
+private static boolean keepsFewerDeadLetters(QueueSettings before, QueueSettings after) {
+ return OptionalLimits.isLower(deadLettersMax(after), deadLettersMax(before));
+}
+
+private static long deadLettersMax(QueueSettings settings) {
+ return settings.getKeepUnroutable() && DeadLetterSyntax.hasTarget(settings.getDeadLetters()) ? -1 : settings.getDeadLettersMax();
+}
 }

@@ -1,5 +1,7 @@
 package dev.funes.broker.policy;
 
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.broker.DelayedRetries;
 import dev.funes.cluster.QueueTimeLimits;
 import java.util.Arrays;
 import java.util.List;
@@ -9,14 +11,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a policy's definition, with the values that RabbitMQ 4.2 or 3.13 accepts. */
+/** The keys of a policy's definition, with the values that RabbitMQ 3.13 to 4.3 accepts. */
 enum PolicyKey {
   ALTERNATE_EXCHANGE,
   CONSUMER_TIMEOUT(0),
   DEAD_LETTER_EXCHANGE,
   DEAD_LETTER_ROUTING_KEY,
   DEAD_LETTER_STRATEGY("at-most-once", "at-least-once"),
-  DELIVERY_LIMIT(Long.MIN_VALUE),
+  DELAYED_RETRY_MAX(0),
+DELAYED_RETRY_MIN(0),
+DELAYED_RETRY_TYPE(DelayedRetries.NAMES.toArray(String[]::new)),
+DELIVERY_LIMIT(Long.MIN_VALUE),
   EXPIRES(1),
   MAX_LENGTH(0),
   MAX_LENGTH_BYTES(0),
@@ -24,7 +29,14 @@ enum PolicyKey {
   // In the order of OverflowPolicy.
   OVERFLOW("drop-head", "reject-publish", "reject-publish-dlx"),
 
-  // Every queue is replicated and on disk, and the cluster places it.
+  // Only Funes has these.
+MAX_DEAD_LETTERS(0),
+UNLIMITED_NACKS("false", "true"),
+
+// The leases of an unreachable node end after a fixed time.
+CONSUMER_DISCONNECTED_TIMEOUT(0),
+
+// Every queue is replicated and on disk, and the cluster places it.
   HA_MODE("all", "exactly", "nodes"),
   HA_PARAMS,
   HA_PROMOTE_ON_FAILURE("always", "when-synced"),
@@ -115,11 +127,19 @@ enum PolicyKey {
     return min == Long.MIN_VALUE ? "an integer" : "an integer of at least " + min;
   }
 
-  boolean isForOperators() {
+  /** A node fails on a stored key that it does not know. */
+int featureLevel() {
+ return switch (this) {
+  case CONSUMER_DISCONNECTED_TIMEOUT, DELAYED_RETRY_MAX, DELAYED_RETRY_MIN, DELAYED_RETRY_TYPE, MAX_DEAD_LETTERS, UNLIMITED_NACKS -> FeatureLevel.DELAYED_RETRIES;
+  default -> FeatureLevel.POLICIES;
+ };
+}
+
+boolean isForOperators() {
     return switch (this) {
       case DELIVERY_LIMIT, EXPIRES, MAX_LENGTH, MAX_LENGTH_BYTES, MESSAGE_TTL, OVERFLOW -> true;
       case HA_MODE, HA_PARAMS, HA_SYNC_MODE, MAX_IN_MEMORY_BYTES, MAX_IN_MEMORY_LENGTH -> true;
-      case QUEUE_MASTER_LOCATOR, QUEUE_VERSION, TARGET_GROUP_SIZE -> true;
+      case QUEUE_MASTER_LOCATOR, QUEUE_VERSION, TARGET_GROUP_SIZE -> true;case DELAYED_RETRY_MAX, DELAYED_RETRY_MIN, DELAYED_RETRY_TYPE -> true; case MAX_DEAD_LETTERS, UNLIMITED_NACKS -> true;
       default -> false;
     };
   }

@@ -1,5 +1,6 @@
 package dev.funes.broker.policy;
 
+import java.util.Comparator;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Authorizer;
@@ -95,12 +96,17 @@ public final class PolicyOperations implements PolicyApi {
         checked.getSetCount() == 0
             ? completedFuture(null)
             : catalog.requireFeatureLevel(FeatureLevel.POLICIES, "a policy");
-    return supported
+    return supported.thenCompose(_ -> requireKeys(checked))
         .thenCompose(_ -> catalog.sync())
         .thenApply(current -> compare(checked, authorizer.author(context), current));
   }
 
-  /** The last writer wins, as in RabbitMQ, so the steps expect no versions and cannot conflict. */
+  private CompletableFuture<Void> requireKeys(ChangePoliciesRequest request) {
+ return request.getSetList().stream().flatMap(policy -> policy.getDefinitionMap().keySet().stream()).map(PolicyRules::requireKey).max(Comparator.comparingInt(PolicyKey::featureLevel))
+ .map(key -> catalog.requireFeatureLevel(key.featureLevel(), "the policy key " + key.text())).orElse(completedFuture(null));
+}
+
+/** The last writer wins, as in RabbitMQ, so the steps expect no versions and cannot conflict. */
   private static Prepared compare(ChangePoliciesRequest request, Author author, Catalog current) {
     CatalogChange change = CatalogChange.NONE;
     var response = ChangePoliciesResponse.newBuilder();

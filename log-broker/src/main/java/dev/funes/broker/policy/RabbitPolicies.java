@@ -69,9 +69,9 @@ public final class RabbitPolicies {
     return definition;
   }
 
-  /** Returns a Long or a String. */
+  /** Returns a Long, a Boolean or a String. */
   public static Object value(String key, String text) {
-    PolicyKey known = PolicyRules.requireKey(key);
+    PolicyKey known = PolicyRules.requireKey(key);if (known == PolicyKey.UNLIMITED_NACKS) { return Boolean.valueOf(text); }
     return known.isNumber() || (known == PolicyKey.HA_PARAMS && text.matches("[1-9][0-9]{0,8}"))
         ? Long.valueOf(text)
         : text;
@@ -83,7 +83,8 @@ public final class RabbitPolicies {
           ? nodes.stream().map(String::valueOf).collect(Collectors.joining(","))
           : value.toString();
     }
-    if (value == null || !(key.isNumber() ? isInteger(value) : value instanceof String)) {
+    if (key == PolicyKey.UNLIMITED_NACKS && value instanceof Boolean) { return value.toString(); }
+if (value == null || !(key.isNumber() ? isInteger(value) : value instanceof String)) {
       throw invalid(key.text(), "must be " + key.expected());
     }
     return value.toString();

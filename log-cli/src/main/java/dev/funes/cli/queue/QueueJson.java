@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import dev.funes.client.DelayedRetry;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.format.JsonRecordFormat;
@@ -55,7 +56,7 @@ final class QueueJson {
     json.writeBooleanField(
         "keepAtDeliveryLimit", Objects.equals(settings.keepAtDeliveryLimit(), true));
     json.writeBooleanField("keepUnroutable", Objects.equals(settings.keepUnroutable(), true));
-    json.writeObjectField("lengthBytesMax", settings.lengthBytesMax());
+    json.writeObjectField("unlimitedNacks", settings.unlimitedNacks());json.writeStringField("delayedRetry", word(Objects.requireNonNullElse(settings.delayedRetry(), DelayedRetry.DISABLED)));json.writeObjectField("delayedRetryMinMillis", settings.delayedRetryMinMillis());json.writeObjectField("delayedRetryMaxMillis", settings.delayedRetryMaxMillis());json.writeObjectField("deadLettersMax", settings.deadLettersMax());json.writeObjectField("lengthBytesMax", settings.lengthBytesMax());
     json.writeStringField(
         "overflow",
         word(Objects.requireNonNullElse(settings.overflow(), OverflowPolicy.DROP_HEAD)));

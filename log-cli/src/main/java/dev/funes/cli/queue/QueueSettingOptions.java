@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import picocli.CommandLine.Mixin;
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.cli.common.DurationConverter;
 import dev.funes.cli.common.EnumChoices;
@@ -125,6 +126,8 @@ final class QueueSettingOptions {
           "Keep each dead letter, without a time limit, until its target has passed it to a queue.")
   private @Nullable Boolean keepUnroutable;
 
+@Mixin private final RetryOptions retries = new RetryOptions();
+
   @Option(
       names = "--single-active-consumer",
       negatable = true,
@@ -148,7 +151,7 @@ final class QueueSettingOptions {
    * target.
    */
   QueueSettings settings(String virtualHost) {
-    QueueSettings settings = QueueSettings.DEFAULTS;
+    QueueSettings settings = retries.settings();
     if (lease != null) {
       settings = settings.withLeaseMillis(lease.toMillis());
     }
@@ -234,7 +237,7 @@ final class QueueSettingOptions {
     return DeadLetterPolicy.toExchange(policy.target(), routingKey);
   }
 
-  private static long limit(String option, String text, long max) {
+  static long limit(String option, String text, long max) {
     if (text.equals(UNLIMITED)) {
       return QueueSettings.UNLIMITED;
     }
@@ -325,7 +328,8 @@ final class QueueSettingOptions {
     if (Objects.equals(settings.keepUnroutable(), true)) {
       words.add("keep-unroutable");
     }
-    if (Objects.equals(settings.orderedByKey(), true)) {
+    RetryOptions.describe(settings, words);
+if (Objects.equals(settings.orderedByKey(), true)) {
       words.add("ordered-by-key");
     }
     if (Objects.equals(settings.singleActiveConsumer(), true)) {

@@ -72,14 +72,14 @@ public final class ClientConsumers {
     Settlement.Action action =
         switch (disposition) {
           case ACK -> Settlement.Action.ACK;
-          case REQUEUE -> Settlement.Action.NACK;
+          case REQUEUE, FAIL -> Settlement.Action.NACK;
           case ABANDON -> Settlement.Action.EXPIRE;
           case REJECT -> Settlement.Action.REJECT;
           case RETURN -> Settlement.Action.RETURN;
         };
     Set<CompletableFuture<Void>> requests = Collections.newSetFromMap(new IdentityHashMap<>(1));
     for (ReceivedMessage message : messages) {
-      requests.add(((UnsettledDelivery) message).settle(action));
+      requests.add(((UnsettledDelivery) message).settle(action, disposition == Disposition.FAIL));
     }
     return Futures.all(requests);
   }

@@ -192,8 +192,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     return ready.thenApply(count -> Optional.of(new GetResult(received, count)));
   }
 
-  CompletableFuture<Void> settle(Receipt receipt, Settlement.Action action) {
-    return settler.add(Settlement.newBuilder().setReceipt(receipt).setAction(action).build());
+  CompletableFuture<Void> settle(Settlement settlement) { return settler.add(settlement);
   }
 
   /** Ends the session after the pending settlements, and releases the other messages. */

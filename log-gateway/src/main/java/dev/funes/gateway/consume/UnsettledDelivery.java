@@ -1,5 +1,7 @@
 package dev.funes.gateway.consume;
 
+import java.util.OptionalInt;
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.proto.v1.Delivery;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A delivery that a client has not settled yet. */
 final class UnsettledDelivery implements ReceivedMessage {
 
-  private final int deliveryCount;
+  private final int deliveryCount;private final OptionalInt failedCount;
   private final long timestampMillis;
   private ConsumerHolder holder;
   private Receipt receipt;
@@ -21,7 +23,7 @@ final class UnsettledDelivery implements ReceivedMessage {
   UnsettledDelivery(ConsumerHolder holder, Delivery delivery) {
     this.holder = holder;
     this.receipt = delivery.getReceipt();
-    this.deliveryCount = delivery.getDeliveryCount();
+    this.deliveryCount = delivery.getDeliveryCount();this.failedCount = delivery.hasFailedCount() ? OptionalInt.of(delivery.getFailedCount()) : OptionalInt.empty();
     this.timestampMillis = delivery.getRecord().getTimestampMillis();
     this.record = delivery.getRecord();
   }
@@ -46,7 +48,9 @@ final class UnsettledDelivery implements ReceivedMessage {
     return deliveryCount;
   }
 
-  @Override
+  @Override public EarlierDeliveries earlierDeliveries() { return new EarlierDeliveries(deliveryCount - 1, failedCount); }
+
+@Override
   public long timestampMillis() {
     return timestampMillis;
   }
@@ -73,7 +77,7 @@ final class UnsettledDelivery implements ReceivedMessage {
     }
   }
 
-  CompletableFuture<Void> settle(Settlement.Action action) {
-    return holder.settle(receipt, action);
+  CompletableFuture<Void> settle(Settlement.Action action, boolean failed) {
+    return holder.settle(Settlement.newBuilder().setReceipt(receipt).setAction(action).setFailed(failed).build());
   }
 }

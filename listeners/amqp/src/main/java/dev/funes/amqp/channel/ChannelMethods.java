@@ -181,7 +181,8 @@ final class ChannelMethods {
     WireReader.Bits flags = in.bits();
     boolean multiple = method != AmqpMethod.BASIC_REJECT && flags.has(0);
     boolean requeue = flags.has(method == AmqpMethod.BASIC_REJECT ? 0 : 1);
-    Disposition negative = requeue ? Disposition.REQUEUE : Disposition.REJECT;
+    Disposition again = method == AmqpMethod.BASIC_REJECT ? Disposition.FAIL : Disposition.REQUEUE;
+Disposition negative = requeue ? again : Disposition.REJECT;
     Disposition disposition = method == AmqpMethod.BASIC_ACK ? Disposition.ACK : negative;
     List<UnackedDeliveries.Entry> entries = unacked.remove(tag, multiple);
     if (transaction == null) {
@@ -193,7 +194,7 @@ final class ChannelMethods {
   }
 
   private void settle(List<UnackedDeliveries.Entry> entries, Disposition disposition) {
-    if (disposition == Disposition.REQUEUE || disposition == Disposition.ABANDON) {
+    if (disposition == Disposition.REQUEUE || disposition == Disposition.FAIL || disposition == Disposition.ABANDON) {
       var _ = settleFirst(entries, disposition);
       return;
     }

@@ -15,7 +15,7 @@ record EncodedDelivery(
     WireWriter header =
         OutboundAmqpMessage.header(
             message,
-            received.deliveryCount(),
+            received.earlierDeliveries(),
             session.output().frameBytesMax(),
             session.clock().millis());
     byte[] body = message.value() == null ? new byte[0] : message.value();

@@ -1,5 +1,6 @@
 package dev.funes.amqp.message;
 
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.AmqpFrame;
 import dev.funes.amqp.wire.AmqpProperty;
@@ -45,9 +46,9 @@ public final class PlainValueMapping implements AmqpMapping {
   }
 
   @Override
-  public Map<String, Object> properties(Message message, int deliveryCount, long nowMillis) {
+  public Map<String, Object> properties(Message message, EarlierDeliveries earlier, long nowMillis) {
     byte[] frame =
-        OutboundAmqpMessage.header(message, deliveryCount, FRAME_BYTES_MAX, nowMillis).toBytes();
+        OutboundAmqpMessage.header(message, earlier, FRAME_BYTES_MAX, nowMillis).toBytes();
     Map<String, Object> properties = new LinkedHashMap<>();
     ContentHeader.read(frame)
         .properties()

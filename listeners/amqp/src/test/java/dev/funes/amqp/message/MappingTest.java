@@ -1,5 +1,6 @@
 package dev.funes.amqp.message;
 
+import dev.funes.gateway.EarlierDeliveries;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -139,7 +140,7 @@ class MappingTest {
   }
 
   private static Map<AmqpProperty, FieldValue> deliver(Message message) {
-    return ContentHeader.read(OutboundAmqpMessage.header(message, 1, FRAME_BYTES, NOW).toBytes())
+    return ContentHeader.read(OutboundAmqpMessage.header(message, EarlierDeliveries.of(0), FRAME_BYTES, NOW).toBytes())
         .properties();
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.http.admin;
 
+import dev.funes.broker.DelayedRetries;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.http.web.HttpProblem;
@@ -40,7 +41,7 @@ record QueueBody(
     @Nullable JsonNode deadLetterRoutingKey,
     @Nullable Boolean discardExpired,
     @Nullable Boolean keepAtDeliveryLimit,
-    @Nullable Boolean keepUnroutable) {
+    @Nullable Boolean keepUnroutable, @Nullable Boolean unlimitedNacks, @Nullable String delayedRetry, @Nullable Long delayedRetryMinMillis, @Nullable Long delayedRetryMaxMillis, @Nullable Long deadLettersMax) {
   CreateQueueRequest create() {
     return CreateQueueRequest.newBuilder()
         .setName(InputChecks.required("name", name))
@@ -141,7 +142,12 @@ record QueueBody(
     if (keepUnroutable != null) {
       settings.setKeepUnroutable(keepUnroutable);
     }
-    if (singleActiveConsumer != null) {
+    if (unlimitedNacks != null) { settings.setUnlimitedNacks(unlimitedNacks); }
+if (delayedRetry != null) { settings.setDelayedRetry(DelayedRetries.parse(delayedRetry).orElseThrow(() -> HttpProblem.invalid("delayedRetry", "delayedRetry must be disabled, all, failed or returned, was '%s'".formatted(delayedRetry)))); }
+if (delayedRetryMinMillis != null) { settings.setDelayedRetryMinMillis(delayedRetryMinMillis); }
+if (delayedRetryMaxMillis != null) { settings.setDelayedRetryMaxMillis(delayedRetryMaxMillis); }
+if (deadLettersMax != null) { settings.setDeadLettersMax(deadLettersMax); }
+if (singleActiveConsumer != null) {
       settings.setSingleActiveConsumer(singleActiveConsumer);
     }
     if (filter != null) {

@@ -1,5 +1,6 @@
 package dev.funes.http.admin;
 
+import dev.funes.broker.DelayedRetries;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -65,7 +66,7 @@ final class QueueResponses {
       @Nullable String deadLetterRoutingKey,
       boolean discardExpired,
       boolean keepAtDeliveryLimit,
-      boolean keepUnroutable,
+      boolean keepUnroutable,boolean unlimitedNacks,String delayedRetry,long delayedRetryMinMillis,long delayedRetryMaxMillis,long deadLettersMax,
       Map<String, String> attributes,
       @Nullable String vhost,
       @Nullable String amqpName,
@@ -103,7 +104,7 @@ final class QueueResponses {
           ApiValues.when(policy.hasRoutingKey(), policy.getRoutingKey()),
           policy.getDiscardExpired(),
           settings.getKeepAtDeliveryLimit(),
-          settings.getKeepUnroutable(),
+          settings.getKeepUnroutable(),settings.getUnlimitedNacks(),DelayedRetries.format(settings.getDelayedRetry()),settings.getDelayedRetryMinMillis(),settings.getDelayedRetryMaxMillis(),settings.getDeadLettersMax(),
           new TreeMap<>(queue.getAttributesMap()),
           ApiValues.when(isDeclared, host),
           ApiValues.when(isDeclared, declared),

@@ -1,5 +1,7 @@
 package dev.funes.http.management;
 
+import dev.funes.proto.v1.DelayedRetry;
+import dev.funes.broker.DeadLetterSyntax;
 import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +35,8 @@ final class QueueJson {
     }
     if (!summary.getIncomplete()) {
       json.put("consumers", summary.getConsumerCount()).setAll(depth(List.of(measured)));
-      QueueRates.putStats(json, List.of(measured));
+      json.put("messages_dlx", unforwarded(summary)).put("messages_delayed", summary.getFigures().getDelayed());
+QueueRates.putStats(json, List.of(measured));
     }
     return json;
   }
@@ -56,9 +59,18 @@ final class QueueJson {
   static ObjectNode depth(List<Measured> queues) {
     long ready = queues.stream().mapToLong(each -> each.summary().getFigures().getReady()).sum();
     long leased = queues.stream().mapToLong(each -> each.summary().getFigures().getLeased()).sum();
-    return object()
-        .put("messages", ready + leased)
+    long waiting = queues.stream().map(Measured::summary).mapToLong(each -> unforwarded(each) + retrying(each)).sum();
+return object().put("messages", ready + leased + waiting)
         .put("messages_ready", ready)
         .put("messages_unacknowledged", leased);
   }
+
+private static long unforwarded(QueueSummary summary) {
+ return DeadLetterSyntax.hasTarget(summary.getQueue().getSettings().getDeadLetters()) ? summary.getFigures().getDead() : 0;
+}
+
+/** In other queues, delayed messages are those that RabbitMQ would hold in their exchange. */
+private static long retrying(QueueSummary summary) {
+ return summary.getQueue().getSettings().getDelayedRetry() == DelayedRetry.DELAYED_RETRY_DISABLED ? 0 : summary.getFigures().getDelayed();
+}
 }

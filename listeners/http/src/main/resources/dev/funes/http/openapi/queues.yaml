@@ -125,7 +125,7 @@ components:
   schemas:
     QueueDefinition:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, policy, operatorPolicy, policySettings]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, unlimitedNacks, delayedRetry, delayedRetryMinMillis, delayedRetryMaxMillis, deadLettersMax, attributes, vhost, amqpName, policy, operatorPolicy, policySettings]
       properties:
         name: {type: string}
         id: {type: integer, format: int64, description: "Never reused."}
@@ -150,6 +150,11 @@ components:
         discardExpired: {type: boolean, description: "Expired records are dropped instead of becoming dead letters."}
         keepAtDeliveryLimit: {type: boolean, description: "A queue that discards its dead letters still keeps the records that reach deliveriesMax."}
         keepUnroutable: {type: boolean, description: "A dead letter stays, without a time limit, until its target has passed it to a queue."}
+        unlimitedNacks: {type: boolean, description: "Nacks do not count towards deliveriesMax."}
+        delayedRetry: {type: string, description: "Which requeued records wait: disabled, all, failed or returned."}
+        delayedRetryMinMillis: {type: integer, format: int64, description: "The wait of the first retry. Each further counted delivery adds as much."}
+        delayedRetryMaxMillis: {type: integer, format: int64, description: "The longest wait of a retry. 0 means delayedRetryMinMillis."}
+        deadLettersMax: {type: integer, format: int64, description: "How many dead letters a partition holds if it keeps them or cannot forward them. -1 is no limit."}
         attributes: {type: object, additionalProperties: {type: string}, description: "What the protocol that declared the queue knows about it."}
         vhost: {type: [string, "null"], description: "The virtual host, if an AMQP client declared the queue."}
         amqpName: {type: [string, "null"], description: "The name under which an AMQP client declared the queue."}
@@ -189,6 +194,11 @@ components:
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
         keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
         keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
+        unlimitedNacks: {$ref: "#/components/schemas/QueueDefinition/properties/unlimitedNacks"}
+        delayedRetry: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetry"}
+        delayedRetryMinMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMinMillis"}
+        delayedRetryMaxMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMaxMillis"}
+        deadLettersMax: {$ref: "#/components/schemas/QueueDefinition/properties/deadLettersMax"}
     QueueChange:
       type: object
       properties:
@@ -207,6 +217,11 @@ components:
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
         keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
         keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
+        unlimitedNacks: {$ref: "#/components/schemas/QueueDefinition/properties/unlimitedNacks"}
+        delayedRetry: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetry"}
+        delayedRetryMinMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMinMillis"}
+        delayedRetryMaxMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMaxMillis"}
+        deadLettersMax: {$ref: "#/components/schemas/QueueDefinition/properties/deadLettersMax"}
     QueueList:
       type: object
       required: [total, queues]
@@ -215,7 +230,7 @@ components:
         queues: {type: array, items: {$ref: "#/components/schemas/QueueSummary"}}
     QueueSummary:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, policy, operatorPolicy, policySettings, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, unlimitedNacks, delayedRetry, delayedRetryMinMillis, delayedRetryMaxMillis, deadLettersMax, attributes, vhost, amqpName, policy, operatorPolicy, policySettings, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, rates]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -240,6 +255,11 @@ components:
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
         keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
         keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
+        unlimitedNacks: {$ref: "#/components/schemas/QueueDefinition/properties/unlimitedNacks"}
+        delayedRetry: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetry"}
+        delayedRetryMinMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMinMillis"}
+        delayedRetryMaxMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMaxMillis"}
+        deadLettersMax: {$ref: "#/components/schemas/QueueDefinition/properties/deadLettersMax"}
         attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}
@@ -287,7 +307,7 @@ components:
         presentHeaders: {$ref: "#/components/schemas/Binding/properties/presentHeaders"}
     Queue:
       type: object
-      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, attributes, vhost, amqpName, policy, operatorPolicy, policySettings, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
+      required: [name, id, topic, ownsTopic, createdMillis, orderedByKey, leaseMillis, deliveriesMax, ttlMillis, delayMillis, lengthMax, lengthBytesMax, overflow, priorityMax, fairPriorities, singleActiveConsumer, filter, deadLetters, deadLetterRoutingKey, discardExpired, keepAtDeliveryLimit, keepUnroutable, unlimitedNacks, delayedRetry, delayedRetryMinMillis, delayedRetryMaxMillis, deadLettersMax, attributes, vhost, amqpName, policy, operatorPolicy, policySettings, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, consumerCount, incomplete, partitionList, consumers]
       properties:
         name: {type: string}
         id: {$ref: "#/components/schemas/QueueDefinition/properties/id"}
@@ -312,6 +332,11 @@ components:
         discardExpired: {$ref: "#/components/schemas/QueueDefinition/properties/discardExpired"}
         keepAtDeliveryLimit: {$ref: "#/components/schemas/QueueDefinition/properties/keepAtDeliveryLimit"}
         keepUnroutable: {$ref: "#/components/schemas/QueueDefinition/properties/keepUnroutable"}
+        unlimitedNacks: {$ref: "#/components/schemas/QueueDefinition/properties/unlimitedNacks"}
+        delayedRetry: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetry"}
+        delayedRetryMinMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMinMillis"}
+        delayedRetryMaxMillis: {$ref: "#/components/schemas/QueueDefinition/properties/delayedRetryMaxMillis"}
+        deadLettersMax: {$ref: "#/components/schemas/QueueDefinition/properties/deadLettersMax"}
         attributes: {$ref: "#/components/schemas/QueueDefinition/properties/attributes"}
         vhost: {$ref: "#/components/schemas/QueueDefinition/properties/vhost"}
         amqpName: {$ref: "#/components/schemas/QueueDefinition/properties/amqpName"}

@@ -43,8 +43,7 @@ public final class QueueRules {
   static final int ATTRIBUTE_BYTES_MAX = 16 << 10;
 
   /** The defaults of the settings that need {@link FeatureLevel#QUEUE_POLICIES} or more. */
-  private static final QueueSettings POLICY_DEFAULTS =
-      QueueSettings.newBuilder()
+  private static final QueueSettings POLICY_DEFAULTS = RetrySettings.DEFAULTS.toBuilder()
           .setPriorityMax(0)
           .setFairPriorities(false)
           .setLengthBytesMax(NO_LIMIT)
@@ -149,10 +148,7 @@ public final class QueueRules {
         lease >= LEASE_MILLIS_MIN && lease <= LEASE_MILLIS_MAX,
         "lease_millis",
         "be %d to %d (365 days), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
-    require(
-        merged.getDelayMillis() >= 0 && merged.getDelayMillis() <= DELAY_MILLIS_MAX,
-        "delay_millis",
-        "be 0 to %d (365 days), was %d".formatted(DELAY_MILLIS_MAX, merged.getDelayMillis()));
+    requireDelay("delay_millis", merged.getDelayMillis()); RetrySettings.requireValid(merged.build());
     requireLimit("deliveries_max", merged.getDeliveriesMax(), 1);
     requireLimit("length_max", merged.getLengthMax(), 0);
     requireLimit("length_bytes_max", merged.getLengthBytesMax(), 0);
@@ -299,7 +295,9 @@ public final class QueueRules {
         .build();
   }
 
-  private static void requireLimit(String field, long value, long min) {
+  static void requireDelay(String field, long millis) { require(millis >= 0 && millis <= DELAY_MILLIS_MAX, field, "be 0 to %d (365 days), was %d".formatted(DELAY_MILLIS_MAX, millis)); }
+
+static void requireLimit(String field, long value, long min) {
     require(
         value >= min || value == NO_LIMIT,
         field,
@@ -310,7 +308,7 @@ public final class QueueRules {
     require(bytes <= max, field, "have at most %d bytes, has %d".formatted(max, bytes));
   }
 
-  private static void require(boolean holds, String field, String rule) {
+  static void require(boolean holds, String field, String rule) {
     if (!holds) {
       throw invalid(field, field + " must " + rule);
     }

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.proto.v1.QueueSettings;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +107,21 @@ final class DeadRows {
     return before - count();
   }
 
-  private long nextSweepMillis() {
+  /** Deletes the dead letters beyond the queue's limit, and returns their number. A burst for a target that works is spared. */
+long trim(QueueStep step) {
+ QueueSettings settings = step.rules().settings();
+ long max = settings.hasDeadLettersMax() ? settings.getDeadLettersMax() : -1;
+ if (max < 0 || (step.rules().hasDeadLetterTarget() && (settings.getKeepUnroutable() || forwardingProblem.isEmpty()))) {
+  return 0;
+ }
+ long before = count();
+ while (count() > max && step.hasBudget()) {
+  scan(0, Long.MAX_VALUE, (int) Math.min(count() - max, QueueStep.SLICE_RECORDS)).forEach(this::remove);
+ }
+ return before - count();
+}
+
+private long nextSweepMillis() {
     return Math.max(sinceMillis + KEEP_MILLIS, sweepAgainMillis);
   }
 }

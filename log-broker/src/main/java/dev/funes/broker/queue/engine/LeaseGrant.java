@@ -112,7 +112,7 @@ final class LeaseGrant {
         && taken.key() == 0
         && open.traits().equals(traits)
         && open.deliveries() == taken.deliveries() + 1
-        && open.redriven() == taken.redriven()) {
+        && open.uncounted() == taken.uncounted()&& open.redriven() == taken.redriven()) {
       openTo++;
       from.window().reserve(1);
     } else {
@@ -137,13 +137,11 @@ final class LeaseGrant {
             .setPartition(from.partition())
             .setOffset(record.offset())
             .setLeaseId(leaseId);
-    deliveries.add(
-        Delivery.newBuilder()
+    Delivery.Builder delivery = Delivery.newBuilder()
             .setReceipt(receipt.build())
             .setRecord(PlainRecords.of(record))
             .setDeliveryCount(taken.deliveries() + 1)
-            .setDeadlineMillis(deadlineMillis)
-            .build());
+            .setDeadlineMillis(deadlineMillis); if (step.rules().settings().getUnlimitedNacks()) { delivery.setFailedCount(taken.counted()); } deliveries.add(delivery.build());
   }
 
   /** Must follow the last record of each partition. */

@@ -240,20 +240,11 @@ final class QueuePartitionState {
     for (long offset = range.from(); offset < range.to(); offset++) {
       waiting.add(
           new WaitingRow(
-              offset, dueMillis, range.deliveries(), 0, range.redriven(), range.traits()));
+              offset, dueMillis, range.deliveries(),range.uncounted(), 0, range.redriven(), range.traits()));
     }
   }
 
-  /** Puts back records whose delivery has failed, unless it was their last one. */
-  void retry(QueueStep step, UnsettledRange range, long delayMillis) {
-    if (step.rules().isLastDelivery(range.deliveries())) {
-      deadLetter(step, range, DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "");
-    } else if (delayMillis > 0) {
-      delay(range, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
-    } else {
-      window.add(range);
-    }
-  }
+  
 
   /**
    * Ends a holder's leases with ids greater than the given one.
@@ -262,7 +253,7 @@ final class QueuePartitionState {
    * @return false if the budget ran out first
    */
   boolean release(
-      QueueStep step, String holder, long afterLeaseId, UnaryOperator<UnsettledRange> ending) {
+      QueueStep step, String holder, long afterLeaseId, RequeueCause cause, UnaryOperator<UnsettledRange> ending) {
     if (afterLeaseId >= leaseId || !window.leasedByHolder().containsKey(holder)) {
       return true;
     }
@@ -279,9 +270,7 @@ final class QueuePartitionState {
         if (!step.hasBudget()) {
           return false;
         }
-        retry(
-            step,
-            ending.apply(
+        cause.requeue(step, this, ending.apply(
                 window.extractFirst(range.slice(from, range.to()), QueueStep.SLICE_RECORDS)),
             0);
       }
@@ -301,7 +290,7 @@ final class QueuePartitionState {
       } else if (range.holder().equals(SettleCall.TRANSFER_HOLDER)) {
         window.add(ended.returned());
       } else {
-        retry(step, RequeueOrder.expired(step, this, ended), 0);
+        RequeueCause.FAILED.requeue(step, this, RequeueOrder.expired(step, this, ended), 0);
       }
     }
     waiting.advance(step);

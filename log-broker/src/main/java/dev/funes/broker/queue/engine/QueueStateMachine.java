@@ -143,7 +143,7 @@ Collection<QueuePartitionState> partitions(List<Integer> selected) {
           step,
           holder ->
               partitions().stream()
-                  .allMatch(state -> state.release(step, holder, 0, UnsettledRange::expired)));
+                  .allMatch(state -> state.release(step, holder, 0, RequeueCause.FAILED, UnsettledRange::expired)));
     }
 
     step.beginPhase();
@@ -175,6 +175,7 @@ Collection<QueuePartitionState> partitions(List<Integer> selected) {
     }
     inTurn.forEach(
         state -> state.countDropped(DropReason.DEAD_LETTER_EXPIRED, state.dead().expire(step)));
+inTurn.forEach(state -> state.countDropped(DropReason.DEAD_LETTER_LIMIT, state.dead().trim(step)));
     var _ = runCalls(step, QueueCall.Phase.READ);
 
     holders.flush(step);

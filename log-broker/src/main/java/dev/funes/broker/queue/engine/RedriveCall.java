@@ -73,7 +73,7 @@ final class RedriveCall extends QueueCall<RedriveResponse> {
     if (request.getDiscard()) {
       DropReason.of(request.getDiscardReason()).ifPresent(reason -> state.countDropped(reason, 1));
     } else {
-      state.waiting().add(new WaitingRow(dead.offset(), 0, 0, dead.key(), true, dead.traits()));
+      state.waiting().add(new WaitingRow(dead.offset(), 0,0, 0, dead.key(), true, dead.traits()));
       step.wakeIn(0);
     }
     count++;

@@ -75,11 +75,11 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
         .allMatch(
             state ->
                 renewal.getKind() == HolderRenewal.Kind.LEAVE
-                    ? state.release(step, holder, 0, UnsettledRange::released)
+                    ? state.release(step, holder, 0, RequeueCause.FAILED, UnsettledRange::released)
                     : state.release(
                         step,
                         holder,
                         renewal.getReceivedOrDefault(state.partition(), 0),
-                        UnsettledRange::returned));
+                        RequeueCause.UNDELIVERED, UnsettledRange::returned));
   }
 }

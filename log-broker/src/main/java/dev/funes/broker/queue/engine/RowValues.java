@@ -25,7 +25,12 @@ final class RowValues {
 
   private static final int TRAITS_BYTES = 1 + Integer.BYTES;
 
-  private RowValues() {}
+  private static final int REDRIVEN = 1;
+
+/** The number of uncounted deliveries follows the flags. Only from feature level 13 on. */
+private static final int HAS_UNCOUNTED = 2;
+
+private RowValues() {}
 
   /** The drop counts run to the end of the value, each as a reason and a number. */
   static byte[] of(QueueProgress progress) {
@@ -94,15 +99,15 @@ final class RowValues {
   }
 
   static byte[] of(UnsettledRange range) {
-    byte[] holder = range.holder().getBytes(UTF_8);
-    return writer(range.traits(), 2 * Integer.BYTES + 3 * Long.BYTES + 2 + holder.length)
+    byte[] holder = range.holder().getBytes(UTF_8);byte[] flags = flags(range.redriven(), range.uncounted());
+    return writer(range.traits(), 2 * Integer.BYTES + 3 * Long.BYTES + 1 + flags.length + holder.length)
         .putInt(range.size())
         .put(code(range.state()))
         .putInt(range.deliveries())
         .putLong(range.millis())
         .putLong(range.leaseId())
         .putLong(range.key())
-        .put(flag(range.redriven()))
+        .put(flags)
         .put(holder)
         .array();
   }
@@ -116,38 +121,33 @@ final class RowValues {
     long millis = in.getLong();
     long leaseId = in.getLong();
     long key = in.getLong();
-    boolean redriven = in.get() != 0;
+    byte flags = in.get(); int uncounted = uncounted(flags, in);
     // The ranges of a holder share one string.
     return new UnsettledRange(
         from,
         to,
         state,
-        deliveries,
+        deliveries,uncounted,
         millis,
         leaseId,
         text(in).intern(),
-        key,
-        redriven,
-        traits(row.value()));
+        key, (flags & REDRIVEN) != 0, traits(row.value()));
   }
 
   static byte[] of(WaitingRow waiting) {
-    return writer(waiting.traits(), 2 * Long.BYTES + Integer.BYTES + 1)
+    byte[] flags = flags(waiting.redriven(), waiting.uncounted());
+return writer(waiting.traits(), 2 * Long.BYTES + Integer.BYTES + flags.length)
         .putLong(waiting.dueMillis())
         .putInt(waiting.deliveries())
         .putLong(waiting.key())
-        .put(flag(waiting.redriven()))
+        .put(flags)
         .array();
   }
 
   static WaitingRow waiting(StoredRows.Entry row) {
     ByteBuffer in = reader(row.value());
-    return new WaitingRow(
-        RowKeys.offset(row.key()),
-        in.getLong(),
-        in.getInt(),
-        in.getLong(),
-        in.get() != 0,
+    long dueMillis = in.getLong(); int deliveries = in.getInt(); long key = in.getLong(); byte flags = in.get();
+return new WaitingRow(RowKeys.offset(row.key()), dueMillis, deliveries, uncounted(flags, in), key, (flags & REDRIVEN) != 0,
         traits(row.value()));
   }
 
@@ -232,7 +232,14 @@ final class RowValues {
     return (byte) constant.ordinal();
   }
 
-  private static byte flag(boolean value) {
+  private static byte[] flags(boolean redriven, int uncounted) {
+ int flags = redriven ? REDRIVEN : 0;
+ return uncounted == 0 ? new byte[] {(byte) flags} : ByteBuffer.allocate(1 + Integer.BYTES).put((byte) (flags | HAS_UNCOUNTED)).putInt(uncounted).array();
+}
+
+private static int uncounted(byte flags, ByteBuffer in) { return (flags & HAS_UNCOUNTED) == 0 ? 0 : in.getInt(); }
+
+private static byte flag(boolean value) {
     return (byte) (value ? 1 : 0);
   }
 

@@ -5,6 +5,7 @@ package dev.funes.broker.queue.engine;
  *
  * @param to the offset after the last record
  * @param deliveries how often the records have been leased
+ * @param uncounted how many of those deliveries do not count towards the delivery limit
  * @param millis when the lease or the delay ends. For a ready range, see {@link #behind}
  * @param leaseId 0 without a lease. A range keeps the id when its lease expires, so that a late
  *     settlement counts
@@ -16,7 +17,7 @@ record UnsettledRange(
     long from,
     long to,
     State state,
-    int deliveries,
+    int deliveries,int uncounted,
     long millis,
     long leaseId,
     String holder,
@@ -31,21 +32,28 @@ record UnsettledRange(
   }
 
   static UnsettledRange unread(long offset, long key, RecordTraits traits) {
-    return new UnsettledRange(offset, offset + 1, State.READY, 0, 0, 0, "", key, false, traits);
+    return new UnsettledRange(offset, offset + 1, State.READY, 0, 0, 0, 0, "", key, false, traits);
   }
 
   UnsettledRange with(RecordTraits current) {
     return new UnsettledRange(
-        from, to, state, deliveries, millis, leaseId, holder, key, redriven, current);
+        from, to, state, deliveries, uncounted, millis, leaseId, holder, key, redriven, current);
   }
 
   int size() {
     return (int) (to - from);
   }
 
-  UnsettledRange slice(long start, long end) {
+  /** The deliveries that count towards the delivery limit. */
+int counted() { return deliveries - uncounted; }
+
+UnsettledRange withLastUncounted() {
+ return new UnsettledRange(from, to, state, deliveries, uncounted + 1, millis, leaseId, holder, key, redriven, traits);
+}
+
+UnsettledRange slice(long start, long end) {
     return new UnsettledRange(
-        start, end, state, deliveries, millis, leaseId, holder, key, redriven, traits);
+        start, end, state, deliveries, uncounted, millis, leaseId, holder, key, redriven, traits);
   }
 
   UnsettledRange leased(long id, String newHolder, long deadlineMillis) {
@@ -53,7 +61,7 @@ record UnsettledRange(
         from,
         to,
         State.LEASED,
-        deliveries + 1,
+        deliveries + 1, uncounted,
         deadlineMillis,
         id,
         newHolder,
@@ -64,22 +72,22 @@ record UnsettledRange(
 
   UnsettledRange extended(long deadlineMillis) {
     return new UnsettledRange(
-        from, to, State.LEASED, deliveries, deadlineMillis, leaseId, holder, key, redriven, traits);
+        from, to, State.LEASED, deliveries, uncounted, deadlineMillis, leaseId, holder, key, redriven, traits);
   }
 
   UnsettledRange expired() {
     return new UnsettledRange(
-        from, to, State.READY, deliveries, 0, leaseId, holder, key, redriven, traits);
+        from, to, State.READY, deliveries, uncounted, 0, leaseId, holder, key, redriven, traits);
   }
 
   UnsettledRange released() {
-    return new UnsettledRange(from, to, State.READY, deliveries, 0, 0, "", key, redriven, traits);
+    return new UnsettledRange(from, to, State.READY, deliveries, uncounted, 0, 0, "", key, redriven, traits);
   }
 
   /** Released, as if the last delivery had not happened. */
   UnsettledRange returned() {
     return new UnsettledRange(
-        from, to, State.READY, deliveries - 1, 0, 0, "", key, redriven, traits);
+        from, to, State.READY, deliveries - 1, uncounted, 0, 0, "", key, redriven, traits);
   }
 
   /**
@@ -91,7 +99,7 @@ record UnsettledRange(
    */
   UnsettledRange behind(long offset, long id) {
     return new UnsettledRange(
-        from, to, state, deliveries, offset, id, holder, key, redriven, traits);
+        from, to, state, deliveries, uncounted, offset, id, holder, key, redriven, traits);
   }
 
   boolean isBehind() {
@@ -105,6 +113,6 @@ record UnsettledRange(
 
   UnsettledRange delayed(long dueMillis) {
     return new UnsettledRange(
-        from, to, State.DELAYED, deliveries, dueMillis, 0, "", key, redriven, traits);
+        from, to, State.DELAYED, deliveries, uncounted, dueMillis, 0, "", key, redriven, traits);
   }
 }

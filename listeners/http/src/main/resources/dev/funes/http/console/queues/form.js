@@ -14,6 +14,9 @@ const LEASE = { label: "Lease", units: TIME, unit: "seconds" };
 const DELAY = { label: "Delay", units: TIME, unit: "seconds" };
 const TTL = { label: "Time to live", units: TIME, unit: "hours", noLimit: "forever" };
 const OVERFLOW = { label: "Overflow", choices: ["drop-head", "reject", "reject-and-dead-letter"] };
+const RETRY = { label: "Delayed retry", choices: ["disabled", "all", "failed", "returned"] };
+const RETRY_MIN = { label: "First retry delay", units: TIME, unit: "seconds" };
+const RETRY_MAX = { label: "Longest retry delay", units: TIME, unit: "seconds" };
 
 /** @type {Settings} */
 const DEFAULTS = {
@@ -30,6 +33,11 @@ const DEFAULTS = {
   discardExpired: false,
   keepAtDeliveryLimit: false,
   keepUnroutable: false,
+  unlimitedNacks: false,
+  delayedRetry: "disabled",
+  delayedRetryMinMillis: 0,
+  delayedRetryMaxMillis: 0,
+  deadLettersMax: NO_LIMIT,
 };
 
 /** @param {string} topic "" to suggest none */
@@ -94,7 +102,10 @@ export function editQueue(page, queue) {
  * @param {FormData} form
  */
 function settingFields(initial, form) {
-  const limit = (/** @type {"deliveriesMax" | "lengthMax" | "lengthBytesMax"} */ name, /** @type {number} */ min) =>
+  const limit = (
+    /** @type {"deliveriesMax" | "lengthMax" | "lengthBytesMax" | "deadLettersMax"} */ name,
+    /** @type {number} */ min,
+  ) =>
     html`<input
       name=${name}
       type="number"
@@ -119,6 +130,15 @@ function settingFields(initial, form) {
     ${checkbox("discardExpired", "Discard expired records", initial.discardExpired)}
     ${checkbox("keepAtDeliveryLimit", "Keep records at the delivery limit", initial.keepAtDeliveryLimit)}
     ${checkbox("keepUnroutable", "Keep unroutable records until a queue takes them", initial.keepUnroutable)}
+    ${checkbox("unlimitedNacks", "Do not count nacks towards the delivery limit", initial.unlimitedNacks)}
+    <div class="fields">
+      ${field("Maximum dead letters per partition", limit("deadLettersMax", 0))}
+      ${configField("delayedRetry", initial.delayedRetry, form, RETRY)}
+    </div>
+    <div class="fields">
+      ${configField("delayedRetryMinMillis", String(initial.delayedRetryMinMillis), form, RETRY_MIN)}
+      ${configField("delayedRetryMaxMillis", String(initial.delayedRetryMaxMillis), form, RETRY_MAX)}
+    </div>
     ${field("Filter", html`<textarea name="filter" class="mono" rows="2" spellcheck="false" placeholder="json.total > 100" .defaultValue=${initial.filter}></textarea>`)}
     ${checkbox("singleActiveConsumer", "Only one consumer is active at a time", initial.singleActiveConsumer)}`;
 }
@@ -143,6 +163,11 @@ function changes(initial, form) {
     discardExpired: form.has("discardExpired"),
     keepAtDeliveryLimit: form.has("keepAtDeliveryLimit"),
     keepUnroutable: form.has("keepUnroutable"),
+    unlimitedNacks: form.has("unlimitedNacks"),
+    delayedRetry: formText(form, "delayedRetry"),
+    delayedRetryMinMillis: Number(configValue("delayedRetryMinMillis", form, RETRY_MIN)),
+    delayedRetryMaxMillis: Number(configValue("delayedRetryMaxMillis", form, RETRY_MAX)),
+    deadLettersMax: Number(formText(form, "deadLettersMax") || NO_LIMIT),
     filter: formText(form, "filter"),
     singleActiveConsumer: form.has("singleActiveConsumer"),
   };

@@ -117,6 +117,14 @@ function settings(page, queue) {
         ["Discard expired", queue.discardExpired ? "yes" : "no"],
         ["Keep at delivery limit", queue.keepAtDeliveryLimit ? "yes" : "no"],
         ["Keep unroutable", queue.keepUnroutable ? "yes" : "no"],
+        ["Maximum dead letters", queue.deadLettersMax < 0 ? "unlimited" : count(queue.deadLettersMax)],
+        ["Unlimited nacks", queue.unlimitedNacks ? "yes" : "no"],
+        [
+          "Delayed retry",
+          queue.delayedRetry === "disabled"
+            ? "disabled"
+            : `${queue.delayedRetry}, ${duration(queue.delayedRetryMinMillis)} to ${duration(queue.delayedRetryMaxMillis || queue.delayedRetryMinMillis)}`,
+        ],
         ["Order", queue.orderedByKey ? "by key" : "none"],
         ["Active consumers", queue.singleActiveConsumer ? "one" : "all"],
         ["Filter", queue.filter ? html`<code>${visible(queue.filter)}</code>` : "none"],
