@@ -34,8 +34,9 @@ public final class DeadLetterSyntax {
     };
   }
 
-/** True if the policy forwards dead letters to a queue or an exchange. */
-public static boolean hasTarget(DeadLetterPolicy policy) {
- return policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE || policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE;
-}
+  /** True if the policy forwards dead letters to a queue or an exchange. */
+  public static boolean hasTarget(DeadLetterPolicy policy) {
+    return policy.getAction() == DeadLetterPolicy.Action.TO_EXCHANGE
+        || policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE;
+  }
 }

@@ -7,7 +7,8 @@ import io.grpc.MethodDescriptor;
  */
 final class QueueCalls {
   private static final int POLICIES_FEATURE_LEVEL = 7;
-  private static final int KEEPING_FEATURE_LEVEL = 11;private static final int RETRIES_FEATURE_LEVEL = 13;
+  private static final int KEEPING_FEATURE_LEVEL = 11;
+  private static final int RETRIES_FEATURE_LEVEL = 13;
 
   private final UnaryCalls calls;
 
@@ -50,8 +51,15 @@ final class QueueCalls {
 
   /** Throws if the node would ignore one of the settings. */
   void requireSupport(dev.funes.proto.v1.QueueSettings settings) {
-    if (settings.getUnlimitedNacks() || settings.getDelayedRetryValue() != 0 || settings.getDelayedRetryMinMillis() != 0 || settings.getDelayedRetryMaxMillis() != 0 || (settings.hasDeadLettersMax() && settings.getDeadLettersMax() >= 0)) { NodeFeatures.require(calls, RETRIES_FEATURE_LEVEL, "unlimitedNacks, delayedRetry and deadLettersMax"); }
-if (settings.getKeepAtDeliveryLimit() || settings.getKeepUnroutable()) {
+    if (settings.getUnlimitedNacks()
+        || settings.getDelayedRetryValue() != 0
+        || settings.getDelayedRetryMinMillis() != 0
+        || settings.getDelayedRetryMaxMillis() != 0
+        || (settings.hasDeadLettersMax() && settings.getDeadLettersMax() >= 0)) {
+      NodeFeatures.require(
+          calls, RETRIES_FEATURE_LEVEL, "unlimitedNacks, delayedRetry and deadLettersMax");
+    }
+    if (settings.getKeepAtDeliveryLimit() || settings.getKeepUnroutable()) {
       NodeFeatures.require(calls, KEEPING_FEATURE_LEVEL, "keepAtDeliveryLimit and keepUnroutable");
     }
     if (settings.getPriorityMax() != 0

@@ -140,21 +140,40 @@ public final class QueueSettings {
   }
 
   /** Returns whether nacks are exempt from {@link #deliveriesMax}. The default is false. */
-public @Nullable Boolean unlimitedNacks() { return message.hasUnlimitedNacks() ? message.getUnlimitedNacks() : null; }
+  public @Nullable Boolean unlimitedNacks() {
+    return message.hasUnlimitedNacks() ? message.getUnlimitedNacks() : null;
+  }
 
-/** Returns which requeued records wait, which requires {@link #delayedRetryMinMillis}. The default is {@link DelayedRetry#DISABLED}. */
-public @Nullable DelayedRetry delayedRetry() { return message.hasDelayedRetry() ? DelayedRetry.of(message.getDelayedRetry()) : null; }
+  /**
+   * Returns which requeued records wait, which requires {@link #delayedRetryMinMillis}. The default
+   * is {@link DelayedRetry#DISABLED}.
+   */
+  public @Nullable DelayedRetry delayedRetry() {
+    return message.hasDelayedRetry() ? DelayedRetry.of(message.getDelayedRetry()) : null;
+  }
 
-/** Returns how long a retry waits for each delivery that has counted towards {@link #deliveriesMax}, and at least once. At most 365 days. */
-public @Nullable Long delayedRetryMinMillis() { return message.hasDelayedRetryMinMillis() ? message.getDelayedRetryMinMillis() : null; }
+  /**
+   * Returns how long a retry waits for each delivery that has counted towards {@link
+   * #deliveriesMax}, and at least once. At most 365 days.
+   */
+  public @Nullable Long delayedRetryMinMillis() {
+    return message.hasDelayedRetryMinMillis() ? message.getDelayedRetryMinMillis() : null;
+  }
 
-/** Returns the longest wait of a retry. The default, 0, means {@link #delayedRetryMinMillis}. */
-public @Nullable Long delayedRetryMaxMillis() { return message.hasDelayedRetryMaxMillis() ? message.getDelayedRetryMaxMillis() : null; }
+  /** Returns the longest wait of a retry. The default, 0, means {@link #delayedRetryMinMillis}. */
+  public @Nullable Long delayedRetryMaxMillis() {
+    return message.hasDelayedRetryMaxMillis() ? message.getDelayedRetryMaxMillis() : null;
+  }
 
-/** Returns how many dead letters a partition holds if it keeps them or cannot forward them, or {@link #UNLIMITED}, the default. {@link #keepUnroutable} takes precedence. */
-public @Nullable Long deadLettersMax() { return message.hasDeadLettersMax() ? message.getDeadLettersMax() : null; }
+  /**
+   * Returns how many dead letters a partition holds if it keeps them or cannot forward them, or
+   * {@link #UNLIMITED}, the default. {@link #keepUnroutable} takes precedence.
+   */
+  public @Nullable Long deadLettersMax() {
+    return message.hasDeadLettersMax() ? message.getDeadLettersMax() : null;
+  }
 
-/** Returns a copy with the given {@link #leaseMillis}. */
+  /** Returns a copy with the given {@link #leaseMillis}. */
   public QueueSettings withLeaseMillis(long value) {
     return new QueueSettings(message.toBuilder().setLeaseMillis(value).build());
   }
@@ -247,21 +266,31 @@ public @Nullable Long deadLettersMax() { return message.hasDeadLettersMax() ? me
   }
 
   /** Returns a copy with the given {@link #unlimitedNacks}. */
-public QueueSettings withUnlimitedNacks(boolean value) { return new QueueSettings(message.toBuilder().setUnlimitedNacks(value).build()); }
+  public QueueSettings withUnlimitedNacks(boolean value) {
+    return new QueueSettings(message.toBuilder().setUnlimitedNacks(value).build());
+  }
 
-/** Returns a copy with the given {@link #delayedRetry}. */
-public QueueSettings withDelayedRetry(DelayedRetry value) { return new QueueSettings(message.toBuilder().setDelayedRetry(value.toProto()).build()); }
+  /** Returns a copy with the given {@link #delayedRetry}. */
+  public QueueSettings withDelayedRetry(DelayedRetry value) {
+    return new QueueSettings(message.toBuilder().setDelayedRetry(value.toProto()).build());
+  }
 
-/** Returns a copy with the given {@link #delayedRetryMinMillis}. */
-public QueueSettings withDelayedRetryMinMillis(long value) { return new QueueSettings(message.toBuilder().setDelayedRetryMinMillis(value).build()); }
+  /** Returns a copy with the given {@link #delayedRetryMinMillis}. */
+  public QueueSettings withDelayedRetryMinMillis(long value) {
+    return new QueueSettings(message.toBuilder().setDelayedRetryMinMillis(value).build());
+  }
 
-/** Returns a copy with the given {@link #delayedRetryMaxMillis}. */
-public QueueSettings withDelayedRetryMaxMillis(long value) { return new QueueSettings(message.toBuilder().setDelayedRetryMaxMillis(value).build()); }
+  /** Returns a copy with the given {@link #delayedRetryMaxMillis}. */
+  public QueueSettings withDelayedRetryMaxMillis(long value) {
+    return new QueueSettings(message.toBuilder().setDelayedRetryMaxMillis(value).build());
+  }
 
-/** Returns a copy with the given {@link #deadLettersMax}. */
-public QueueSettings withDeadLettersMax(long value) { return new QueueSettings(message.toBuilder().setDeadLettersMax(value).build()); }
+  /** Returns a copy with the given {@link #deadLettersMax}. */
+  public QueueSettings withDeadLettersMax(long value) {
+    return new QueueSettings(message.toBuilder().setDeadLettersMax(value).build());
+  }
 
-@Override
+  @Override
   public boolean equals(@Nullable Object other) {
     return other instanceof QueueSettings that && message.equals(that.message);
   }

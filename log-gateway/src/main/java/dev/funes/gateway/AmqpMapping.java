@@ -22,9 +22,7 @@ public interface AmqpMapping {
   /** Returns the properties that an AMQP consumer would get. */
   Map<String, Object> properties(Message message, EarlierDeliveries earlier, long nowMillis);
 
-  default Map<String, Object> properties(Message message, int deliveryCount, long nowMillis) { return properties(message, EarlierDeliveries.of(deliveryCount - 1), nowMillis); }
-
-/** Throws UNSUPPORTED if the AMQP listener is not on the class path. */
+  /** Throws UNSUPPORTED if the AMQP listener is not on the class path. */
   static AmqpMapping installed() {
     return ServiceLoader.load(AmqpMapping.class, AmqpMapping.class.getClassLoader())
         .findFirst()

@@ -83,8 +83,10 @@ public final class DeclarationArguments {
     if (queue.deadLetterRoutingKey().isPresent() && queue.deadLetterExchange().isEmpty()) {
       throw invalid(DEAD_LETTER_ROUTING_KEY, "it requires " + DEAD_LETTER_EXCHANGE);
     }
-    if (queue.quorum()) { var _ = RetryArguments.take(unread); }
-rejectUnsupported();
+    if (queue.quorum()) {
+      var _ = RetryArguments.take(unread);
+    }
+    rejectUnsupported();
     return queue;
   }
 

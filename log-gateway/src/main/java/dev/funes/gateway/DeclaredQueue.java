@@ -36,11 +36,11 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   private static final String NAME = QueueAttributes.DECLARED_NAME;
   private static final String ARGUMENTS = QueueAttributes.ARGUMENTS;
   private static final String OWNER = PREFIX + "owner";
-  
-/** Marks a queue whose arguments for delayed retries took effect when it was declared. */
-private static final String RETRIES = PREFIX + "delayed-retries";
 
-private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
+  /** Marks a queue whose arguments for delayed retries took effect when it was declared. */
+  private static final String RETRIES = PREFIX + "delayed-retries";
+
+  private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
 
   /** The connection that an exclusive queue belongs to. */
   public record Owner(int node, String incarnation, int client) {}
@@ -82,8 +82,10 @@ private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+
         request.putAttributes(QueueAttributes.QUORUM, "true");
       }
     }
-    if (featureLevel >= FeatureLevel.DELAYED_RETRIES && RetryArguments.areIn(arguments.table())) { request.putAttributes(RETRIES, "true"); }
-if (spec.exclusive()) {
+    if (featureLevel >= FeatureLevel.DELAYED_RETRIES && RetryArguments.areIn(arguments.table())) {
+      request.putAttributes(RETRIES, "true");
+    }
+    if (spec.exclusive()) {
       request.putAttributes(OWNER, owner.node() + "/" + owner.incarnation() + "/" + owner.client());
     }
     return request.build();
@@ -151,9 +153,15 @@ if (spec.exclusive()) {
   }
 
   /** The level at which this queue's arguments give its settings, so that an upgrade keeps them. */
-  public int featureLevel(int clusterLevel) {QueueSettings own = Policies.removeFrom(queue).getSettings();
-boolean usesRetries = queue.containsAttributes(RETRIES) || own.getUnlimitedNacks() || own.getDelayedRetryMinMillis() > 0;
-if (!usesRetries && storedArguments().filter(RetryArguments::areIn).isPresent()) { return Math.min(clusterLevel, FeatureLevel.DELAYED_RETRIES - 1); }
+  public int featureLevel(int clusterLevel) {
+    QueueSettings own = Policies.removeFrom(queue).getSettings();
+    boolean usesRetries =
+        queue.containsAttributes(RETRIES)
+            || own.getUnlimitedNacks()
+            || own.getDelayedRetryMinMillis() > 0;
+    if (!usesRetries && storedArguments().filter(RetryArguments::areIn).isPresent()) {
+      return Math.min(clusterLevel, FeatureLevel.DELAYED_RETRIES - 1);
+    }
 
     return storedArguments().isPresent()
         ? clusterLevel

@@ -53,8 +53,10 @@ public final class DeclaredSettings {
     if (hasQuorumRules && arguments.deadLettersAtLeastOnce()) {
       settings.setKeepUnroutable(true);
     }
-    if (isQuorum && featureLevel >= FeatureLevel.DELAYED_RETRIES) { settings.mergeFrom(RetryArguments.take(arguments.table().values())); }
-return settings.build();
+    if (isQuorum && featureLevel >= FeatureLevel.DELAYED_RETRIES) {
+      settings.mergeFrom(RetryArguments.take(arguments.table().values()));
+    }
+    return settings.build();
   }
 
   private static DeadLetterPolicy deadLetters(String virtualHost, QueueArguments arguments) {

@@ -6,8 +6,8 @@ public enum Disposition {
   /** The queue delivers the message again. */
   REQUEUE,
   /** Like REQUEUE, but the delivery counts as failed even in a queue with unlimited nacks. */
-FAIL,
-/** Like FAIL, for a client that is leaving, so the message keeps its place in any queue. */
+  FAIL,
+  /** Like FAIL, for a client that is leaving, so the message keeps its place in any queue. */
   ABANDON,
   /** The message becomes a dead letter. */
   REJECT,

@@ -1,11 +1,10 @@
 package dev.funes.gateway;
 
-import java.util.SequencedMap;
-import java.util.LinkedHashMap;
-import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -25,11 +24,11 @@ public final class HeldMessages {
   private record Held(ReceivedMessage message, long sinceMillis) {}
 
   private final HoldingLimits limits;
-  
-/** By queue id, oldest first. {@link #timedOut} removes the empty ones. */
-private final Map<Long, SequencedMap<ReceivedMessage.Position, Held>> queues = new HashMap<>();
 
-private int size;
+  /** By queue id, oldest first. {@link #timedOut} removes the empty ones. */
+  private final Map<Long, SequencedMap<ReceivedMessage.Position, Held>> queues = new HashMap<>();
+
+  private int size;
 
   public HeldMessages(HoldingLimits limits) {
     this.limits = limits;
@@ -64,7 +63,8 @@ private int size;
 
   public void clear() {
     limits.sharedRoom.addAndGet(Math.max(0, size - RESERVED));
-    queues.clear(); size = 0;
+    queues.clear();
+    size = 0;
   }
 
   public int size() {
@@ -82,23 +82,28 @@ private int size;
     return (long) Math.min(size, RESERVED) * HEAP_BYTES;
   }
 
-  /** Returns the reason to close the channel, if it has held a message for too long. A queue's current timeout applies, also to earlier deliveries. */
+  /**
+   * Returns the reason to close the channel, if it has held a message for too long. A queue's
+   * current timeout applies, also to earlier deliveries.
+   */
   public Optional<String> timedOut() {
     long now = nowMillis();
     queues.values().removeIf(Map::isEmpty);
-for (var held : queues.values()) {
- Held oldest = held.firstEntry().getValue();
- long timeoutMillis = oldest.message.timeoutMillis(limits.timeoutMillis);
- if (now - oldest.sinceMillis >= timeoutMillis) {
-  return Optional.of("delivery acknowledgement timed out after %d ms for queue '%s'; raise x-consumer-timeout or the node's consumer timeout".formatted(timeoutMillis, GatewayException.shown(oldest.message.queue())));
- }
-}
-return Optional.empty();
-}
+    for (var held : queues.values()) {
+      Held oldest = held.firstEntry().getValue();
+      long timeoutMillis = oldest.message.timeoutMillis(limits.timeoutMillis);
+      if (now - oldest.sinceMillis >= timeoutMillis) {
+        return Optional.of(
+            "delivery acknowledgement timed out after %d ms for queue '%s'; raise x-consumer-timeout or the node's consumer timeout"
+                .formatted(timeoutMillis, GatewayException.shown(oldest.message.queue())));
+      }
+    }
+    return Optional.empty();
+  }
 
-private Map<ReceivedMessage.Position, Held> ofQueue(ReceivedMessage message) {
- return queues.computeIfAbsent(message.position().queueId(), _ -> new LinkedHashMap<>());
-}
+  private Map<ReceivedMessage.Position, Held> ofQueue(ReceivedMessage message) {
+    return queues.computeIfAbsent(message.position().queueId(), _ -> new LinkedHashMap<>());
+  }
 
   private static long nowMillis() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());

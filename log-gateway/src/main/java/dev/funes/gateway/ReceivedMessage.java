@@ -14,7 +14,9 @@ public interface ReceivedMessage {
   /** 1 for the first delivery. */
   int deliveryCount();
 
-default EarlierDeliveries earlierDeliveries() { return EarlierDeliveries.of(deliveryCount() - 1); }
+  default EarlierDeliveries earlierDeliveries() {
+    return EarlierDeliveries.of(deliveryCount() - 1);
+  }
 
   /** The record's timestamp. */
   long timestampMillis();

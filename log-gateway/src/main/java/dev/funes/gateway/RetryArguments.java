@@ -1,43 +1,46 @@
 package dev.funes.gateway;
 
-import java.util.OptionalLong;
-import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.broker.DelayedRetries;
-import java.util.Map;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.QueueSettings;
+import java.util.Map;
+import java.util.OptionalLong;
 
 /**
- * Reads a quorum queue's arguments for delayed retries. An invalid one has no effect and is no error, because earlier releases accepted and stored any value.
+ * Reads a quorum queue's arguments for delayed retries. An invalid one has no effect and is no
+ * error, because earlier releases accepted and stored any value.
  */
 final class RetryArguments {
-private static final String TYPE = "x-delayed-retry-type";
-private static final String MIN = "x-delayed-retry-min";
-private static final String MAX = "x-delayed-retry-max";
+  private static final String TYPE = "x-delayed-retry-type";
+  private static final String MIN = "x-delayed-retry-min";
+  private static final String MAX = "x-delayed-retry-max";
 
-private RetryArguments() {}
+  private RetryArguments() {}
 
-static boolean areIn(ArgumentTable table) { return table.has(MIN) || table.has(MAX); }
+  static boolean areIn(ArgumentTable table) {
+    return table.has(MIN) || table.has(MAX);
+  }
 
-/** Removes the arguments that have an effect, and returns their settings. */
-static QueueSettings take(Map<String, Object> unread) {
- QueueSettings.Builder settings = QueueSettings.newBuilder();
- takeMillis(unread, MIN).ifPresent(settings::setDelayedRetryMinMillis);
- takeMillis(unread, MAX).ifPresent(settings::setDelayedRetryMaxMillis);
- DelayedRetry type = DelayedRetries.parse(String.valueOf(unread.get(TYPE))).orElse(null);
- if (type != null && settings.hasDelayedRetryMinMillis()) {
-  unread.remove(TYPE);
-  // Such a client was written for RabbitMQ 4.3, where nacks do not count.
-  settings.setDelayedRetry(type).setUnlimitedNacks(type != DelayedRetry.DELAYED_RETRY_DISABLED);
- }
- return settings.build();
-}
+  /** Removes the arguments that have an effect, and returns their settings. */
+  static QueueSettings take(Map<String, Object> unread) {
+    QueueSettings.Builder settings = QueueSettings.newBuilder();
+    takeMillis(unread, MIN).ifPresent(settings::setDelayedRetryMinMillis);
+    takeMillis(unread, MAX).ifPresent(settings::setDelayedRetryMaxMillis);
+    DelayedRetry type = DelayedRetries.parse(String.valueOf(unread.get(TYPE))).orElse(null);
+    if (type != null && settings.hasDelayedRetryMinMillis()) {
+      unread.remove(TYPE);
+      // Such a client was written for RabbitMQ 4.3, where nacks do not count.
+      settings.setDelayedRetry(type).setUnlimitedNacks(type != DelayedRetry.DELAYED_RETRY_DISABLED);
+    }
+    return settings.build();
+  }
 
-private static OptionalLong takeMillis(Map<String, Object> unread, String name) {
- if (unread.get(name) instanceof Long millis && millis > 0) {
-  unread.remove(name);
-  return OptionalLong.of(Math.min(millis, QueueTimeLimits.DELAY_MILLIS_MAX));
- }
- return OptionalLong.empty();
-}
+  private static OptionalLong takeMillis(Map<String, Object> unread, String name) {
+    if (unread.get(name) instanceof Long millis && millis > 0) {
+      unread.remove(name);
+      return OptionalLong.of(Math.min(millis, QueueTimeLimits.DELAY_MILLIS_MAX));
+    }
+    return OptionalLong.empty();
+  }
 }

@@ -1,10 +1,10 @@
 package dev.funes.gateway;
 
-import dev.funes.proto.v1.DelayedRetry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.Queue;
 import java.time.Duration;
 import java.util.HashMap;
@@ -72,25 +72,28 @@ class DeclaredQueueTest {
   }
 
   @Test
-void retryArgumentsTakeEffectOnlyInNewQuorumQueues() {
- int now = FeatureLevel.DELAYED_RETRIES;
- Map<String, Object> arguments = new HashMap<>(Map.of("x-delayed-retry-type", "all", "x-delayed-retry-min", 5L));
- assertThat(declare(arguments, now).queue().getSettings().hasDelayedRetry()).isFalse();
+  void retryArgumentsTakeEffectOnlyInNewQuorumQueues() {
+    int now = FeatureLevel.DELAYED_RETRIES;
+    Map<String, Object> arguments =
+        new HashMap<>(Map.of("x-delayed-retry-type", "all", "x-delayed-retry-min", 5L));
+    assertThat(declare(arguments, now).queue().getSettings().hasDelayedRetry()).isFalse();
 
- arguments.put("x-queue-type", "quorum");
- for (int level : List.of(now - 1, now)) {
-  DeclaredQueue declared = declare(arguments, level);
-  var settings = declared.queue().getSettings();
-  assertThat(settings.getDelayedRetry() == DelayedRetry.DELAYED_RETRY_ALL).isEqualTo(level == now);
-  assertThat(settings.getUnlimitedNacks()).isEqualTo(level == now);
-  assertThat(DeclaredSettings.of("/", spec(arguments).arguments(), declared.featureLevel(now))).isEqualTo(settings);
- }
+    arguments.put("x-queue-type", "quorum");
+    for (int level : List.of(now - 1, now)) {
+      DeclaredQueue declared = declare(arguments, level);
+      var settings = declared.queue().getSettings();
+      assertThat(settings.getDelayedRetry() == DelayedRetry.DELAYED_RETRY_ALL)
+          .isEqualTo(level == now);
+      assertThat(settings.getUnlimitedNacks()).isEqualTo(level == now);
+      assertThat(DeclaredSettings.of("/", spec(arguments).arguments(), declared.featureLevel(now)))
+          .isEqualTo(settings);
+    }
 
- arguments.put("x-delayed-retry-min", "soon");
- assertThat(declare(arguments, now).queue().getSettings().hasDelayedRetry()).isFalse();
-}
+    arguments.put("x-delayed-retry-min", "soon");
+    assertThat(declare(arguments, now).queue().getSettings().hasDelayedRetry()).isFalse();
+  }
 
-private static QueueSpec spec(Map<String, Object> arguments) {
+  private static QueueSpec spec(Map<String, Object> arguments) {
     return new QueueSpec(
         "q", true, false, false, new DeclarationArguments(new HashMap<>(arguments), "q").ofQueue());
   }

@@ -327,20 +327,27 @@ class FeatureLevelTest {
   }
 
   @Test
-void retrySettingsAndTheirPolicyKeysWaitForLevel13() throws Exception {
- try (DevCluster _ = start(1, 1); Admin admin = admin()) {
-  ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
-  try { upgradeTo(channel, 12); } finally { channel.shutdownNow(); }
-  var settings = QueueSettings.DEFAULTS.withUnlimitedNacks(true);
-  var policy = Policy.of("p", "", Map.of("expires", "9", "delayed-retry-min", "1"));
+  void retrySettingsAndTheirPolicyKeysWaitForLevel13() throws Exception {
+    try (DevCluster _ = start(1, 1);
+        Admin admin = admin()) {
+      ManagedChannel channel = PeerDialer.PLAINTEXT.channelTo(nodes.getFirst()).build();
+      try {
+        upgradeTo(channel, 12);
+      } finally {
+        channel.shutdownNow();
+      }
+      var settings = QueueSettings.DEFAULTS.withUnlimitedNacks(true);
+      var policy = Policy.of("p", "", Map.of("expires", "9", "delayed-retry-min", "1"));
 
-  assertThatThrownBy(() -> admin.queues().create("jobs", settings)).hasMessageContaining("unlimited_nacks requires feature level 13");
-  assertThatThrownBy(() -> admin.policies().set(policy)).hasMessageContaining("delayed-retry-min requires feature level 13");
-  assertThat(admin.listTopics()).isEmpty();
- }
-}
+      assertThatThrownBy(() -> admin.queues().create("jobs", settings))
+          .hasMessageContaining("unlimited_nacks requires feature level 13");
+      assertThatThrownBy(() -> admin.policies().set(policy))
+          .hasMessageContaining("delayed-retry-min requires feature level 13");
+      assertThat(admin.listTopics()).isEmpty();
+    }
+  }
 
-@Test
+  @Test
   void mirrorsWaitForLevel9() throws Exception {
     try (DevCluster _ = start(1, 1);
         Admin admin = admin()) {

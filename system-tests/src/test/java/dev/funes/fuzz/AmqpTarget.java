@@ -1,6 +1,5 @@
 package dev.funes.fuzz;
 
-import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.amqp.message.InboundAmqpMessage;
 import dev.funes.amqp.message.OutboundAmqpMessage;
 import dev.funes.amqp.wire.AmqpException;
@@ -8,6 +7,7 @@ import dev.funes.amqp.wire.AmqpFrame;
 import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.FieldValue;
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -45,6 +45,8 @@ final class AmqpTarget implements FuzzTarget {
     } catch (AmqpException rejected) {
       return;
     }
-    var _ = ContentHeader.read(OutboundAmqpMessage.header(message, EarlierDeliveries.of(1), 4096, 1).toBytes());
+    var _ =
+        ContentHeader.read(
+            OutboundAmqpMessage.header(message, EarlierDeliveries.of(1), 4096, 1).toBytes());
   }
 }

@@ -1,10 +1,10 @@
 package dev.funes.fuzz;
 
-import dev.funes.gateway.EarlierDeliveries;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.funes.amqp.message.OutboundAmqpMessage;
 import dev.funes.amqp.wire.ContentHeader;
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import dev.funes.record.Header;
 import dev.funes.stomp.message.HeaderMapping;
@@ -39,7 +39,9 @@ final class HeadersTarget implements FuzzTarget {
                     new Header(parts[0], parts.length == 1 ? null : parts[1].getBytes(ISO_8859_1)))
             .toList();
     var message = new Message("e", "k", null, null, headers);
-    var _ = ContentHeader.read(OutboundAmqpMessage.header(message, EarlierDeliveries.of(0), 4096, 1).toBytes());
+    var _ =
+        ContentHeader.read(
+            OutboundAmqpMessage.header(message, EarlierDeliveries.of(0), 4096, 1).toBytes());
     HeaderMapping.addToFrame(message, 1, (_, _) -> true, new HashMap<>());
   }
 }

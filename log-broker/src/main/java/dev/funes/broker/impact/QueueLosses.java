@@ -79,10 +79,13 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
           discards || after.getDeadLetters().getDiscardExpired());
     }
     if (keepsFewerDeadLetters(before, after)) {
- long excess = state.getPartitionsList().stream().mapToLong(each -> Math.max(0, each.getFigures().getDead() - deadLettersMax(after))).sum();
- lose(state, LossCause.LENGTH_LIMIT, excess, true);
-}
-if (dropsMore(before, after)) {
+      long excess =
+          state.getPartitionsList().stream()
+              .mapToLong(each -> Math.max(0, each.getFigures().getDead() - deadLettersMax(after)))
+              .sum();
+      lose(state, LossCause.LENGTH_LIMIT, excess, true);
+    }
+    if (dropsMore(before, after)) {
       long excess =
           state.getPartitionsList().stream()
               .mapToLong(each -> excess(each.getFigures(), before, after))
@@ -142,7 +145,8 @@ if (dropsMore(before, after)) {
     return expiresSooner(queue)
         || hasNewFilter(queue)
         || hasNewRoute(before, after)
-        || keepsFewerDeadLetters(before, after)|| dropsMore(before, after)
+        || keepsFewerDeadLetters(before, after)
+        || dropsMore(before, after)
         || lowersTtl(queue);
   }
 
@@ -199,11 +203,13 @@ if (dropsMore(before, after)) {
             || OptionalLimits.isLower(after.getLengthBytesMax(), before.getLengthBytesMax()));
   }
 
-private static boolean keepsFewerDeadLetters(QueueSettings before, QueueSettings after) {
- return OptionalLimits.isLower(deadLettersMax(after), deadLettersMax(before));
-}
+  private static boolean keepsFewerDeadLetters(QueueSettings before, QueueSettings after) {
+    return OptionalLimits.isLower(deadLettersMax(after), deadLettersMax(before));
+  }
 
-private static long deadLettersMax(QueueSettings settings) {
- return settings.getKeepUnroutable() && DeadLetterSyntax.hasTarget(settings.getDeadLetters()) ? -1 : settings.getDeadLettersMax();
-}
+  private static long deadLettersMax(QueueSettings settings) {
+    return settings.getKeepUnroutable() && DeadLetterSyntax.hasTarget(settings.getDeadLetters())
+        ? -1
+        : settings.getDeadLettersMax();
+  }
 }

@@ -1,7 +1,7 @@
 package dev.funes.broker.policy;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.broker.DelayedRetries;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.QueueTimeLimits;
 import java.util.Arrays;
 import java.util.List;
@@ -19,9 +19,9 @@ enum PolicyKey {
   DEAD_LETTER_ROUTING_KEY,
   DEAD_LETTER_STRATEGY("at-most-once", "at-least-once"),
   DELAYED_RETRY_MAX(0),
-DELAYED_RETRY_MIN(0),
-DELAYED_RETRY_TYPE(DelayedRetries.NAMES.toArray(String[]::new)),
-DELIVERY_LIMIT(Long.MIN_VALUE),
+  DELAYED_RETRY_MIN(0),
+  DELAYED_RETRY_TYPE(DelayedRetries.NAMES.toArray(String[]::new)),
+  DELIVERY_LIMIT(Long.MIN_VALUE),
   EXPIRES(1),
   MAX_LENGTH(0),
   MAX_LENGTH_BYTES(0),
@@ -30,13 +30,13 @@ DELIVERY_LIMIT(Long.MIN_VALUE),
   OVERFLOW("drop-head", "reject-publish", "reject-publish-dlx"),
 
   // Only Funes has these.
-MAX_DEAD_LETTERS(0),
-UNLIMITED_NACKS("false", "true"),
+  MAX_DEAD_LETTERS(0),
+  UNLIMITED_NACKS("false", "true"),
 
-// The leases of an unreachable node end after a fixed time.
-CONSUMER_DISCONNECTED_TIMEOUT(0),
+  // The leases of an unreachable node end after a fixed time.
+  CONSUMER_DISCONNECTED_TIMEOUT(0),
 
-// Every queue is replicated and on disk, and the cluster places it.
+  // Every queue is replicated and on disk, and the cluster places it.
   HA_MODE("all", "exactly", "nodes"),
   HA_PARAMS,
   HA_PROMOTE_ON_FAILURE("always", "when-synced"),
@@ -128,18 +128,26 @@ CONSUMER_DISCONNECTED_TIMEOUT(0),
   }
 
   /** A node fails on a stored key that it does not know. */
-int featureLevel() {
- return switch (this) {
-  case CONSUMER_DISCONNECTED_TIMEOUT, DELAYED_RETRY_MAX, DELAYED_RETRY_MIN, DELAYED_RETRY_TYPE, MAX_DEAD_LETTERS, UNLIMITED_NACKS -> FeatureLevel.DELAYED_RETRIES;
-  default -> FeatureLevel.POLICIES;
- };
-}
+  int featureLevel() {
+    return switch (this) {
+      case CONSUMER_DISCONNECTED_TIMEOUT,
+          DELAYED_RETRY_MAX,
+          DELAYED_RETRY_MIN,
+          DELAYED_RETRY_TYPE,
+          MAX_DEAD_LETTERS,
+          UNLIMITED_NACKS ->
+          FeatureLevel.DELAYED_RETRIES;
+      default -> FeatureLevel.POLICIES;
+    };
+  }
 
-boolean isForOperators() {
+  boolean isForOperators() {
     return switch (this) {
       case DELIVERY_LIMIT, EXPIRES, MAX_LENGTH, MAX_LENGTH_BYTES, MESSAGE_TTL, OVERFLOW -> true;
       case HA_MODE, HA_PARAMS, HA_SYNC_MODE, MAX_IN_MEMORY_BYTES, MAX_IN_MEMORY_LENGTH -> true;
-      case QUEUE_MASTER_LOCATOR, QUEUE_VERSION, TARGET_GROUP_SIZE -> true;case DELAYED_RETRY_MAX, DELAYED_RETRY_MIN, DELAYED_RETRY_TYPE -> true; case MAX_DEAD_LETTERS, UNLIMITED_NACKS -> true;
+      case QUEUE_MASTER_LOCATOR, QUEUE_VERSION, TARGET_GROUP_SIZE -> true;
+      case DELAYED_RETRY_MAX, DELAYED_RETRY_MIN, DELAYED_RETRY_TYPE -> true;
+      case MAX_DEAD_LETTERS, UNLIMITED_NACKS -> true;
       default -> false;
     };
   }

@@ -52,14 +52,18 @@ record PolicyMatch(Policy policy, Policy operator) {
       return operators != null;
     }
     return switch (key) {
-      case DELAYED_RETRY_MAX, DELIVERY_LIMIT, EXPIRES, MAX_DEAD_LETTERS,
+      case DELAYED_RETRY_MAX,
+          DELIVERY_LIMIT,
+          EXPIRES,
+          MAX_DEAD_LETTERS,
           MAX_IN_MEMORY_BYTES,
           MAX_IN_MEMORY_LENGTH,
           MAX_LENGTH,
           MAX_LENGTH_BYTES,
           MESSAGE_TTL ->
           isAtMost(Long.parseLong(operators), Long.parseLong(users));
-      case DELAYED_RETRY_MIN, TARGET_GROUP_SIZE -> Long.parseLong(operators) >= Long.parseLong(users);
+      case DELAYED_RETRY_MIN, TARGET_GROUP_SIZE ->
+          Long.parseLong(operators) >= Long.parseLong(users);
       default -> true;
     };
   }

@@ -1,6 +1,5 @@
 package dev.funes.broker.policy;
 
-import java.util.Comparator;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Authorizer;
@@ -26,6 +25,7 @@ import dev.funes.proto.v1.Queue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements {@link PolicyApi} on the catalog. It does no authorization. Thread-safe. */
@@ -96,17 +96,22 @@ public final class PolicyOperations implements PolicyApi {
         checked.getSetCount() == 0
             ? completedFuture(null)
             : catalog.requireFeatureLevel(FeatureLevel.POLICIES, "a policy");
-    return supported.thenCompose(_ -> requireKeys(checked))
+    return supported
+        .thenCompose(_ -> requireKeys(checked))
         .thenCompose(_ -> catalog.sync())
         .thenApply(current -> compare(checked, authorizer.author(context), current));
   }
 
   private CompletableFuture<Void> requireKeys(ChangePoliciesRequest request) {
- return request.getSetList().stream().flatMap(policy -> policy.getDefinitionMap().keySet().stream()).map(PolicyRules::requireKey).max(Comparator.comparingInt(PolicyKey::featureLevel))
- .map(key -> catalog.requireFeatureLevel(key.featureLevel(), "the policy key " + key.text())).orElse(completedFuture(null));
-}
+    return request.getSetList().stream()
+        .flatMap(policy -> policy.getDefinitionMap().keySet().stream())
+        .map(PolicyRules::requireKey)
+        .max(Comparator.comparingInt(PolicyKey::featureLevel))
+        .map(key -> catalog.requireFeatureLevel(key.featureLevel(), "the policy key " + key.text()))
+        .orElse(completedFuture(null));
+  }
 
-/** The last writer wins, as in RabbitMQ, so the steps expect no versions and cannot conflict. */
+  /** The last writer wins, as in RabbitMQ, so the steps expect no versions and cannot conflict. */
   private static Prepared compare(ChangePoliciesRequest request, Author author, Catalog current) {
     CatalogChange change = CatalogChange.NONE;
     var response = ChangePoliciesResponse.newBuilder();

@@ -1,12 +1,13 @@
 package dev.funes.broker.policy;
 
 import static dev.funes.broker.DeadLetterSyntax.hasTarget;
-import dev.funes.proto.v1.DelayedRetry;
+
 import dev.funes.broker.DelayedRetries;
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.proto.v1.AppliedPolicies;
 import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
@@ -46,7 +47,8 @@ final class QueuePrecedence {
                     millis, QueueTimeLimits.LEASE_MILLIS_MIN, QueueTimeLimits.LEASE_MILLIS_MAX)));
     deadLetterExchange();
     deadLetterRoutingKey();
-    deadLetterStrategy();boolean delaysRetries = delayedRetry();
+    deadLetterStrategy();
+    boolean delaysRetries = delayedRetry();
     limit(
         PolicyKey.DELIVERY_LIMIT,
         queue.deliveryLimit(),
@@ -57,14 +59,20 @@ final class QueuePrecedence {
                     : (int) Math.min(limit, Integer.MAX_VALUE - 1) + 1));
     // The gateway deletes unused queues, and reads this one from the applied settings.
     limit(PolicyKey.EXPIRES, queue.expiresMillis(), _ -> {});
-    if (settings.getDeadLetters().getAction() != DeadLetterPolicy.Action.DISCARD || own.getKeepAtDeliveryLimit()) { limit(PolicyKey.MAX_DEAD_LETTERS, own.getDeadLettersMax(), settings::setDeadLettersMax); }
-limit(PolicyKey.MAX_LENGTH, own.getLengthMax(), settings::setLengthMax);
+    if (settings.getDeadLetters().getAction() != DeadLetterPolicy.Action.DISCARD
+        || own.getKeepAtDeliveryLimit()) {
+      limit(PolicyKey.MAX_DEAD_LETTERS, own.getDeadLettersMax(), settings::setDeadLettersMax);
+    }
+    limit(PolicyKey.MAX_LENGTH, own.getLengthMax(), settings::setLengthMax);
     limit(PolicyKey.MAX_LENGTH_BYTES, own.getLengthBytesMax(), settings::setLengthBytesMax);
     limit(PolicyKey.MESSAGE_TTL, own.getTtlMillis(), settings::setTtlMillis);
     overflow();
     // Delayed retries imply the counting of the release of RabbitMQ that introduced them.
-settings.setUnlimitedNacks(ofQuorumQueue(PolicyKey.UNLIMITED_NACKS).map(Boolean::valueOf).orElse(own.getUnlimitedNacks() || delaysRetries));
-return result.setSettings(settings).setOwnSettings(own).setPolicies(applied).build();
+    settings.setUnlimitedNacks(
+        ofQuorumQueue(PolicyKey.UNLIMITED_NACKS)
+            .map(Boolean::valueOf)
+            .orElse(own.getUnlimitedNacks() || delaysRetries));
+    return result.setSettings(settings).setOwnSettings(own).setPolicies(applied).build();
   }
 
   /** The lower limit applies. The own one is negative if the queue has none. */
@@ -131,32 +139,36 @@ return result.setSettings(settings).setOwnSettings(own).setPolicies(applied).bui
   }
 
   /** Returns true if the policies turn delayed retries on. Those need a minimum delay. */
-private boolean delayedRetry() {
- Optional<Long> max = ofQuorumQueue(PolicyKey.DELAYED_RETRY_MAX).map(QueuePrecedence::delay);
- Optional<Long> min = ofQuorumQueue(PolicyKey.DELAYED_RETRY_MIN).map(QueuePrecedence::delay);
- max.ifPresent(settings::setDelayedRetryMaxMillis);
- min.ifPresent(settings::setDelayedRetryMinMillis);
- Optional<String> type = ofQuorumQueue(PolicyKey.DELAYED_RETRY_TYPE);
- if (type.isEmpty() && min.isPresent() && own.getDelayedRetryMinMillis() == 0) {
-  type = queue.argument(PolicyKey.DELAYED_RETRY_TYPE); // Alone, it gave no setting.
- }
- type.flatMap(DelayedRetries::parse).ifPresent(settings::setDelayedRetry);
- if (settings.getDelayedRetryMinMillis() == 0) {
-  settings.setDelayedRetry(DelayedRetry.DELAYED_RETRY_DISABLED);
- }
- return type.isPresent() && settings.getDelayedRetry() != DelayedRetry.DELAYED_RETRY_DISABLED;
-}
+  private boolean delayedRetry() {
+    Optional<Long> max = ofQuorumQueue(PolicyKey.DELAYED_RETRY_MAX).map(QueuePrecedence::delay);
+    Optional<Long> min = ofQuorumQueue(PolicyKey.DELAYED_RETRY_MIN).map(QueuePrecedence::delay);
+    max.ifPresent(settings::setDelayedRetryMaxMillis);
+    min.ifPresent(settings::setDelayedRetryMinMillis);
+    Optional<String> type = ofQuorumQueue(PolicyKey.DELAYED_RETRY_TYPE);
+    if (type.isEmpty() && min.isPresent() && own.getDelayedRetryMinMillis() == 0) {
+      type = queue.argument(PolicyKey.DELAYED_RETRY_TYPE); // Alone, it gave no setting.
+    }
+    type.flatMap(DelayedRetries::parse).ifPresent(settings::setDelayedRetry);
+    if (settings.getDelayedRetryMinMillis() == 0) {
+      settings.setDelayedRetry(DelayedRetry.DELAYED_RETRY_DISABLED);
+    }
+    return type.isPresent() && settings.getDelayedRetry() != DelayedRetry.DELAYED_RETRY_DISABLED;
+  }
 
-private static long delay(String millis) { return Math.min(Long.parseLong(millis), QueueTimeLimits.DELAY_MILLIS_MAX); }
+  private static long delay(String millis) {
+    return Math.min(Long.parseLong(millis), QueueTimeLimits.DELAY_MILLIS_MAX);
+  }
 
-/** Lists and returns a value that overrides the setting of a quorum queue, and of no other. */
-private Optional<String> ofQuorumQueue(PolicyKey key) {
- Optional<String> value = Optional.ofNullable(match.value(key)).filter(_ -> queue.target() == PolicyTarget.QUORUM_QUEUE);
- value.ifPresent(text -> applied.addSettings(match.setting(key, text)));
- return value;
-}
+  /** Lists and returns a value that overrides the setting of a quorum queue, and of no other. */
+  private Optional<String> ofQuorumQueue(PolicyKey key) {
+    Optional<String> value =
+        Optional.ofNullable(match.value(key))
+            .filter(_ -> queue.target() == PolicyTarget.QUORUM_QUEUE);
+    value.ifPresent(text -> applied.addSettings(match.setting(key, text)));
+    return value;
+  }
 
-/** A routing key selects the receiving queues too, so it must not borrow another's authority. */
+  /** A routing key selects the receiving queues too, so it must not borrow another's authority. */
   private void forwardAsPolicyAuthor(PolicyKey key, String value) {
     if (match.policy().hasAuthor()) {
       result.setDeadLetterAuthor(match.policy().getAuthor());
@@ -192,6 +204,4 @@ private Optional<String> ofQuorumQueue(PolicyKey key) {
       applied.addSettings(isOwn ? PolicyMatch.ownSetting(key, name) : match.setting(key, name));
     }
   }
-
-  
 }

@@ -71,7 +71,10 @@ public final class RabbitPolicies {
 
   /** Returns a Long, a Boolean or a String. */
   public static Object value(String key, String text) {
-    PolicyKey known = PolicyRules.requireKey(key);if (known == PolicyKey.UNLIMITED_NACKS) { return Boolean.valueOf(text); }
+    PolicyKey known = PolicyRules.requireKey(key);
+    if (known == PolicyKey.UNLIMITED_NACKS) {
+      return Boolean.valueOf(text);
+    }
     return known.isNumber() || (known == PolicyKey.HA_PARAMS && text.matches("[1-9][0-9]{0,8}"))
         ? Long.valueOf(text)
         : text;
@@ -83,8 +86,10 @@ public final class RabbitPolicies {
           ? nodes.stream().map(String::valueOf).collect(Collectors.joining(","))
           : value.toString();
     }
-    if (key == PolicyKey.UNLIMITED_NACKS && value instanceof Boolean) { return value.toString(); }
-if (value == null || !(key.isNumber() ? isInteger(value) : value instanceof String)) {
+    if (key == PolicyKey.UNLIMITED_NACKS && value instanceof Boolean) {
+      return value.toString();
+    }
+    if (value == null || !(key.isNumber() ? isInteger(value) : value instanceof String)) {
       throw invalid(key.text(), "must be " + key.expected());
     }
     return value.toString();

@@ -1,8 +1,5 @@
 package dev.funes.broker.queue;
 
-import java.util.HashMap;
-import java.util.function.ToIntFunction;
-import java.util.function.BiFunction;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -29,10 +26,13 @@ import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /** Redrives, purges and rewinds the partitions of a queue on their leaders. Thread-safe. */
@@ -57,19 +57,33 @@ final class QueueChanges {
                     .build());
   }
 
-  private CompletableFuture<List<RedriveResponse>> redriveAll(QueueLayout layout, RedriveRequest request) {
- Function<QueueParts, RedrivePartsRequest.Builder> call = parts -> RedrivePartsRequest.newBuilder().setParts(parts).setDiscard(request.getDiscard()).setDiscardReason(request.getDiscardReason());
- return request.getPositionsCount() == 0
-  ? changePartitions(layout, (parts, some) -> leaders.redrive(call.apply(parts).addAllPartitions(some).build()))
-  : changePositions(layout, request.getPositionsList(), (parts, some) -> leaders.redrive(call.apply(parts).addAllPositions(some).build()));
-}
+  private CompletableFuture<List<RedriveResponse>> redriveAll(
+      QueueLayout layout, RedriveRequest request) {
+    Function<QueueParts, RedrivePartsRequest.Builder> call =
+        parts ->
+            RedrivePartsRequest.newBuilder()
+                .setParts(parts)
+                .setDiscard(request.getDiscard())
+                .setDiscardReason(request.getDiscardReason());
+    return request.getPositionsCount() == 0
+        ? changePartitions(
+            layout,
+            (parts, some) -> leaders.redrive(call.apply(parts).addAllPartitions(some).build()))
+        : changePositions(
+            layout,
+            request.getPositionsList(),
+            (parts, some) -> leaders.redrive(call.apply(parts).addAllPositions(some).build()));
+  }
 
   CompletableFuture<PurgeQueueResponse> purge(QueueLayout layout, PurgeQueueRequest request) {
-    return changePartitions(layout, (parts, partitions) ->
+    return changePartitions(
+            layout,
+            (parts, partitions) ->
                 leaders.purge(
                     PurgePartsRequest.newBuilder()
                         .setParts(parts)
-                        .addAllPartitions(partitions).setIncludeLeased(request.getIncludeLeased())
+                        .addAllPartitions(partitions)
+                        .setIncludeLeased(request.getIncludeLeased())
                         .build()))
         .thenApply(
             responses ->
@@ -85,14 +99,23 @@ final class QueueChanges {
         .idempotent(
             () -> offsets.list(queries, false, peers).thenApply(found -> positions(queries, found)))
         .thenCompose(
-            targets -> changePositions(layout, targets, (parts, positions) -> leaders.rewind(RewindPartsRequest.newBuilder().setParts(parts).addAllPositions(positions).setSkip(request.getSkip()).build())))
+            targets ->
+                changePositions(
+                    layout,
+                    targets,
+                    (parts, positions) ->
+                        leaders.rewind(
+                            RewindPartsRequest.newBuilder()
+                                .setParts(parts)
+                                .addAllPositions(positions)
+                                .setSkip(request.getSkip())
+                                .build())))
         .thenApply(
             responses ->
                 RewindQueueResponse.newBuilder()
                     .addAllPositions(
                         responses.stream()
                             .flatMap(response -> response.getPositionsList().stream())
-                            
                             .sorted(Comparator.comparingInt(QueuePosition::getPartition))
                             .toList())
                     .build());
@@ -135,25 +158,39 @@ final class QueueChanges {
         .toList();
   }
 
-  private <R> CompletableFuture<List<R>> changePartitions(QueueLayout layout, BiFunction<QueueParts, List<Integer>, CompletableFuture<R>> change) {
- return changeAll(layout, layout.all().toList(), Integer::intValue, change, List.of());
-}
+  private <R> CompletableFuture<List<R>> changePartitions(
+      QueueLayout layout, BiFunction<QueueParts, List<Integer>, CompletableFuture<R>> change) {
+    return changeAll(layout, layout.all().toList(), Integer::intValue, change, List.of());
+  }
 
-private <R> CompletableFuture<List<R>> changePositions(QueueLayout layout, List<QueuePosition> positions, BiFunction<QueueParts, List<QueuePosition>, CompletableFuture<R>> change) {
- return changeAll(layout, positions, QueuePosition::getPartition, change, List.of());
-}
+  private <R> CompletableFuture<List<R>> changePositions(
+      QueueLayout layout,
+      List<QueuePosition> positions,
+      BiFunction<QueueParts, List<QueuePosition>, CompletableFuture<R>> change) {
+    return changeAll(layout, positions, QueuePosition::getPartition, change, List.of());
+  }
 
-/**
- * Changes each item once, on the leader of its partition. If only some succeed, the outcome is unknown. If a partition moves meanwhile, only the rejected items are sent again.
- *
- * @param earlier the calls that succeeded before a move
- */
-private <T, R> CompletableFuture<List<R>> changeAll(QueueLayout layout, List<T> items, ToIntFunction<T> partition, BiFunction<QueueParts, List<T>, CompletableFuture<R>> change, List<CompletableFuture<R>> earlier) {
- Retry untilMoved = retry.until(layout::isOutdated);
- Map<List<T>, CompletableFuture<R>> sent = new HashMap<>();
- layout.split(items, partition).forEach((parts, some) -> sent.put(some, untilMoved.nonIdempotent(() -> change.apply(parts, some))));
- List<CompletableFuture<R>> calls = new ArrayList<>(earlier);
- calls.addAll(sent.values());
+  /**
+   * Changes each item once, on the leader of its partition. If only some succeed, the outcome is
+   * unknown. If a partition moves meanwhile, only the rejected items are sent again.
+   *
+   * @param earlier the calls that succeeded before a move
+   */
+  private <T, R> CompletableFuture<List<R>> changeAll(
+      QueueLayout layout,
+      List<T> items,
+      ToIntFunction<T> partition,
+      BiFunction<QueueParts, List<T>, CompletableFuture<R>> change,
+      List<CompletableFuture<R>> earlier) {
+    Retry untilMoved = retry.until(layout::isOutdated);
+    Map<List<T>, CompletableFuture<R>> sent = new HashMap<>();
+    layout
+        .split(items, partition)
+        .forEach(
+            (parts, some) ->
+                sent.put(some, untilMoved.nonIdempotent(() -> change.apply(parts, some))));
+    List<CompletableFuture<R>> calls = new ArrayList<>(earlier);
+    calls.addAll(sent.values());
     return Futures.results(calls)
         .exceptionallyCompose(
             failure -> {
@@ -161,8 +198,12 @@ private <T, R> CompletableFuture<List<R>> changeAll(QueueLayout layout, List<T> 
                   calls.stream().filter(call -> !wasRejected(call)).toList();
               if (layout.isOutdated()
                   && made.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
-                List<T> rejected = sent.entrySet().stream().filter(each -> wasRejected(each.getValue())).flatMap(each -> each.getKey().stream()).toList();
-return changeAll(layout.current(), rejected, partition, change, made);
+                List<T> rejected =
+                    sent.entrySet().stream()
+                        .filter(each -> wasRejected(each.getValue()))
+                        .flatMap(each -> each.getKey().stream())
+                        .toList();
+                return changeAll(layout.current(), rejected, partition, change, made);
               }
               BrokerError error = BrokerErrors.from(failure);
               boolean partly = !made.isEmpty();

@@ -7,9 +7,6 @@ import static dev.funes.proto.v1.SettleResponse.Result.SETTLED;
 import static dev.funes.proto.v1.SettleResponse.Result.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.BrokerError;
-import dev.funes.broker.BrokerErrors;
-import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.Retry;
 import dev.funes.proto.v1.SettleResponse;
@@ -17,7 +14,6 @@ import dev.funes.proto.v1.Settlement;
 import dev.funes.proto.v1.Settlement.Action;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,8 +43,6 @@ final class SettlementSenderTest {
 
     assertThat(result.join()).isEqualTo(results(LEASE_LOST, UNKNOWN, SETTLED));
   }
-
-  
 
   private CompletableFuture<SettleResponse> settle(Settlement... settlements) {
     return new SettlementSender(leaders, retry).settle(layout(2), List.of(settlements));

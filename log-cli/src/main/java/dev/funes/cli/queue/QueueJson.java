@@ -1,11 +1,11 @@
 package dev.funes.cli.queue;
 
-import dev.funes.client.DelayedRetry;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.format.JsonRecordFormat;
 import dev.funes.client.DeadLetter;
 import dev.funes.client.DeadLetterPolicy;
+import dev.funes.client.DelayedRetry;
 import dev.funes.client.OverflowPolicy;
 import dev.funes.client.QueueDescription;
 import dev.funes.client.QueueFigures;
@@ -56,7 +56,14 @@ final class QueueJson {
     json.writeBooleanField(
         "keepAtDeliveryLimit", Objects.equals(settings.keepAtDeliveryLimit(), true));
     json.writeBooleanField("keepUnroutable", Objects.equals(settings.keepUnroutable(), true));
-    json.writeObjectField("unlimitedNacks", settings.unlimitedNacks());json.writeStringField("delayedRetry", word(Objects.requireNonNullElse(settings.delayedRetry(), DelayedRetry.DISABLED)));json.writeObjectField("delayedRetryMinMillis", settings.delayedRetryMinMillis());json.writeObjectField("delayedRetryMaxMillis", settings.delayedRetryMaxMillis());json.writeObjectField("deadLettersMax", settings.deadLettersMax());json.writeObjectField("lengthBytesMax", settings.lengthBytesMax());
+    json.writeObjectField("unlimitedNacks", settings.unlimitedNacks());
+    json.writeStringField(
+        "delayedRetry",
+        word(Objects.requireNonNullElse(settings.delayedRetry(), DelayedRetry.DISABLED)));
+    json.writeObjectField("delayedRetryMinMillis", settings.delayedRetryMinMillis());
+    json.writeObjectField("delayedRetryMaxMillis", settings.delayedRetryMaxMillis());
+    json.writeObjectField("deadLettersMax", settings.deadLettersMax());
+    json.writeObjectField("lengthBytesMax", settings.lengthBytesMax());
     json.writeStringField(
         "overflow",
         word(Objects.requireNonNullElse(settings.overflow(), OverflowPolicy.DROP_HEAD)));

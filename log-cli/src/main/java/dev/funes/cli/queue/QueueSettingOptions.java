@@ -1,6 +1,5 @@
 package dev.funes.cli.queue;
 
-import picocli.CommandLine.Mixin;
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.cli.common.DurationConverter;
 import dev.funes.cli.common.EnumChoices;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The settings that {@code queue create} and {@code queue alter} accept. */
@@ -126,7 +126,7 @@ final class QueueSettingOptions {
           "Keep each dead letter, without a time limit, until its target has passed it to a queue.")
   private @Nullable Boolean keepUnroutable;
 
-@Mixin private final RetryOptions retries = new RetryOptions();
+  @Mixin private final RetryOptions retries = new RetryOptions();
 
   @Option(
       names = "--single-active-consumer",
@@ -329,7 +329,7 @@ final class QueueSettingOptions {
       words.add("keep-unroutable");
     }
     RetryOptions.describe(settings, words);
-if (Objects.equals(settings.orderedByKey(), true)) {
+    if (Objects.equals(settings.orderedByKey(), true)) {
       words.add("ordered-by-key");
     }
     if (Objects.equals(settings.singleActiveConsumer(), true)) {

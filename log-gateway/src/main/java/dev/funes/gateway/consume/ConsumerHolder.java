@@ -17,7 +17,6 @@ import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.proto.v1.ConsumerSummary;
 import dev.funes.proto.v1.Delivery;
-import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.Settlement;
 import java.util.ArrayList;
@@ -192,7 +191,8 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     return ready.thenApply(count -> Optional.of(new GetResult(received, count)));
   }
 
-  CompletableFuture<Void> settle(Settlement settlement) { return settler.add(settlement);
+  CompletableFuture<Void> settle(Settlement settlement) {
+    return settler.add(settlement);
   }
 
   /** Ends the session after the pending settlements, and releases the other messages. */

@@ -1,6 +1,5 @@
 package dev.funes.gateway.consume;
 
-import java.util.OptionalInt;
 import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.ReceivedMessage;
@@ -8,13 +7,15 @@ import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.Record;
 import dev.funes.proto.v1.Settlement;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A delivery that a client has not settled yet. */
 final class UnsettledDelivery implements ReceivedMessage {
 
-  private final int deliveryCount;private final OptionalInt failedCount;
+  private final int deliveryCount;
+  private final OptionalInt failedCount;
   private final long timestampMillis;
   private ConsumerHolder holder;
   private Receipt receipt;
@@ -23,7 +24,9 @@ final class UnsettledDelivery implements ReceivedMessage {
   UnsettledDelivery(ConsumerHolder holder, Delivery delivery) {
     this.holder = holder;
     this.receipt = delivery.getReceipt();
-    this.deliveryCount = delivery.getDeliveryCount();this.failedCount = delivery.hasFailedCount() ? OptionalInt.of(delivery.getFailedCount()) : OptionalInt.empty();
+    this.deliveryCount = delivery.getDeliveryCount();
+    this.failedCount =
+        delivery.hasFailedCount() ? OptionalInt.of(delivery.getFailedCount()) : OptionalInt.empty();
     this.timestampMillis = delivery.getRecord().getTimestampMillis();
     this.record = delivery.getRecord();
   }
@@ -48,9 +51,12 @@ final class UnsettledDelivery implements ReceivedMessage {
     return deliveryCount;
   }
 
-  @Override public EarlierDeliveries earlierDeliveries() { return new EarlierDeliveries(deliveryCount - 1, failedCount); }
+  @Override
+  public EarlierDeliveries earlierDeliveries() {
+    return new EarlierDeliveries(deliveryCount - 1, failedCount);
+  }
 
-@Override
+  @Override
   public long timestampMillis() {
     return timestampMillis;
   }
@@ -78,6 +84,7 @@ final class UnsettledDelivery implements ReceivedMessage {
   }
 
   CompletableFuture<Void> settle(Settlement.Action action, boolean failed) {
-    return holder.settle(Settlement.newBuilder().setReceipt(receipt).setAction(action).setFailed(failed).build());
+    return holder.settle(
+        Settlement.newBuilder().setReceipt(receipt).setAction(action).setFailed(failed).build());
   }
 }

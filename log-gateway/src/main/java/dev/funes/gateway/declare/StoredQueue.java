@@ -21,7 +21,6 @@ import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.OpenConsumer;
 import dev.funes.proto.v1.PurgeQueueRequest;
-import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSummary;
 import dev.funes.proto.v1.SettleRequest;
@@ -161,7 +160,8 @@ final class StoredQueue implements QueueHandle {
     PurgeQueueRequest request = PurgeQueueRequest.newBuilder().setQueue(resource).build();
     return withClientName(
             BrokerCalls.retryNonIdempotent(() -> queues.purge(caller.context(), request)))
-        .thenCompose(purged -> new DeadLetterPurge(caller, id()).run().thenApply(_ -> purged.getCount()));
+        .thenCompose(
+            purged -> new DeadLetterPurge(caller, id()).run().thenApply(_ -> purged.getCount()));
   }
 
   @Override

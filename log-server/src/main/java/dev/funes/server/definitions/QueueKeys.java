@@ -42,10 +42,23 @@ final class QueueKeys {
             .setKeepAtDeliveryLimit(
                 entry.flag("keep-at-delivery-limit", base.getKeepAtDeliveryLimit()))
             .setKeepUnroutable(entry.flag("keep-unroutable", base.getKeepUnroutable()))
-            .setUnlimitedNacks(entry.flag("unlimited-nacks", base.getUnlimitedNacks())).setDelayedRetry(FileValues.choice(entry, "delayed-retry", base.getDelayedRetry()))
-.setDelayedRetryMinMillis(Amount.DURATION.read(entry, "delayed-retry-min", QueueRules.DELAY_MILLIS_MAX, base.getDelayedRetryMinMillis()))
-.setDelayedRetryMaxMillis(Amount.DURATION.read(entry, "delayed-retry-max", QueueRules.DELAY_MILLIS_MAX, base.getDelayedRetryMaxMillis()))
-.setDeadLettersMax(Amount.COUNT.read(entry, "max-dead-letters", base.getDeadLettersMax())).setDeadLetters(DeadLetterKeys.parse(entry, base.getDeadLetters(), existing, plan))
+            .setUnlimitedNacks(entry.flag("unlimited-nacks", base.getUnlimitedNacks()))
+            .setDelayedRetry(FileValues.choice(entry, "delayed-retry", base.getDelayedRetry()))
+            .setDelayedRetryMinMillis(
+                Amount.DURATION.read(
+                    entry,
+                    "delayed-retry-min",
+                    QueueRules.DELAY_MILLIS_MAX,
+                    base.getDelayedRetryMinMillis()))
+            .setDelayedRetryMaxMillis(
+                Amount.DURATION.read(
+                    entry,
+                    "delayed-retry-max",
+                    QueueRules.DELAY_MILLIS_MAX,
+                    base.getDelayedRetryMaxMillis()))
+            .setDeadLettersMax(
+                Amount.COUNT.read(entry, "max-dead-letters", base.getDeadLettersMax()))
+            .setDeadLetters(DeadLetterKeys.parse(entry, base.getDeadLetters(), existing, plan))
             .build());
   }
 
@@ -68,9 +81,12 @@ final class QueueKeys {
     FilterSemanticsKey.addTo(fields, settings);
     put.accept("single-active-consumer", QueueSettings::getSingleActiveConsumer);
     put.accept("keep-at-delivery-limit", QueueSettings::getKeepAtDeliveryLimit);
-    put.accept("keep-unroutable", QueueSettings::getKeepUnroutable);put.accept("unlimited-nacks", QueueSettings::getUnlimitedNacks); put.accept("delayed-retry", each -> FileValues.word(each.getDelayedRetry()));
-put.accept("delayed-retry-min", each -> Amount.DURATION.write(each.getDelayedRetryMinMillis())); put.accept("delayed-retry-max", each -> Amount.DURATION.write(each.getDelayedRetryMaxMillis()));
-put.accept("max-dead-letters", each -> Amount.COUNT.write(each.getDeadLettersMax()));
+    put.accept("keep-unroutable", QueueSettings::getKeepUnroutable);
+    put.accept("unlimited-nacks", QueueSettings::getUnlimitedNacks);
+    put.accept("delayed-retry", each -> FileValues.word(each.getDelayedRetry()));
+    put.accept("delayed-retry-min", each -> Amount.DURATION.write(each.getDelayedRetryMinMillis()));
+    put.accept("delayed-retry-max", each -> Amount.DURATION.write(each.getDelayedRetryMaxMillis()));
+    put.accept("max-dead-letters", each -> Amount.COUNT.write(each.getDeadLettersMax()));
     return fields;
   }
 }

@@ -63,6 +63,7 @@ final class RabbitDefinitions {
   private final Plan plan;
   private final RabbitHosts hosts;
   private final RabbitUsers users;
+  private final RabbitRelease release;
   private final ExchangeSection exchanges;
   private final QueueSection queues;
   private final BindingSection bindings;
@@ -79,6 +80,7 @@ final class RabbitDefinitions {
     this.rules = cluster.rules();
     this.hosts = new RabbitHosts(cluster, plan);
     this.users = new RabbitUsers(cluster, plan);
+    this.release = new RabbitRelease(cluster, plan);
     this.plan = plan;
     this.exchanges = exchanges;
     this.queues = queues;
@@ -99,6 +101,7 @@ final class RabbitDefinitions {
           "original_vhost_name", "must have at most " + HOST_CHARS_MAX + " characters");
     }
     noteOtherSections(file);
+    release.read(file);
     if (onlyHost == null) {
       hosts.read(file, host);
       users.read(file);
@@ -206,7 +209,7 @@ final class RabbitDefinitions {
   private QueueDefinition declared(
       ConfigSection entry, String host, String name, Map<String, ?> fields) {
     QueueDefinition queue =
-        queues.declared(rules.queue(host, hosts.withQueueType(host, name, fields)));
+        queues.declared(release.adapt(rules.queue(host, hosts.withQueueType(host, name, fields))));
     QueueDefinition existing = queues.find(queues.id(queue));
     if (existing == null) {
       return queue;

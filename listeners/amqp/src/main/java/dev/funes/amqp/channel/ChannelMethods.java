@@ -182,7 +182,7 @@ final class ChannelMethods {
     boolean multiple = method != AmqpMethod.BASIC_REJECT && flags.has(0);
     boolean requeue = flags.has(method == AmqpMethod.BASIC_REJECT ? 0 : 1);
     Disposition again = method == AmqpMethod.BASIC_REJECT ? Disposition.FAIL : Disposition.REQUEUE;
-Disposition negative = requeue ? again : Disposition.REJECT;
+    Disposition negative = requeue ? again : Disposition.REJECT;
     Disposition disposition = method == AmqpMethod.BASIC_ACK ? Disposition.ACK : negative;
     List<UnackedDeliveries.Entry> entries = unacked.remove(tag, multiple);
     if (transaction == null) {
@@ -194,7 +194,9 @@ Disposition negative = requeue ? again : Disposition.REJECT;
   }
 
   private void settle(List<UnackedDeliveries.Entry> entries, Disposition disposition) {
-    if (disposition == Disposition.REQUEUE || disposition == Disposition.FAIL || disposition == Disposition.ABANDON) {
+    if (disposition == Disposition.REQUEUE
+        || disposition == Disposition.FAIL
+        || disposition == Disposition.ABANDON) {
       var _ = settleFirst(entries, disposition);
       return;
     }

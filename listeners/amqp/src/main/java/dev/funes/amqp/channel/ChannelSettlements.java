@@ -40,7 +40,8 @@ final class ChannelSettlements {
   CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
     switch (disposition) {
       case ACK -> session.meters().count(AmqpMeters.Event.ACKED, messages.size());
-      case REQUEUE, FAIL, ABANDON -> session.meters().count(AmqpMeters.Event.REQUEUED, messages.size());
+      case REQUEUE, FAIL, ABANDON ->
+          session.meters().count(AmqpMeters.Event.REQUEUED, messages.size());
       case REJECT -> session.meters().count(AmqpMeters.Event.REJECTED, messages.size());
       case RETURN -> {}
     }

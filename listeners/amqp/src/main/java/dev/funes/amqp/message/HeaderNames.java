@@ -6,7 +6,8 @@ import java.util.Map;
 
 /** The headers that have a meaning in the mapping between messages and records. */
 final class HeaderNames {
-  static final String DELIVERY_COUNT = "x-delivery-count";static final String ACQUIRED_COUNT = "x-acquired-count";
+  static final String DELIVERY_COUNT = "x-delivery-count";
+  static final String ACQUIRED_COUNT = "x-acquired-count";
   static final String CC = "CC";
   static final String BCC = "BCC";
 

@@ -1,6 +1,5 @@
 package dev.funes.amqp.message;
 
-import dev.funes.gateway.EarlierDeliveries;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.amqp.wire.AmqpFrame;
@@ -10,6 +9,7 @@ import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.broker.DeathHistory;
 import dev.funes.gateway.AmqpHeader;
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.ReplyAddress;
@@ -43,12 +43,17 @@ public final class OutboundAmqpMessage {
   private OutboundAmqpMessage() {}
 
   /** Returns the payload of the message's header frame, which is within the frame limit. */
-  public static WireWriter header(Message message, EarlierDeliveries earlier, int frameBytesMax, long now) {
+  public static WireWriter header(
+      Message message, EarlierDeliveries earlier, int frameBytesMax, long now) {
     OutboundAmqpMessage delivered = new OutboundAmqpMessage();
     delivered.read(message, now);
     long failed = earlier.failed().orElse(earlier.all());
-if (failed > 0) { delivered.table.put(HeaderNames.DELIVERY_COUNT, FieldValue.of(failed)); }
-if (earlier.all() > 0 && earlier.failed().isPresent()) { delivered.table.put(HeaderNames.ACQUIRED_COUNT, FieldValue.of((long) earlier.all())); }
+    if (failed > 0) {
+      delivered.table.put(HeaderNames.DELIVERY_COUNT, FieldValue.of(failed));
+    }
+    if (earlier.all() > 0 && earlier.failed().isPresent()) {
+      delivered.table.put(HeaderNames.ACQUIRED_COUNT, FieldValue.of((long) earlier.all()));
+    }
     int bodyBytes = message.value() == null ? 0 : message.value().length;
     WireWriter header = delivered.write(bodyBytes);
     if (header.size() + AmqpFrame.OVERHEAD_BYTES <= frameBytesMax) {

@@ -1,6 +1,5 @@
 package dev.funes.amqp.message;
 
-import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.amqp.wire.AmqpException;
 import dev.funes.amqp.wire.AmqpFrame;
 import dev.funes.amqp.wire.AmqpProperty;
@@ -8,6 +7,7 @@ import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.FieldValue;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.AmqpMapping;
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
@@ -46,7 +46,8 @@ public final class PlainValueMapping implements AmqpMapping {
   }
 
   @Override
-  public Map<String, Object> properties(Message message, EarlierDeliveries earlier, long nowMillis) {
+  public Map<String, Object> properties(
+      Message message, EarlierDeliveries earlier, long nowMillis) {
     byte[] frame =
         OutboundAmqpMessage.header(message, earlier, FRAME_BYTES_MAX, nowMillis).toBytes();
     Map<String, Object> properties = new LinkedHashMap<>();

@@ -1,12 +1,12 @@
 package dev.funes.amqp.message;
 
-import dev.funes.gateway.EarlierDeliveries;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.amqp.wire.AmqpProperty;
 import dev.funes.amqp.wire.ContentHeader;
 import dev.funes.amqp.wire.FieldValue;
+import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
@@ -140,7 +140,9 @@ class MappingTest {
   }
 
   private static Map<AmqpProperty, FieldValue> deliver(Message message) {
-    return ContentHeader.read(OutboundAmqpMessage.header(message, EarlierDeliveries.of(0), FRAME_BYTES, NOW).toBytes())
+    return ContentHeader.read(
+            OutboundAmqpMessage.header(message, EarlierDeliveries.of(0), FRAME_BYTES, NOW)
+                .toBytes())
         .properties();
   }
 

@@ -45,7 +45,10 @@ public record MessageAttributes(List<MessageAttribute> all) {
   public int bytes() {
     int bytes = 0;
     for (MessageAttribute each : all) {
-      bytes += each.name().getBytes(UTF_8).length + each.dataType().getBytes(UTF_8).length + each.value().length;
+      bytes +=
+          each.name().getBytes(UTF_8).length
+              + each.dataType().getBytes(UTF_8).length
+              + each.value().length;
     }
     return bytes;
   }

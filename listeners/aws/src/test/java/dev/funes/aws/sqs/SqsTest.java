@@ -42,15 +42,19 @@ class SqsTest {
     String url = sqs.queue();
     Map<String, MessageAttributeValue> attributes =
         Map.of(
-            "order.id", value("Number.int", "42"),
-            "order.note", value("String.é", "<a>\r\n😀"),
-            "größe.1ø", value("Number", "7"),
-"funes-deliver-at", value("String", "99999999999999"),
+            "order.id",
+            value("Number.int", "42"),
+            "order.note",
+            value("String.é", "<a>\r\n😀"),
+            "größe.1ø",
+            value("Number", "7"),
+            "funes-deliver-at",
+            value("String", "99999999999999"),
             "raw",
-                MessageAttributeValue.builder()
-                    .dataType("Binary.gif")
-                    .binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1}))
-                    .build());
+            MessageAttributeValue.builder()
+                .dataType("Binary.gif")
+                .binaryValue(SdkBytes.fromByteArray(new byte[] {0, -1}))
+                .build());
     String id =
         client
             .sendMessage(r -> r.queueUrl(url).messageBody("é\r\n😀").messageAttributes(attributes))

@@ -1,8 +1,8 @@
 package dev.funes.http.admin;
 
-import dev.funes.broker.DelayedRetries;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.DeadLetterSyntax;
+import dev.funes.broker.DelayedRetries;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.InputChecks;
 import dev.funes.proto.v1.AlterQueueRequest;
@@ -41,7 +41,12 @@ record QueueBody(
     @Nullable JsonNode deadLetterRoutingKey,
     @Nullable Boolean discardExpired,
     @Nullable Boolean keepAtDeliveryLimit,
-    @Nullable Boolean keepUnroutable, @Nullable Boolean unlimitedNacks, @Nullable String delayedRetry, @Nullable Long delayedRetryMinMillis, @Nullable Long delayedRetryMaxMillis, @Nullable Long deadLettersMax) {
+    @Nullable Boolean keepUnroutable,
+    @Nullable Boolean unlimitedNacks,
+    @Nullable String delayedRetry,
+    @Nullable Long delayedRetryMinMillis,
+    @Nullable Long delayedRetryMaxMillis,
+    @Nullable Long deadLettersMax) {
   CreateQueueRequest create() {
     return CreateQueueRequest.newBuilder()
         .setName(InputChecks.required("name", name))
@@ -142,12 +147,29 @@ record QueueBody(
     if (keepUnroutable != null) {
       settings.setKeepUnroutable(keepUnroutable);
     }
-    if (unlimitedNacks != null) { settings.setUnlimitedNacks(unlimitedNacks); }
-if (delayedRetry != null) { settings.setDelayedRetry(DelayedRetries.parse(delayedRetry).orElseThrow(() -> HttpProblem.invalid("delayedRetry", "delayedRetry must be disabled, all, failed or returned, was '%s'".formatted(delayedRetry)))); }
-if (delayedRetryMinMillis != null) { settings.setDelayedRetryMinMillis(delayedRetryMinMillis); }
-if (delayedRetryMaxMillis != null) { settings.setDelayedRetryMaxMillis(delayedRetryMaxMillis); }
-if (deadLettersMax != null) { settings.setDeadLettersMax(deadLettersMax); }
-if (singleActiveConsumer != null) {
+    if (unlimitedNacks != null) {
+      settings.setUnlimitedNacks(unlimitedNacks);
+    }
+    if (delayedRetry != null) {
+      settings.setDelayedRetry(
+          DelayedRetries.parse(delayedRetry)
+              .orElseThrow(
+                  () ->
+                      HttpProblem.invalid(
+                          "delayedRetry",
+                          "delayedRetry must be disabled, all, failed or returned, was '%s'"
+                              .formatted(delayedRetry))));
+    }
+    if (delayedRetryMinMillis != null) {
+      settings.setDelayedRetryMinMillis(delayedRetryMinMillis);
+    }
+    if (delayedRetryMaxMillis != null) {
+      settings.setDelayedRetryMaxMillis(delayedRetryMaxMillis);
+    }
+    if (deadLettersMax != null) {
+      settings.setDeadLettersMax(deadLettersMax);
+    }
+    if (singleActiveConsumer != null) {
       settings.setSingleActiveConsumer(singleActiveConsumer);
     }
     if (filter != null) {

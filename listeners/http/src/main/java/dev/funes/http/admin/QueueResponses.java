@@ -1,11 +1,11 @@
 package dev.funes.http.admin;
 
-import dev.funes.broker.DelayedRetries;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.DeadLetterSyntax;
+import dev.funes.broker.DelayedRetries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.proto.v1.AppliedPolicies;
 import dev.funes.proto.v1.AppliedSetting;
@@ -66,7 +66,12 @@ final class QueueResponses {
       @Nullable String deadLetterRoutingKey,
       boolean discardExpired,
       boolean keepAtDeliveryLimit,
-      boolean keepUnroutable,boolean unlimitedNacks,String delayedRetry,long delayedRetryMinMillis,long delayedRetryMaxMillis,long deadLettersMax,
+      boolean keepUnroutable,
+      boolean unlimitedNacks,
+      String delayedRetry,
+      long delayedRetryMinMillis,
+      long delayedRetryMaxMillis,
+      long deadLettersMax,
       Map<String, String> attributes,
       @Nullable String vhost,
       @Nullable String amqpName,
@@ -104,7 +109,12 @@ final class QueueResponses {
           ApiValues.when(policy.hasRoutingKey(), policy.getRoutingKey()),
           policy.getDiscardExpired(),
           settings.getKeepAtDeliveryLimit(),
-          settings.getKeepUnroutable(),settings.getUnlimitedNacks(),DelayedRetries.format(settings.getDelayedRetry()),settings.getDelayedRetryMinMillis(),settings.getDelayedRetryMaxMillis(),settings.getDeadLettersMax(),
+          settings.getKeepUnroutable(),
+          settings.getUnlimitedNacks(),
+          DelayedRetries.format(settings.getDelayedRetry()),
+          settings.getDelayedRetryMinMillis(),
+          settings.getDelayedRetryMaxMillis(),
+          settings.getDeadLettersMax(),
           new TreeMap<>(queue.getAttributesMap()),
           ApiValues.when(isDeclared, host),
           ApiValues.when(isDeclared, declared),

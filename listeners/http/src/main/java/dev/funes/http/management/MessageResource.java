@@ -101,6 +101,7 @@ final class MessageResource {
             "reject_requeue_false")) {
           case "ack_requeue_false" -> Disposition.ACK;
           case "reject_requeue_false" -> Disposition.REJECT;
+          case "reject_requeue_true" -> Disposition.FAIL;
           default -> Disposition.REQUEUE;
         };
     AmqpMapping mapping = AmqpMapping.installed();
@@ -114,7 +115,8 @@ final class MessageResource {
       int deliveries = result.received().deliveryCount();
       Message message = result.received().takeMessage();
       Map<String, Object> properties =
-          mapping.properties(message, deliveries, call.node().clock().millis());
+          mapping.properties(
+              message, result.received().earlierDeliveries(), call.node().clock().millis());
       ObjectNode json =
           json(message, truncate, allowsText)
               .put("redelivered", deliveries > 1)

@@ -1,14 +1,14 @@
 package dev.funes.http.management;
 
-import dev.funes.proto.v1.DelayedRetry;
-import dev.funes.broker.DeadLetterSyntax;
 import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.RabbitJson;
 import dev.funes.http.management.QueueRates.Measured;
+import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.QueueSummary;
 import dev.funes.proto.v1.StoredTap;
 import java.util.List;
@@ -35,8 +35,9 @@ final class QueueJson {
     }
     if (!summary.getIncomplete()) {
       json.put("consumers", summary.getConsumerCount()).setAll(depth(List.of(measured)));
-      json.put("messages_dlx", unforwarded(summary)).put("messages_delayed", summary.getFigures().getDelayed());
-QueueRates.putStats(json, List.of(measured));
+      json.put("messages_dlx", unforwarded(summary))
+          .put("messages_delayed", summary.getFigures().getDelayed());
+      QueueRates.putStats(json, List.of(measured));
     }
     return json;
   }
@@ -59,18 +60,27 @@ QueueRates.putStats(json, List.of(measured));
   static ObjectNode depth(List<Measured> queues) {
     long ready = queues.stream().mapToLong(each -> each.summary().getFigures().getReady()).sum();
     long leased = queues.stream().mapToLong(each -> each.summary().getFigures().getLeased()).sum();
-    long waiting = queues.stream().map(Measured::summary).mapToLong(each -> unforwarded(each) + retrying(each)).sum();
-return object().put("messages", ready + leased + waiting)
+    long waiting =
+        queues.stream()
+            .map(Measured::summary)
+            .mapToLong(each -> unforwarded(each) + retrying(each))
+            .sum();
+    return object()
+        .put("messages", ready + leased + waiting)
         .put("messages_ready", ready)
         .put("messages_unacknowledged", leased);
   }
 
-private static long unforwarded(QueueSummary summary) {
- return DeadLetterSyntax.hasTarget(summary.getQueue().getSettings().getDeadLetters()) ? summary.getFigures().getDead() : 0;
-}
+  private static long unforwarded(QueueSummary summary) {
+    return DeadLetterSyntax.hasTarget(summary.getQueue().getSettings().getDeadLetters())
+        ? summary.getFigures().getDead()
+        : 0;
+  }
 
-/** In other queues, delayed messages are those that RabbitMQ would hold in their exchange. */
-private static long retrying(QueueSummary summary) {
- return summary.getQueue().getSettings().getDelayedRetry() == DelayedRetry.DELAYED_RETRY_DISABLED ? 0 : summary.getFigures().getDelayed();
-}
+  /** In other queues, delayed messages are those that RabbitMQ would hold in their exchange. */
+  private static long retrying(QueueSummary summary) {
+    return summary.getQueue().getSettings().getDelayedRetry() == DelayedRetry.DELAYED_RETRY_DISABLED
+        ? 0
+        : summary.getFigures().getDelayed();
+  }
 }

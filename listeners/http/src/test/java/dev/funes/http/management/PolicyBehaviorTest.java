@@ -223,56 +223,58 @@ class PolicyBehaviorTest {
   }
 
   @Test
-void aChangedConsumerTimeoutAppliesToAHeldMessage() throws Exception {
- Channel raised = connection.createChannel();
- Channel lowered = connection.createChannel();
- api.policy("raised", "'consumer-timeout':3000");
- api.policy("lowered", "'consumer-timeout':3600000");
- for (String queue : List.of("raised", "lowered")) {
-  api.queue(queue, "classic", "");
-  send(queue, "held");
- }
- assertThat(raised.basicGet("raised", false)).isNotNull();
- api.policy("raised", "'consumer-timeout':3600000");
- assertThat(lowered.basicGet("lowered", false)).isNotNull();
- api.policy("lowered", "'consumer-timeout':4500");
+  void aChangedConsumerTimeoutAppliesToAHeldMessage() throws Exception {
+    Channel raised = connection.createChannel();
+    Channel lowered = connection.createChannel();
+    api.policy("raised", "'consumer-timeout':3000");
+    api.policy("lowered", "'consumer-timeout':3600000");
+    for (String queue : List.of("raised", "lowered")) {
+      api.queue(queue, "classic", "");
+      send(queue, "held");
+    }
+    assertThat(raised.basicGet("raised", false)).isNotNull();
+    api.policy("raised", "'consumer-timeout':3600000");
+    assertThat(lowered.basicGet("lowered", false)).isNotNull();
+    api.policy("lowered", "'consumer-timeout':4500");
 
- eventually().until(() -> !lowered.isOpen() || !raised.isOpen());
+    eventually().until(() -> !lowered.isOpen() || !raised.isOpen());
 
- assertThat(raised.getCloseReason()).isNull();
- assertThat(lowered.getCloseReason()).hasMessageContaining("4500 ms");
-}
+    assertThat(raised.getCloseReason()).isNull();
+    assertThat(lowered.getCloseReason()).hasMessageContaining("4500 ms");
+  }
 
-@Test
-void deadLettersThatAreOwedCountAsMessagesAndOutlastAPurge() throws Exception {
- api.policy("owed", "'dead-letter-exchange':'missing','dead-letter-strategy':'at-least-once','overflow':'reject-publish'");
- api.queue("owed", "quorum", "");
- reject("owed");
- send("owed", "a", "b");
+  @Test
+  void deadLettersThatAreOwedCountAsMessagesAndOutlastAPurge() throws Exception {
+    api.policy(
+        "owed",
+        "'dead-letter-exchange':'missing','dead-letter-strategy':'at-least-once','overflow':'reject-publish'");
+    api.queue("owed", "quorum", "");
+    reject("owed");
+    send("owed", "a", "b");
 
- assertThat(channel.queuePurge("owed").getMessageCount()).isEqualTo(2);
+    assertThat(channel.queuePurge("owed").getMessageCount()).isEqualTo(2);
 
- assertField("owed", "/messages_dlx", "1");
- assertField("owed", "/messages", "1");
-}
+    assertField("owed", "/messages_dlx", "1");
+    assertField("owed", "/messages", "1");
+  }
 
-@Test
-void aPurgeLeavesNoDeadLetterForAnExchangeThatIsDeclaredLater() throws Exception {
- api.policy("capped", "'max-length':1,'dead-letter-exchange':'late'");
- api.queue("capped", "classic", "");
- send("capped", "a", "b", "c");
- assertField("capped", "/messages_ready", "1");
+  @Test
+  void aPurgeLeavesNoDeadLetterForAnExchangeThatIsDeclaredLater() throws Exception {
+    api.policy("capped", "'max-length':1,'dead-letter-exchange':'late'");
+    api.queue("capped", "classic", "");
+    send("capped", "a", "b", "c");
+    assertField("capped", "/messages_ready", "1");
 
- assertThat(channel.queuePurge("capped").getMessageCount()).isOne();
+    assertThat(channel.queuePurge("capped").getMessageCount()).isOne();
 
- channel.exchangeDeclare("late", "fanout");
- channel.queueBind("dead", "late", "");
- reject("capped");
- channel.queuePurge("capped");
- assertThat(next("dead").getBody()).asString(UTF_8).isEqualTo("capped");
-}
+    channel.exchangeDeclare("late", "fanout");
+    channel.queueBind("dead", "late", "");
+    reject("capped");
+    channel.queuePurge("capped");
+    assertThat(next("dead").getBody()).asString(UTF_8).isEqualTo("capped");
+  }
 
-@Test
+  @Test
   void anExclusiveQueueGetsThePolicyThatMatchesItsGeneratedName() throws Exception {
     api.put("policies/V/p", "{'pattern':'^amq[.]gen','definition':{" + TO_DEAD + "}}");
     String queue = channel.queueDeclare().getQueue();

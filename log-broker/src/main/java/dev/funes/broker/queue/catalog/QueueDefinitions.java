@@ -199,8 +199,10 @@ public final class QueueDefinitions {
 
   private QueueSettings override(QueueSettings settings, QueueSettings given) {
     QueueSettings merged = QueueRules.override(settings, given);
-    RetrySettings.firstUsed(merged).ifPresent(setting -> routing.features().requireApplied(FeatureLevel.DELAYED_RETRIES, setting));
-if (merged.getKeepAtDeliveryLimit() || merged.getKeepUnroutable()) {
+    RetrySettings.firstUsed(merged)
+        .ifPresent(
+            setting -> routing.features().requireApplied(FeatureLevel.DELAYED_RETRIES, setting));
+    if (merged.getKeepAtDeliveryLimit() || merged.getKeepUnroutable()) {
       routing
           .features()
           .requireApplied(

@@ -43,7 +43,8 @@ public final class QueueRules {
   static final int ATTRIBUTE_BYTES_MAX = 16 << 10;
 
   /** The defaults of the settings that need {@link FeatureLevel#QUEUE_POLICIES} or more. */
-  private static final QueueSettings POLICY_DEFAULTS = RetrySettings.DEFAULTS.toBuilder()
+  private static final QueueSettings POLICY_DEFAULTS =
+      RetrySettings.DEFAULTS.toBuilder()
           .setPriorityMax(0)
           .setFairPriorities(false)
           .setLengthBytesMax(NO_LIMIT)
@@ -148,7 +149,8 @@ public final class QueueRules {
         lease >= LEASE_MILLIS_MIN && lease <= LEASE_MILLIS_MAX,
         "lease_millis",
         "be %d to %d (365 days), was %d".formatted(LEASE_MILLIS_MIN, LEASE_MILLIS_MAX, lease));
-    requireDelay("delay_millis", merged.getDelayMillis()); RetrySettings.requireValid(merged.build());
+    requireDelay("delay_millis", merged.getDelayMillis());
+    RetrySettings.requireValid(merged.build());
     requireLimit("deliveries_max", merged.getDeliveriesMax(), 1);
     requireLimit("length_max", merged.getLengthMax(), 0);
     requireLimit("length_bytes_max", merged.getLengthBytesMax(), 0);
@@ -295,9 +297,14 @@ public final class QueueRules {
         .build();
   }
 
-  static void requireDelay(String field, long millis) { require(millis >= 0 && millis <= DELAY_MILLIS_MAX, field, "be 0 to %d (365 days), was %d".formatted(DELAY_MILLIS_MAX, millis)); }
+  static void requireDelay(String field, long millis) {
+    require(
+        millis >= 0 && millis <= DELAY_MILLIS_MAX,
+        field,
+        "be 0 to %d (365 days), was %d".formatted(DELAY_MILLIS_MAX, millis));
+  }
 
-static void requireLimit(String field, long value, long min) {
+  static void requireLimit(String field, long value, long min) {
     require(
         value >= min || value == NO_LIMIT,
         field,

@@ -79,7 +79,7 @@ final class BlockedRows {
   /** Adds a record that was unread. */
   void add(UnsettledRange record) {
     byte[] value =
-        RowValues.of(new WaitingRow(record.from(), 0,0, 0, record.key(), false, record.traits()));
+        RowValues.of(new WaitingRow(record.from(), 0, 0, 0, record.key(), false, record.traits()));
     byOffset.add(record.from(), value);
     rows.put(RowKeys.blocked(partition, record.key(), record.from()), value);
     firstByKey.putIfAbsent(record.key(), record.from());

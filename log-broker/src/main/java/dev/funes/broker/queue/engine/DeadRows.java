@@ -107,21 +107,27 @@ final class DeadRows {
     return before - count();
   }
 
-  /** Deletes the dead letters beyond the queue's limit, and returns their number. A burst for a target that works is spared. */
-long trim(QueueStep step) {
- QueueSettings settings = step.rules().settings();
- long max = settings.hasDeadLettersMax() ? settings.getDeadLettersMax() : -1;
- if (max < 0 || (step.rules().hasDeadLetterTarget() && (settings.getKeepUnroutable() || forwardingProblem.isEmpty()))) {
-  return 0;
- }
- long before = count();
- while (count() > max && step.hasBudget()) {
-  scan(0, Long.MAX_VALUE, (int) Math.min(count() - max, QueueStep.SLICE_RECORDS)).forEach(this::remove);
- }
- return before - count();
-}
+  /**
+   * Deletes the dead letters beyond the queue's limit, and returns their number. A burst for a
+   * target that works is spared.
+   */
+  long trim(QueueStep step) {
+    QueueSettings settings = step.rules().settings();
+    long max = settings.hasDeadLettersMax() ? settings.getDeadLettersMax() : -1;
+    if (max < 0
+        || (step.rules().hasDeadLetterTarget()
+            && (settings.getKeepUnroutable() || forwardingProblem.isEmpty()))) {
+      return 0;
+    }
+    long before = count();
+    while (count() > max && step.hasBudget()) {
+      scan(0, Long.MAX_VALUE, (int) Math.min(count() - max, QueueStep.SLICE_RECORDS))
+          .forEach(this::remove);
+    }
+    return before - count();
+  }
 
-private long nextSweepMillis() {
+  private long nextSweepMillis() {
     return Math.max(sinceMillis + KEEP_MILLIS, sweepAgainMillis);
   }
 }

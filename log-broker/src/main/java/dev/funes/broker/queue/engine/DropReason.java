@@ -30,8 +30,8 @@ enum DropReason {
   UNDELIVERABLE,
   // Only a queue with settings of feature level 7 has it.
   QUEUE_FULL,
-// Only a queue with settings of feature level 13 has it.
-DEAD_LETTER_LIMIT;
+  // Only a queue with settings of feature level 13 has it.
+  DEAD_LETTER_LIMIT;
 
   /** The reason for a record that the queue's policy does not keep as a dead letter. */
   static DropReason of(DeadLetterReason reason) {

@@ -112,7 +112,8 @@ final class LeaseGrant {
         && taken.key() == 0
         && open.traits().equals(traits)
         && open.deliveries() == taken.deliveries() + 1
-        && open.uncounted() == taken.uncounted()&& open.redriven() == taken.redriven()) {
+        && open.uncounted() == taken.uncounted()
+        && open.redriven() == taken.redriven()) {
       openTo++;
       from.window().reserve(1);
     } else {
@@ -137,11 +138,16 @@ final class LeaseGrant {
             .setPartition(from.partition())
             .setOffset(record.offset())
             .setLeaseId(leaseId);
-    Delivery.Builder delivery = Delivery.newBuilder()
+    Delivery.Builder delivery =
+        Delivery.newBuilder()
             .setReceipt(receipt.build())
             .setRecord(PlainRecords.of(record))
             .setDeliveryCount(taken.deliveries() + 1)
-            .setDeadlineMillis(deadlineMillis); if (step.rules().settings().getUnlimitedNacks()) { delivery.setFailedCount(taken.counted()); } deliveries.add(delivery.build());
+            .setDeadlineMillis(deadlineMillis);
+    if (step.rules().settings().getUnlimitedNacks()) {
+      delivery.setFailedCount(taken.counted());
+    }
+    deliveries.add(delivery.build());
   }
 
   /** Must follow the last record of each partition. */

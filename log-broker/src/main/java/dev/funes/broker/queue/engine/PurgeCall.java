@@ -23,13 +23,17 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
   private final Map<Integer, Long> ends = new HashMap<>();
 
   private final boolean includeLeased;
-private final List<Integer> partitions;
+  private final List<Integer> partitions;
   private long count;
 
-  PurgeCall(boolean includeLeased) { this(includeLeased, List.of()); }
+  PurgeCall(boolean includeLeased) {
+    this(includeLeased, List.of());
+  }
 
-/** Purges only the given partitions, unless there are none. */
-PurgeCall(boolean includeLeased, List<Integer> partitions) { super(Phase.SLICED); this.partitions = partitions;
+  /** Purges only the given partitions, unless there are none. */
+  PurgeCall(boolean includeLeased, List<Integer> partitions) {
+    super(Phase.SLICED);
+    this.partitions = partitions;
     this.includeLeased = includeLeased;
   }
 

@@ -157,7 +157,8 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
 
   @Override
   public CompletableFuture<PurgeQueueResponse> purge(PurgePartsRequest request) {
-    return submit(request.getParts(), new PurgeCall(request.getIncludeLeased(), request.getPartitionsList()));
+    return submit(
+        request.getParts(), new PurgeCall(request.getIncludeLeased(), request.getPartitionsList()));
   }
 
   @Override

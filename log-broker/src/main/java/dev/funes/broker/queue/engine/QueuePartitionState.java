@@ -240,11 +240,15 @@ final class QueuePartitionState {
     for (long offset = range.from(); offset < range.to(); offset++) {
       waiting.add(
           new WaitingRow(
-              offset, dueMillis, range.deliveries(),range.uncounted(), 0, range.redriven(), range.traits()));
+              offset,
+              dueMillis,
+              range.deliveries(),
+              range.uncounted(),
+              0,
+              range.redriven(),
+              range.traits()));
     }
   }
-
-  
 
   /**
    * Ends a holder's leases with ids greater than the given one.
@@ -253,7 +257,11 @@ final class QueuePartitionState {
    * @return false if the budget ran out first
    */
   boolean release(
-      QueueStep step, String holder, long afterLeaseId, RequeueCause cause, UnaryOperator<UnsettledRange> ending) {
+      QueueStep step,
+      String holder,
+      long afterLeaseId,
+      RequeueCause cause,
+      UnaryOperator<UnsettledRange> ending) {
     if (afterLeaseId >= leaseId || !window.leasedByHolder().containsKey(holder)) {
       return true;
     }
@@ -270,7 +278,10 @@ final class QueuePartitionState {
         if (!step.hasBudget()) {
           return false;
         }
-        cause.requeue(step, this, ending.apply(
+        cause.requeue(
+            step,
+            this,
+            ending.apply(
                 window.extractFirst(range.slice(from, range.to()), QueueStep.SLICE_RECORDS)),
             0);
       }

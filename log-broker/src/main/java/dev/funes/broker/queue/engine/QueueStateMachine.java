@@ -1,12 +1,12 @@
 package dev.funes.broker.queue.engine;
 
-import java.util.Objects;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -76,11 +76,13 @@ final class QueueStateMachine {
   }
 
   /** Those of the given partitions that are here; all if none is given. */
-Collection<QueuePartitionState> partitions(List<Integer> selected) {
- return selected.isEmpty() ? partitions() : selected.stream().map(partitions::get).filter(Objects::nonNull).toList();
-}
+  Collection<QueuePartitionState> partitions(List<Integer> selected) {
+    return selected.isEmpty()
+        ? partitions()
+        : selected.stream().map(partitions::get).filter(Objects::nonNull).toList();
+  }
 
-@Nullable QueuePartitionState partition(int partition) {
+  @Nullable QueuePartitionState partition(int partition) {
     return partitions.get(partition);
   }
 
@@ -143,7 +145,10 @@ Collection<QueuePartitionState> partitions(List<Integer> selected) {
           step,
           holder ->
               partitions().stream()
-                  .allMatch(state -> state.release(step, holder, 0, RequeueCause.FAILED, UnsettledRange::expired)));
+                  .allMatch(
+                      state ->
+                          state.release(
+                              step, holder, 0, RequeueCause.FAILED, UnsettledRange::expired)));
     }
 
     step.beginPhase();
@@ -175,7 +180,8 @@ Collection<QueuePartitionState> partitions(List<Integer> selected) {
     }
     inTurn.forEach(
         state -> state.countDropped(DropReason.DEAD_LETTER_EXPIRED, state.dead().expire(step)));
-inTurn.forEach(state -> state.countDropped(DropReason.DEAD_LETTER_LIMIT, state.dead().trim(step)));
+    inTurn.forEach(
+        state -> state.countDropped(DropReason.DEAD_LETTER_LIMIT, state.dead().trim(step)));
     var _ = runCalls(step, QueueCall.Phase.READ);
 
     holders.flush(step);

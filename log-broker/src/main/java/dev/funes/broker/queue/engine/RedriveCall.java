@@ -33,7 +33,8 @@ final class RedriveCall extends QueueCall<RedriveResponse> {
     boolean all = request.getPositionsCount() == 0;
     boolean done =
         all
-            ? machine.partitions(request.getPartitionsList()).stream().allMatch(state -> redriveAll(step, state))
+            ? machine.partitions(request.getPartitionsList()).stream()
+                .allMatch(state -> redriveAll(step, state))
             : redriveListed(machine, step);
     if (!done && (!all || step.elapsedMillis() < deadlineMillis)) {
       return false;
@@ -73,7 +74,7 @@ final class RedriveCall extends QueueCall<RedriveResponse> {
     if (request.getDiscard()) {
       DropReason.of(request.getDiscardReason()).ifPresent(reason -> state.countDropped(reason, 1));
     } else {
-      state.waiting().add(new WaitingRow(dead.offset(), 0,0, 0, dead.key(), true, dead.traits()));
+      state.waiting().add(new WaitingRow(dead.offset(), 0, 0, 0, dead.key(), true, dead.traits()));
       step.wakeIn(0);
     }
     count++;

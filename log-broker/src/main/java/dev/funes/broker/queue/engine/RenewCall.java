@@ -80,6 +80,7 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
                         step,
                         holder,
                         renewal.getReceivedOrDefault(state.partition(), 0),
-                        RequeueCause.UNDELIVERED, UnsettledRange::returned));
+                        RequeueCause.UNDELIVERED,
+                        UnsettledRange::returned));
   }
 }

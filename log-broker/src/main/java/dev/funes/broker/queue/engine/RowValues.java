@@ -27,10 +27,10 @@ final class RowValues {
 
   private static final int REDRIVEN = 1;
 
-/** The number of uncounted deliveries follows the flags. Only from feature level 13 on. */
-private static final int HAS_UNCOUNTED = 2;
+  /** The number of uncounted deliveries follows the flags. Only from feature level 13 on. */
+  private static final int HAS_UNCOUNTED = 2;
 
-private RowValues() {}
+  private RowValues() {}
 
   /** The drop counts run to the end of the value, each as a reason and a number. */
   static byte[] of(QueueProgress progress) {
@@ -99,8 +99,10 @@ private RowValues() {}
   }
 
   static byte[] of(UnsettledRange range) {
-    byte[] holder = range.holder().getBytes(UTF_8);byte[] flags = flags(range.redriven(), range.uncounted());
-    return writer(range.traits(), 2 * Integer.BYTES + 3 * Long.BYTES + 1 + flags.length + holder.length)
+    byte[] holder = range.holder().getBytes(UTF_8);
+    byte[] flags = flags(range.redriven(), range.uncounted());
+    return writer(
+            range.traits(), 2 * Integer.BYTES + 3 * Long.BYTES + 1 + flags.length + holder.length)
         .putInt(range.size())
         .put(code(range.state()))
         .putInt(range.deliveries())
@@ -121,22 +123,26 @@ private RowValues() {}
     long millis = in.getLong();
     long leaseId = in.getLong();
     long key = in.getLong();
-    byte flags = in.get(); int uncounted = uncounted(flags, in);
+    byte flags = in.get();
+    int uncounted = uncounted(flags, in);
     // The ranges of a holder share one string.
     return new UnsettledRange(
         from,
         to,
         state,
-        deliveries,uncounted,
+        deliveries,
+        uncounted,
         millis,
         leaseId,
         text(in).intern(),
-        key, (flags & REDRIVEN) != 0, traits(row.value()));
+        key,
+        (flags & REDRIVEN) != 0,
+        traits(row.value()));
   }
 
   static byte[] of(WaitingRow waiting) {
     byte[] flags = flags(waiting.redriven(), waiting.uncounted());
-return writer(waiting.traits(), 2 * Long.BYTES + Integer.BYTES + flags.length)
+    return writer(waiting.traits(), 2 * Long.BYTES + Integer.BYTES + flags.length)
         .putLong(waiting.dueMillis())
         .putInt(waiting.deliveries())
         .putLong(waiting.key())
@@ -146,8 +152,17 @@ return writer(waiting.traits(), 2 * Long.BYTES + Integer.BYTES + flags.length)
 
   static WaitingRow waiting(StoredRows.Entry row) {
     ByteBuffer in = reader(row.value());
-    long dueMillis = in.getLong(); int deliveries = in.getInt(); long key = in.getLong(); byte flags = in.get();
-return new WaitingRow(RowKeys.offset(row.key()), dueMillis, deliveries, uncounted(flags, in), key, (flags & REDRIVEN) != 0,
+    long dueMillis = in.getLong();
+    int deliveries = in.getInt();
+    long key = in.getLong();
+    byte flags = in.get();
+    return new WaitingRow(
+        RowKeys.offset(row.key()),
+        dueMillis,
+        deliveries,
+        uncounted(flags, in),
+        key,
+        (flags & REDRIVEN) != 0,
         traits(row.value()));
   }
 
@@ -233,13 +248,20 @@ return new WaitingRow(RowKeys.offset(row.key()), dueMillis, deliveries, uncounte
   }
 
   private static byte[] flags(boolean redriven, int uncounted) {
- int flags = redriven ? REDRIVEN : 0;
- return uncounted == 0 ? new byte[] {(byte) flags} : ByteBuffer.allocate(1 + Integer.BYTES).put((byte) (flags | HAS_UNCOUNTED)).putInt(uncounted).array();
-}
+    int flags = redriven ? REDRIVEN : 0;
+    return uncounted == 0
+        ? new byte[] {(byte) flags}
+        : ByteBuffer.allocate(1 + Integer.BYTES)
+            .put((byte) (flags | HAS_UNCOUNTED))
+            .putInt(uncounted)
+            .array();
+  }
 
-private static int uncounted(byte flags, ByteBuffer in) { return (flags & HAS_UNCOUNTED) == 0 ? 0 : in.getInt(); }
+  private static int uncounted(byte flags, ByteBuffer in) {
+    return (flags & HAS_UNCOUNTED) == 0 ? 0 : in.getInt();
+  }
 
-private static byte flag(boolean value) {
+  private static byte flag(boolean value) {
     return (byte) (value ? 1 : 0);
   }
 

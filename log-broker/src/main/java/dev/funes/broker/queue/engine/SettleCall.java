@@ -83,7 +83,9 @@ final class SettleCall extends QueueCall<SettleResponse> {
     switch (settlement.getAction()) {
       case ACK -> state.countAcked(range.size());
       case NACK ->
-          (settlement.getFailed() ? RequeueCause.FAILED : RequeueCause.NACKED).requeue(step, state, RequeueOrder.nacked(step, state, range), settlement.getMillis());
+          (settlement.getFailed() ? RequeueCause.FAILED : RequeueCause.NACKED)
+              .requeue(
+                  step, state, RequeueOrder.nacked(step, state, range), settlement.getMillis());
       case REJECT ->
           state.deadLetter(
               step, range, DeadLetterReason.DEAD_LETTER_REASON_REJECTED, settlement.getReason());
@@ -93,7 +95,8 @@ final class SettleCall extends QueueCall<SettleResponse> {
               .add(
                   range.extended(
                       step.nowMillis() + step.rules().leaseMillis(settlement.getMillis())));
-      case EXPIRE -> RequeueCause.FAILED.requeue(step, state, RequeueOrder.expired(step, state, range), 0);
+      case EXPIRE ->
+          RequeueCause.FAILED.requeue(step, state, RequeueOrder.expired(step, state, range), 0);
       case RETURN -> state.window().add(range.returned());
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> state.window().add(range);
     }
@@ -158,7 +161,8 @@ final class SettleCall extends QueueCall<SettleResponse> {
         && other.getActionValue() == first.getActionValue()
         && other.getValidityValue() == first.getValidityValue()
         && other.getMillis() == first.getMillis()
-        && other.getFailed() == first.getFailed()&& other.getReason().isEmpty();
+        && other.getFailed() == first.getFailed()
+        && other.getReason().isEmpty();
   }
 
   private void addResults(boolean settled, int count) {

@@ -17,7 +17,8 @@ record UnsettledRange(
     long from,
     long to,
     State state,
-    int deliveries,int uncounted,
+    int deliveries,
+    int uncounted,
     long millis,
     long leaseId,
     String holder,
@@ -45,13 +46,16 @@ record UnsettledRange(
   }
 
   /** The deliveries that count towards the delivery limit. */
-int counted() { return deliveries - uncounted; }
+  int counted() {
+    return deliveries - uncounted;
+  }
 
-UnsettledRange withLastUncounted() {
- return new UnsettledRange(from, to, state, deliveries, uncounted + 1, millis, leaseId, holder, key, redriven, traits);
-}
+  UnsettledRange withLastUncounted() {
+    return new UnsettledRange(
+        from, to, state, deliveries, uncounted + 1, millis, leaseId, holder, key, redriven, traits);
+  }
 
-UnsettledRange slice(long start, long end) {
+  UnsettledRange slice(long start, long end) {
     return new UnsettledRange(
         start, end, state, deliveries, uncounted, millis, leaseId, holder, key, redriven, traits);
   }
@@ -61,7 +65,8 @@ UnsettledRange slice(long start, long end) {
         from,
         to,
         State.LEASED,
-        deliveries + 1, uncounted,
+        deliveries + 1,
+        uncounted,
         deadlineMillis,
         id,
         newHolder,
@@ -72,7 +77,17 @@ UnsettledRange slice(long start, long end) {
 
   UnsettledRange extended(long deadlineMillis) {
     return new UnsettledRange(
-        from, to, State.LEASED, deliveries, uncounted, deadlineMillis, leaseId, holder, key, redriven, traits);
+        from,
+        to,
+        State.LEASED,
+        deliveries,
+        uncounted,
+        deadlineMillis,
+        leaseId,
+        holder,
+        key,
+        redriven,
+        traits);
   }
 
   UnsettledRange expired() {
@@ -81,7 +96,8 @@ UnsettledRange slice(long start, long end) {
   }
 
   UnsettledRange released() {
-    return new UnsettledRange(from, to, State.READY, deliveries, uncounted, 0, 0, "", key, redriven, traits);
+    return new UnsettledRange(
+        from, to, State.READY, deliveries, uncounted, 0, 0, "", key, redriven, traits);
   }
 
   /** Released, as if the last delivery had not happened. */

@@ -7,13 +7,20 @@ package dev.funes.broker.queue.engine;
  * @param dueMillis 0 for a record that is due at once
  */
 record WaitingRow(
-    long offset, long dueMillis, int deliveries,int uncounted, long key, boolean redriven, RecordTraits traits) {
+    long offset,
+    long dueMillis,
+    int deliveries,
+    int uncounted,
+    long key,
+    boolean redriven,
+    RecordTraits traits) {
   UnsettledRange ready() {
     return new UnsettledRange(
         offset,
         offset + 1,
         UnsettledRange.State.READY,
-        deliveries,uncounted,
+        deliveries,
+        uncounted,
         0,
         0,
         "",

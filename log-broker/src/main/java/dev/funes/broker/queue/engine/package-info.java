@@ -23,7 +23,8 @@
  *       UnreadCursor}, {@code KeyOrder}, {@code KeyBatches}, {@code RequeueOrder}, {@code
  *       PriorityScan}, {@code PriorityBacklog}, {@code LevelSpans}.
  *   <li><b>Rules and limits:</b> {@code RecordRules}, {@code RecordTraits}, {@code RecordExpiry},
- *       {@code QueueFilterCheck}, {@code BacklogCounter}, {@code UnreadDelays}, {@code RequeueCause}, {@code DropReason}.
+ *       {@code QueueFilterCheck}, {@code BacklogCounter}, {@code UnreadDelays}, {@code
+ *       RequeueCause}, {@code DropReason}.
  *   <li><b>Reading the log:</b> {@code QueuePartitionLog}, {@code ReplicaLog}, {@code ChunkCache},
  *       {@code DecodedChunk}, {@code TailScan}.
  *   <li><b>Row storage:</b> {@code StoredRows}, {@code ReplicaRows}, {@code RowDraft}, {@code

@@ -30,18 +30,26 @@ import org.junit.jupiter.api.Test;
 final class QueueDropCountsTest {
   private QueueFixture test = new QueueFixture(1, settings -> settings);
 
-@Test
-void aPurgeAndARedriveChangeOnlyTheGivenPartitions() {
- var two = new QueueFixture(2, settings -> settings.setLengthMax(1));
- for (int i = 0; i < 4; i++) { two.logs.get(i % 2).append(two.now, null); }
- two.run();
+  @Test
+  void aPurgeAndARedriveChangeOnlyTheGivenPartitions() {
+    var two = new QueueFixture(2, settings -> settings.setLengthMax(1));
+    for (int i = 0; i < 4; i++) {
+      two.logs.get(i % 2).append(two.now, null);
+    }
+    two.run();
 
- assertThat(two.call(new PurgeCall(false, List.of(1))).getCount()).isOne();
- two.call(new RedriveCall(RedrivePartsRequest.newBuilder().setDiscard(true).addPartitions(1).build()));
+    assertThat(two.call(new PurgeCall(false, List.of(1))).getCount()).isOne();
+    two.call(
+        new RedriveCall(
+            RedrivePartsRequest.newBuilder().setDiscard(true).addPartitions(1).build()));
 
- assertThat(two.machine.partitions()).extracting(each -> each.dead().count()).containsExactly(1L, 0L);
- assertThat(two.lease("", 2)).extracting(each -> each.getReceipt().getPartition()).containsExactly(0);
-}
+    assertThat(two.machine.partitions())
+        .extracting(each -> each.dead().count())
+        .containsExactly(1L, 0L);
+    assertThat(two.lease("", 2))
+        .extracting(each -> each.getReceipt().getPartition())
+        .containsExactly(0);
+  }
 
   @Test
   void aFilterCountsEachRecordOnceAcrossLeaders() {

@@ -36,13 +36,13 @@ final class RowFormatTest {
 
     UnsettledRange range =
         new UnsettledRange(
-            7, 10, UnsettledRange.State.LEASED, 2,0, 4, 5, "é", 6, true, RecordTraits.NONE);
+            7, 10, UnsettledRange.State.LEASED, 2, 0, 4, 5, "é", 6, true, RecordTraits.NONE);
     assertBytes(
         RowValues.of(range),
         "01 00000003 01 00000002 0000000000000004 0000000000000005 0000000000000006 01 c3a9");
     assertThat(RowValues.range(row(10, RowValues.of(range)))).isEqualTo(range);
 
-    WaitingRow waiting = new WaitingRow(10, 1, 2,0, 3, true, RecordTraits.NONE);
+    WaitingRow waiting = new WaitingRow(10, 1, 2, 0, 3, true, RecordTraits.NONE);
     assertBytes(RowValues.of(waiting), "01 0000000000000001 00000002 0000000000000003 01");
     assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
 
@@ -66,7 +66,7 @@ final class RowFormatTest {
     assertBytes(RowKeys.of(1, RowKeys.BLOCKED_TOTALS), "00000001 6e");
     assertBytes(RowValues.of(new BlockedRows.Totals(1, 2)), "01 0000000000000001 0000000000000002");
 
-    WaitingRow waiting = new WaitingRow(10, 1, 2,0, 3, true, new RecordTraits(255, 4));
+    WaitingRow waiting = new WaitingRow(10, 1, 2, 0, 3, true, new RecordTraits(255, 4));
     assertBytes(
         RowValues.of(waiting), "02 ff 00000004 0000000000000001 00000002 0000000000000003 01");
     assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
@@ -83,17 +83,19 @@ final class RowFormatTest {
   }
 
   @Test
-void uncountedDeliveriesFollowTheFlags() {
- WaitingRow waiting = new WaitingRow(9, 1, 8, 7, 3, true, RecordTraits.NONE);
- assertBytes(RowValues.of(waiting), "01 0000000000000001 00000008 0000000000000003 03 00000007");
- assertThat(RowValues.waiting(row(9, RowValues.of(waiting)))).isEqualTo(waiting);
+  void uncountedDeliveriesFollowTheFlags() {
+    WaitingRow waiting = new WaitingRow(9, 1, 8, 7, 3, true, RecordTraits.NONE);
+    assertBytes(RowValues.of(waiting), "01 0000000000000001 00000008 0000000000000003 03 00000007");
+    assertThat(RowValues.waiting(row(9, RowValues.of(waiting)))).isEqualTo(waiting);
 
- UnsettledRange range = waiting.ready().leased(5, "a", 4);
- assertBytes(RowValues.of(range), "01 00000001 01 00000009 0000000000000004 0000000000000005 0000000000000003 03 00000007 61");
- assertThat(RowValues.range(row(10, RowValues.of(range)))).isEqualTo(range);
-}
+    UnsettledRange range = waiting.ready().leased(5, "a", 4);
+    assertBytes(
+        RowValues.of(range),
+        "01 00000001 01 00000009 0000000000000004 0000000000000005 0000000000000003 03 00000007 61");
+    assertThat(RowValues.range(row(10, RowValues.of(range)))).isEqualTo(range);
+  }
 
-@Test
+  @Test
   void constantsKeepTheirCodes() {
     assertThat(UnsettledRange.State.values())
         .containsExactly(
