@@ -14,11 +14,18 @@ import java.util.stream.Stream;
 
 /** Runs {@code bin/funes} of this build in one working directory, as a user would. */
 public final class Distribution implements AutoCloseable {
+  private final Path launcher;
   private final Path directory;
   private final Map<String, String> environment = new HashMap<>();
   private final List<Process> processes = new ArrayList<>();
 
-  public Distribution(Path directory) {
+  public Distribution(Path directory) throws IOException {
+    this(launcher(), directory);
+  }
+
+  /** Runs the given {@code bin/funes}, which may be that of a release. */
+  Distribution(Path launcher, Path directory) {
+    this.launcher = launcher;
     this.directory = directory;
   }
 
@@ -41,7 +48,7 @@ public final class Distribution implements AutoCloseable {
   /** Starts a command that runs until {@link #close}. Its words are separated by spaces. */
   public Process start(String commandLine) throws IOException {
     List<String> command = new ArrayList<>(List.of(commandLine.strip().split(" ")));
-    command.addFirst(launcher().toString());
+    command.addFirst(launcher.toString());
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(directory.toFile())
@@ -77,7 +84,7 @@ public final class Distribution implements AutoCloseable {
     return printed;
   }
 
-  private String messages() throws IOException {
+  String messages() throws IOException {
     StringBuilder all = new StringBuilder();
     for (int number = 0; number < processes.size(); number++) {
       all.append(Files.readString(output(number, "err")));

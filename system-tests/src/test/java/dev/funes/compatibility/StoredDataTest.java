@@ -3,7 +3,6 @@ package dev.funes.compatibility;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -151,9 +150,7 @@ class StoredDataTest {
   }
 
   private void unpack(String fixture) throws Exception {
-    String archive = Baselines.DIRECTORY.resolve(fixture).toString();
-    var tar = new ProcessBuilder("tar", "-xzf", archive, "-C", directory.toString());
-    assertThat(tar.start().waitFor()).isZero();
+    Baselines.unpack(Baselines.DIRECTORY.resolve(fixture), directory);
   }
 
   private void assertNothingWasQuarantined() throws IOException {
@@ -205,26 +202,13 @@ class StoredDataTest {
       List<String> actual = funes.run(command);
       assertThat(actual.size()).as("lines of %s", command).isEqualTo(expected.size());
       for (int line = 0; line < expected.size(); line++) {
-        assertHasAllOf(
-            JSON.readTree(actual.get(line)),
-            JSON.readTree(expected.get(line)),
-            command.strip() + ", line " + (line + 1));
+        assertThat(
+                RecordedJson.differences(
+                    JSON.readTree(actual.get(line)),
+                    JSON.readTree(expected.get(line)),
+                    command.strip() + ", line " + (line + 1)))
+            .isEmpty();
       }
-    }
-  }
-
-  /** Later releases may add fields to an object, and nothing else. */
-  private static void assertHasAllOf(JsonNode actual, JsonNode expected, String where) {
-    if (expected.isObject()) {
-      for (var field : expected.properties()) {
-        assertHasAllOf(actual.path(field.getKey()), field.getValue(), where + "/" + field.getKey());
-      }
-    } else if (expected.isArray() && actual.isArray() && actual.size() == expected.size()) {
-      for (int i = 0; i < expected.size(); i++) {
-        assertHasAllOf(actual.path(i), expected.path(i), where + "/" + i);
-      }
-    } else {
-      assertThat((Object) actual).as(where).isEqualTo(expected);
     }
   }
 
