@@ -49,7 +49,10 @@ public interface Policies {
     return policies.getSettingsList().stream().anyMatch(each -> !each.getKey().equals("overflow"));
   }
 
-  /** Sorted by virtual host, kind and name. */
+  /** A broader pattern, such as {@code .*}, may have been written for queues alone. */
+static boolean isForMqtt(Policy policy) { return policy.getPattern().contains("mqtt"); }
+
+/** Sorted by virtual host, kind and name. */
   List<Policy> all();
 
   /** Returns the queue with the settings that are in effect, whichever policies it had before. */
@@ -58,7 +61,13 @@ public interface Policies {
   /** Returns a stored exchange with the alternate exchange that is in effect. */
   Exchange applyTo(Exchange exchange);
 
-  /** Returns the policies that a valid request would leave. */
+  /**
+ * Returns how long a message may wait for an MQTT subscription, to which RabbitMQ would give a queue
+ * of this name. Only a policy that {@link #isForMqtt} limits that.
+ */
+OptionalLong subscriptionTtlMillis(String virtualHost, String queue);
+
+/** Returns the policies that a valid request would leave. */
   Policies with(ChangePoliciesRequest change);
 
   /** Returns these policies themselves if the update has none. */

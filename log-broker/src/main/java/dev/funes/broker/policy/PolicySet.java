@@ -1,5 +1,7 @@
 package dev.funes.broker.policy;
 
+import java.util.stream.Stream;
+import java.util.OptionalLong;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.Policies;
 import dev.funes.cluster.CatalogEntry;
@@ -97,6 +99,12 @@ public final class PolicySet implements Policies {
   }
 
   @Override
+public OptionalLong subscriptionTtlMillis(String virtualHost, String queue) {
+return match(virtualHost, queue, PolicyTarget.CLASSIC_QUEUE).stream().flatMap(match -> Stream.of(match.policy(), match.operator())).filter(Policies::isForMqtt)
+ .flatMap(policy -> Stream.ofNullable(policy.getDefinitionMap().get(PolicyKey.MESSAGE_TTL.text()))).mapToLong(Long::parseLong).min();
+}
+
+@Override
   public PolicySet with(ChangePoliciesRequest change) {
     if (change.getSetCount() + change.getDeleteCount() == 0) {
       return this;

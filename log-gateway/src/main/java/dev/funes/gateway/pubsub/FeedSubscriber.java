@@ -215,6 +215,7 @@ public final class FeedSubscriber {
     outbox.restrictTo(
         key -> keys.allows(key, Scope.NAME),
         keys.topics().isUniform() ? null : each -> access.allows(keys, each));
+    outbox.expiry.applyPolicies(caller);
     List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
     List<Integer> released = outbox.takeReleases();
     if (outbox.backlog.isNodeFull()) {

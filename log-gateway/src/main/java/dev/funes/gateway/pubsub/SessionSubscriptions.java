@@ -30,7 +30,7 @@ final class SessionSubscriptions {
   static final long NODE_WORDS_MAX = Runtime.getRuntime().maxMemory() / 2_048;
 
   /** How a record is delivered. */
-  record Match(int qos, boolean retained, List<Integer> identifiers) {}
+  record Match(int qos, int subscribedQos, boolean retained, List<Integer> identifiers) {}
 
   private record Parsed(Entry entry, List<String> words) {}
 
@@ -203,7 +203,7 @@ final class SessionSubscriptions {
     }
     return qos < 0
         ? null
-        : new Match(isMqtt ? Math.min(qos, record.qos()) : qos, retained, identifiers);
+        : new Match(isMqtt ? Math.min(qos, record.qos()) : qos, qos, retained, identifiers);
   }
 
   /** In MQTT, a leading wildcard does not match a key that starts with {@code $}. */

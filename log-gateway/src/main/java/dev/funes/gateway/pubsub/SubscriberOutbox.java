@@ -26,12 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class SubscriberOutbox {
   private static final int BATCH_BYTES_MAX = 256 << 10;
 
-  /** How long a message may outlast its time to live on the way to a client that has capacity. */
-  private static final long TRANSIT_MILLIS_MAX = 10_000;
+  
 
   final SessionSubscriptions subscriptions;
   final InFlight inFlight;
-  final SubscriberBacklog backlog;
+  final SubscriberBacklog backlog; final SubscriberExpiry expiry = new SubscriberExpiry();
   private final SubscriberMeters meters;
 
   /** By pattern, in the order of subscription. */
@@ -47,10 +46,7 @@ final class SubscriberOutbox {
   private Predicate<String> readable = _ -> true;
   private @Nullable Predicate<String> allowedPatterns;
 
-  /** True if the client was offline or had no capacity, since the last deliveries were taken. */
-  private boolean stalled;
-
-  private long stalledUntilMillis;
+  
 
   SubscriberOutbox(
       SessionSubscriptions subscriptions,
@@ -183,17 +179,17 @@ final class SubscriberOutbox {
 
   /** Notes that the client can take no message now, so that those that wait for it can expire. */
   void stall() {
-    stalled = true;
+    expiry.stall();
   }
 
   /** Returns the next deliveries, which are in flight from now on. */
   List<TopicDelivery> take(long nowMillis) {
-    stalledUntilMillis = stalled ? nowMillis : stalledUntilMillis;
+    expiry.beforeDeliveries(nowMillis);
     boolean proceeds = inFlight.nextRetainedResend() == null;
     while (proceeds && batchBytes < BATCH_BYTES_MAX) {
       proceeds = scans.isEmpty() ? takeFromLog(nowMillis) : takeRetained(nowMillis);
     }
-    stalled = !inFlight.hasRoom();
+    expiry.afterDeliveries(nowMillis, inFlight.hasRoom(), backlog.follows() && backlog.peek() == null);
     List<TopicDelivery> taken = List.copyOf(batch);
     batch.clear();
     batchBytes = 0;
@@ -231,7 +227,7 @@ final class SubscriberOutbox {
     }
     boolean isNew = backlog.remove();
     Delivery repeated = inFlight.takeResend(record.offset());
-    if (repeated != null) {
+    if (repeated != null && expiry.exceedsPolicy(record, repeated.getQos())) { meters.expired.increment(); withdraw(repeated.getId()); } else if (repeated != null) {
       resend(repeated, record, subscriptions.match(record));
     } else if (isNew) {
       send(record, subscriptions.match(record), false, nowMillis);
@@ -270,7 +266,7 @@ final class SubscriberOutbox {
   private void send(TopicRecord record, @Nullable Match match, boolean isRetained, long nowMillis) {
     if (match != null && !mayRead(record, isRetained)) {
       meters.denied.increment();
-    } else if (match != null && !hasExpired(record, isRetained, nowMillis)) {
+    } else if (match != null && !expiry.hasExpired(record, isRetained, nowMillis) && (isRetained || !expiry.exceedsPolicy(record, match.subscribedQos()))) {
       add(
           match.qos() == 0 ? 0 : inFlight.add(record, match.qos(), isRetained),
           false,
@@ -295,14 +291,7 @@ final class SubscriberOutbox {
     return false;
   }
 
-  /** A time to live limits the wait for the client, not the time that storing the message takes. */
-  private boolean hasExpired(TopicRecord record, boolean isRetained, long nowMillis) {
-    long expires = record.expiresAtMillis();
-    return expires <= nowMillis
-        && (isRetained
-            || !record.hasTimeToLive()
-            || expires < Math.max(stalledUntilMillis, nowMillis - TRANSIT_MILLIS_MAX));
-  }
+  
 
   private void resend(Delivery delivery, TopicRecord record, @Nullable Match now) {
     if (!mayRead(record, delivery.hasRetainedKey())) {
@@ -312,7 +301,7 @@ final class SubscriberOutbox {
     }
     boolean isRetained = delivery.hasRetainedKey() || (now != null && now.retained());
     List<Integer> identifiers = now == null ? List.of() : now.identifiers();
-    add(delivery.getId(), true, new Match(delivery.getQos(), isRetained, identifiers), record);
+    add(delivery.getId(), true, new Match(delivery.getQos(), delivery.getQos(), isRetained, identifiers), record);
   }
 
   private void add(int id, boolean duplicate, Match match, TopicRecord record) {
