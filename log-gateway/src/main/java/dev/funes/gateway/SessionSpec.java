@@ -61,4 +61,6 @@ public record SessionSpec(
   public static SessionSpec unnamed(int inFlightMax) {
     return new SessionSpec("", Dialect.AMQP, true, Duration.ZERO, inFlightMax, Optional.empty());
   }
+
+public boolean isPersistent() { return !name.isEmpty() && expiry.isPositive(); }
 }

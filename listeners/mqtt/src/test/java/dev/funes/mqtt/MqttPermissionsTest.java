@@ -138,7 +138,22 @@ class MqttPermissionsTest {
     assertThat(worker.publish("$queue/jobs", "job").bodies(1)).containsExactly("job");
   }
 
-  private RawClient client(String login, ConnectBuilder connect) throws IOException {
+  @Test
+void onlyWhatASessionMayReadIsSavedForIt() throws Exception {
+permit("hub", "/");
+permit("ruled");
+allow("ruled", AccessRule.ResourceType.MQTT_TOPIC, "own");
+client("/:ruled", persistent("ruled")).subscribe(1, "#").disconnect();
+RawClient hub = client("/:hub", connect("")).publish("own", "saved");
+var log = new ExchangeLog(NodeBrokers.of(cluster.node(1)), "/");
+
+try (Admin admin = TlsClients.admin(cluster)) { log.displace(admin, hub); }
+
+assertThat(log.savedBytes()).isLessThan(ExchangeLog.MIB.length());
+assertThat(client("/:ruled", persistent("ruled")).bodies(1)).containsExactly("saved");
+}
+
+private RawClient client(String login, ConnectBuilder connect) throws IOException {
     return clients.socket(clients.withoutCertificate()).connected(as(login, connect));
   }
 

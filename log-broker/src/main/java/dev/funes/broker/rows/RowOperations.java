@@ -1,5 +1,8 @@
 package dev.funes.broker.rows;
 
+import dev.funes.replication.data.RetentionFloor;
+import dev.funes.cluster.PartitionId;
+import java.util.function.ToLongBiFunction;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.PeerClient;
@@ -41,7 +44,9 @@ public final class RowOperations implements RowApi, RowPeerApi {
     this.routing = routing;
     this.peers = peers;
     this.executor = executor;
-  }
+routing.replica().setRetentionGate((_, _) -> RetentionFloor.UNKNOWN); }
+
+@Override public void beforeRetention(ToLongBiFunction<PartitionId, Long> gate) { routing.replica().setRetentionGate(gate::applyAsLong); }
 
   @Override
   public int shardCount() {

@@ -113,7 +113,10 @@ public final class DefinitionWriter {
         .thenApply(_ -> exchange);
   }
 
-  static LogSettings topicSettings(String topic) {
+  /** The retention time with which the topic of an exchange is created. */
+public static long retentionMillis(String topic) { return topicSettings(topic).retentionMillis(); }
+
+static LogSettings topicSettings(String topic) {
     return topic.equals(MqttTopicAccess.LOG.name()) ? SESSION_TOPIC_SETTINGS : TOPIC_SETTINGS;
   }
 

@@ -33,7 +33,8 @@ public final class FeedSubscriber {
     void fail(GatewayException cause);
   }
 
-  private final SharedFeeds node;
+  final boolean isPersistent;
+private final SharedFeeds node;
   private final GatewayCaller caller;
   private final SubscriberAccess access;
   private final Owner owner;
@@ -62,7 +63,7 @@ public final class FeedSubscriber {
       String self,
       TopicSink sink,
       Owner owner) {
-    this.node = node;
+    this.isPersistent = spec.isPersistent(); this.node = node;
     this.caller = caller;
     this.access = new SubscriberAccess(caller, spec.dialect());
     this.pump = new SubscriberPump(node.meters, caller, sink, owner, this);

@@ -1,5 +1,9 @@
 package dev.funes.gateway.pubsub;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import dev.funes.cluster.FeatureLevel;
+import java.util.function.LongFunction;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
@@ -46,6 +50,20 @@ record TopicLog(
    *     if their removal loses nothing
    */
   CompletableFuture<FeedPage> read(long offset, @Nullable Counter skipped) {
+return readOr(offset, start -> completedFuture(counted(new FeedPage(offset, start, List.of()), skipped)));
+}
+
+/** Like {@link #read}, with the saved messages in place of what retention has removed. */
+CompletableFuture<FeedPage> readWithSaved(long offset, Counter skipped, boolean isPersistent) {
+if (broker.view().featureLevel() < FeatureLevel.SAVED_MESSAGES) { return read(offset, skipped); }
+var saved = new SavedMessages(broker.rows(), topic.topicId());
+return readOr(offset, start -> saved.read(offset, start).thenCombine(saved.state(), (page, state) -> isPersistent && page.next() <= state.position().getOffset() ? page : counted(page, skipped)));
+}
+
+/**
+ * @param removed gets the log start offset, if that is beyond the offset
+ */
+private CompletableFuture<FeedPage> readOr(long offset, LongFunction<CompletableFuture<FeedPage>> removed) {
     CompletableFuture<FeedPage> page = new CompletableFuture<>();
     PartitionFollower follower =
         follow(
@@ -60,7 +78,7 @@ record TopicLog(
 
               @Override
               public void lost(BrokerError error) {
-                skip(offset, error, skipped, page);
+                skip(offset, error, removed, page);
               }
             });
     thread.execute(follower::start);
@@ -69,28 +87,22 @@ record TopicLog(
   }
 
   private void skip(
-      long offset, BrokerError error, @Nullable Counter skipped, CompletableFuture<FeedPage> page) {
-    var _ =
-        offset(OffsetQuery.earliest(topic.name(), 0))
-            .whenCompleteAsync(
-                (start, failure) -> {
-                  if (failure != null || start <= offset) {
-                    page.completeExceptionally(
-                        new BrokerException(BrokerErrors.unavailable(error.message())));
-                    return;
-                  }
-                  if (skipped != null) {
-                    LOG.warn(
-                        "retention removed offsets {} to {} of topic {} before they were read for subscribers",
-                        offset,
-                        start - 1,
-                        topic.name());
-                    skipped.increment((double) (start - offset));
-                  }
-                  page.complete(new FeedPage(offset, start, List.of()));
-                },
-                thread);
-  }
+      long offset, BrokerError error, LongFunction<CompletableFuture<FeedPage>> removed, CompletableFuture<FeedPage> page) {
+var _ = offset(OffsetQuery.earliest(topic.name(), 0))
+ .thenCompose(start -> start > offset ? removed.apply(start) : failedFuture(new BrokerException(error)))
+ .whenCompleteAsync((result, failure) -> {
+  if (failure == null) { page.complete(result); } else { page.completeExceptionally(new BrokerException(BrokerErrors.unavailable(error.message()))); }
+ }, thread);
+}
+
+private FeedPage counted(FeedPage page, @Nullable Counter skipped) {
+long missing = page.next() - page.from() - page.records().size();
+if (skipped != null && missing > 0) {
+ LOG.warn("retention removed offsets {} to {} of topic {} before they were read for subscribers", page.from(), page.next() - 1, topic.name());
+ skipped.increment((double) missing);
+}
+return page;
+}
 
   private CompletableFuture<Long> offset(OffsetQuery query) {
     return BrokerCalls.retryIdempotent(

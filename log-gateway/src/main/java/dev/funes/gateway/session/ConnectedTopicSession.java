@@ -80,14 +80,14 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
             ? UUID.randomUUID()
             : UUID.nameUUIDFromBytes(spec.name().getBytes(UTF_8));
     this.self = Long.toHexString(id.getLeastSignificantBits());
-    this.isPersistent = !spec.name().isEmpty() && spec.expiry().isPositive();
+    this.isPersistent = spec.isPersistent();
     this.subscriber = new FeedSubscriber(node.feeds, caller, spec, self, sink, this);
     this.publisher =
         new SessionPublisher(
             caller, client, node.feeds.retained(caller.virtualHost()), this, isPersistent);
     this.state =
         new SessionState(
-            SessionKeys.name(caller.virtualHost(), spec.name()), subscriber, publisher);
+            caller, spec.name(), subscriber, publisher);
   }
 
   static GatewayException takenOver() {

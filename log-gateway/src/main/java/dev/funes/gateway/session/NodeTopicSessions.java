@@ -1,5 +1,6 @@
 package dev.funes.gateway.session;
 
+import dev.funes.gateway.pubsub.MessageSaver;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -105,7 +106,10 @@ public final class NodeTopicSessions implements AutoCloseable {
     var _ = workers.repeat("sweep sessions", sweeper::sweepLedShards);
     var _ = workers.repeat("check sessions", sweeper::checkOwn);
     var _ = workers.repeat("end shared subscriptions", shares::sweep);
-    Runnable retain =
+    var saver = new MessageSaver(feeds, node.routes());
+broker.rows().beforeRetention(saver::retentionLimit);
+var _ = workers.repeat("save the messages of sessions", saver);
+Runnable retain =
         workers.repeat("assign retained messages", new RetainedWriters(feeds, workers));
     broker
         .catalog()

@@ -1,5 +1,8 @@
 package dev.funes.gateway.session;
 
+import dev.funes.gateway.GatewayCaller;
+import dev.funes.broker.SessionKeys;
+import dev.funes.cluster.FeatureLevel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.gateway.GatewayLimits;
@@ -23,7 +26,7 @@ final class SessionState {
 
   private static final int NOTE_BYTES_MAX = 512;
 
-  private final String name;
+  private final GatewayCaller caller; private final String name;
   private final FeedSubscriber subscriber;
   private final SessionPublisher publisher;
   private final AtomicBoolean subscriptionsChanged = new AtomicBoolean();
@@ -32,8 +35,8 @@ final class SessionState {
   private volatile long savedPosition;
   private int ticks = ThreadLocalRandom.current().nextInt(IDLE_TICKS);
 
-  SessionState(String name, FeedSubscriber subscriber, SessionPublisher publisher) {
-    this.name = name;
+  SessionState(GatewayCaller caller, String clientId, FeedSubscriber subscriber, SessionPublisher publisher) {
+    this.caller = caller; this.name = SessionKeys.name(caller.virtualHost(), clientId);
     this.subscriber = subscriber;
     this.publisher = publisher;
   }
@@ -79,7 +82,8 @@ final class SessionState {
         subscriptionsChanged.getAndSet(false)
             ? StoredSubscriptions.newBuilder().addAllNotes(notes)
             : null;
-    StoredProgress progress =
+    if (subscriptions != null && !caller.context().principal().isUnrestricted() && caller.broker().view().featureLevel() >= FeatureLevel.SAVED_MESSAGES) { subscriptions.setReader(caller.author()); }
+StoredProgress progress =
         subscriber.store(subscriptions).addAllUnreleased(publisher.unreleased()).build();
     savedPosition = progress.getPosition();
     TableRow row = SessionRows.progress(name, progress);

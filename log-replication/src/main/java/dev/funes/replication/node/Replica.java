@@ -1,5 +1,6 @@
 package dev.funes.replication.node;
 
+import dev.funes.replication.data.RetentionGate;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
@@ -375,6 +376,9 @@ public final class Replica implements AutoCloseable {
   public void setRetentionFloor(RetentionFloor floor) {
     parts.setRetentionFloor(floor);
   }
+
+/** Call it before {@link #setRetentionFloor}, until which exchanges keep all their records. */
+public void setRetentionGate(RetentionGate gate) { parts.setRetentionGate(gate); }
 
   /** Returns the scrubber, which checks segments for corruption once it is started. */
   public Scrubber scrubber() {

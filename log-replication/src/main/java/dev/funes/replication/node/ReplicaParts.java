@@ -1,5 +1,6 @@
 package dev.funes.replication.node;
 
+import dev.funes.replication.data.RetentionGate;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -158,6 +159,8 @@ final class ReplicaParts {
   void setRetentionFloor(RetentionFloor floor) {
     dataGroups.setRetentionFloor(floor);
   }
+
+void setRetentionGate(RetentionGate gate) { dataGroups.setRetentionGate(gate); }
 
   List<Consumer<RaftGroupId>> leadershipListeners() {
     return dataGroups.leadershipListeners();
