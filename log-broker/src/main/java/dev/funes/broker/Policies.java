@@ -50,9 +50,11 @@ public interface Policies {
   }
 
   /** A broader pattern, such as {@code .*}, may have been written for queues alone. */
-static boolean isForMqtt(Policy policy) { return policy.getPattern().contains("mqtt"); }
+  static boolean isForMqtt(Policy policy) {
+    return policy.getPattern().contains("mqtt");
+  }
 
-/** Sorted by virtual host, kind and name. */
+  /** Sorted by virtual host, kind and name. */
   List<Policy> all();
 
   /** Returns the queue with the settings that are in effect, whichever policies it had before. */
@@ -62,12 +64,12 @@ static boolean isForMqtt(Policy policy) { return policy.getPattern().contains("m
   Exchange applyTo(Exchange exchange);
 
   /**
- * Returns how long a message may wait for an MQTT subscription, to which RabbitMQ would give a queue
- * of this name. Only a policy that {@link #isForMqtt} limits that.
- */
-OptionalLong subscriptionTtlMillis(String virtualHost, String queue);
+   * Returns how long a message may wait for an MQTT subscription, to which RabbitMQ would give a
+   * queue of this name. Only a policy that {@link #isForMqtt} limits that.
+   */
+  OptionalLong subscriptionTtlMillis(String virtualHost, String queue);
 
-/** Returns the policies that a valid request would leave. */
+  /** Returns the policies that a valid request would leave. */
   Policies with(ChangePoliciesRequest change);
 
   /** Returns these policies themselves if the update has none. */

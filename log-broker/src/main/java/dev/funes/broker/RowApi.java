@@ -1,13 +1,13 @@
 package dev.funes.broker;
 
 import dev.funes.cluster.PartitionId;
-import java.util.function.ToLongBiFunction;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.TableRow;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongBiFunction;
 
 /**
  * Replicated tables of opaque rows, for the services of a node. It checks no permissions, so
@@ -33,12 +33,12 @@ public interface RowApi {
   /** The size of the largest account in a shard that has a replica on this node. */
   long largestAccountBytes(RowTable table);
 
-/**
- * Sets what copies records to rows before retention removes them from the topic of an exchange.
- * Until then, those topics keep all their records.
- *
- * @param gate gets a partition that this node leads, and the log start offset that retention asks for.
- *     Returns the offset that retention must not pass yet, without blocking
- */
-void beforeRetention(ToLongBiFunction<PartitionId, Long> gate);
+  /**
+   * Sets what copies records to rows before retention removes them from the topic of an exchange.
+   * Until then, those topics keep all their records.
+   *
+   * @param gate gets a partition that this node leads, and the log start offset that retention asks
+   *     for. Returns the offset that retention must not pass yet, without blocking
+   */
+  void beforeRetention(ToLongBiFunction<PartitionId, Long> gate);
 }

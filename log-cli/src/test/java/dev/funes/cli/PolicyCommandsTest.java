@@ -154,6 +154,15 @@ class PolicyCommandsTest {
   }
 
   @Test
+  void theKeysThatMqttSubscriptionsIgnoreAreNamed() {
+    assertThat(
+            run("policy set m ^mqtt-subscription-d message-ttl=5 expires=9 max-length=1 --dry-run")
+                .succeeded()
+                .text())
+        .contains("MQTT subscriptions ignore expires, max-length.");
+  }
+
+  @Test
   void rabbitMqsPoliciesAreCarriedOverWithoutTheirUnsupportedKeys() {
     String extra =
         "{note: x, parameters: [{name: n, component: operator_policy, value: {pattern: a, definition: {}}}]}";
@@ -171,6 +180,7 @@ class PolicyCommandsTest {
         """;
     assertThat(apply(file, "--yes").err())
         .contains("key federation-upstream-set of policy ha in vhost v", "parameters entry s")
+        .contains("MQTT subscriptions ignore message-ttl.")
         .doesNotContain("entry cap", "entry ha");
     assertThat(run("queue describe q --vhost v -f json").text())
         .contains("\"ttlMillis\":60000", "\"lengthMax\":5");

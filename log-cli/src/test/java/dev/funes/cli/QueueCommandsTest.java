@@ -98,6 +98,9 @@ class QueueCommandsTest {
     assertThat(cli.run("session", "list").succeeded().text()).contains("CLIENT", "c1");
     assertThat(cli.run("session", "list", "--owner", "x", "-f", "json").text()).isEmpty();
 
+    assertThat(cli.run("session", "list", "--vhost", "v", "-f", "json").succeeded().text())
+        .isEmpty();
+    cli.run("session", "delete", "--vhost", "v", "-y", "c1").failedWith(ExitCode.NOT_FOUND, "c1");
     cli.run("session", "delete", "c1").failedWith(ExitCode.USAGE, "--yes");
     assertThat(cli.run("session", "delete", "-y", "c1").text()).isEqualTo("deleted session c1\n");
     cli.run("session", "delete", "-y", "c1").failedWith(ExitCode.NOT_FOUND, "no such session: c1");

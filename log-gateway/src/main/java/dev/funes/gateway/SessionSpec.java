@@ -62,5 +62,7 @@ public record SessionSpec(
     return new SessionSpec("", Dialect.AMQP, true, Duration.ZERO, inFlightMax, Optional.empty());
   }
 
-public boolean isPersistent() { return !name.isEmpty() && expiry.isPositive(); }
+  public boolean isPersistent() {
+    return !name.isEmpty() && expiry.isPositive();
+  }
 }

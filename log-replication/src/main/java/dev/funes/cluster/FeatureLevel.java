@@ -141,8 +141,8 @@ public final class FeatureLevel {
   /** Adds MQTT and STOMP sessions in virtual hosts other than the default one. */
   public static final int SESSION_HOSTS = 13;
 
-/** Adds the messages that are saved for persistent sessions before retention removes them. */
-public static final int SAVED_MESSAGES = 13;
+  /** Adds the messages that are saved for persistent sessions before retention removes them. */
+  public static final int SAVED_MESSAGES = 13;
 
   /** Adds imported declarations and permissions that do not depend on their importer. */
   public static final int LASTING_IMPORTS = 13;

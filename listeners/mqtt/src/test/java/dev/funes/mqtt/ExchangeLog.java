@@ -1,31 +1,44 @@
 package dev.funes.mqtt;
 
-import java.util.stream.IntStream;
-import dev.funes.broker.OffsetQuery;
-import dev.funes.client.Admin;
-import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.proto.v1.RowTable;
-import java.util.List;
-import dev.funes.broker.Broker;
-import dev.funes.server.NodeBrokers;
 import static org.awaitility.Awaitility.await;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
+import dev.funes.proto.v1.RowTable;
+import dev.funes.server.NodeBrokers;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /** The topic that has the MQTT messages of a virtual host. */
 record ExchangeLog(Broker broker, String virtualHost) {
-static final String MIB = "x".repeat(1 << 20);
+  static final String MIB = "x".repeat(1 << 20);
 
-String name() { return ResourceNames.exchangeTopic(virtualHost, "amq.topic"); }
+  String name() {
+    return ResourceNames.exchangeTopic(virtualHost, "amq.topic");
+  }
 
-/** Publishes to the topic {@code noise}, until retention has removed all that the log has now. */
-void displace(Admin admin, RawClient publisher) {
- admin.alterTopic(name(), TopicSettings.DEFAULTS.withRetentionBytes(1 << 20));
- long end = offset(OffsetQuery.latest(name(), 0));
- IntStream.range(0, 3).forEach(_ -> publisher.publish("noise", MIB));
- await().atMost(RawClient.PATIENCE).until(() -> offset(OffsetQuery.earliest(name(), 0)) > end);
-}
+  /** Publishes to the topic {@code noise}, until retention has removed all that the log has now. */
+  void displace(Admin admin, RawClient publisher) {
+    admin.alterTopic(name(), TopicSettings.DEFAULTS.withRetentionBytes(1 << 20));
+    long end = offset(OffsetQuery.latest(name(), 0));
+    IntStream.range(0, 3).forEach(_ -> publisher.publish("noise", MIB));
+    await().atMost(RawClient.PATIENCE).until(() -> offset(OffsetQuery.earliest(name(), 0)) > end);
+  }
 
-/** Of all virtual hosts. */
-long savedBytes() { return broker.rows().largestShardBytes(RowTable.ROW_TABLE_SAVED); }
+  /** Of all virtual hosts. */
+  long savedBytes() {
+    return broker.rows().largestShardBytes(RowTable.ROW_TABLE_SAVED);
+  }
 
-private long offset(OffsetQuery query) { return broker.log().listOffsets(NodeBrokers.unrestricted(broker), List.of(query)).join().getFirst().offset(); }
+  private long offset(OffsetQuery query) {
+    return broker
+        .log()
+        .listOffsets(NodeBrokers.unrestricted(broker), List.of(query))
+        .join()
+        .getFirst()
+        .offset();
+  }
 }

@@ -139,21 +139,23 @@ class MqttPermissionsTest {
   }
 
   @Test
-void onlyWhatASessionMayReadIsSavedForIt() throws Exception {
-permit("hub", "/");
-permit("ruled");
-allow("ruled", AccessRule.ResourceType.MQTT_TOPIC, "own");
-client("/:ruled", persistent("ruled")).subscribe(1, "#").disconnect();
-RawClient hub = client("/:hub", connect("")).publish("own", "saved");
-var log = new ExchangeLog(NodeBrokers.of(cluster.node(1)), "/");
+  void onlyWhatASessionMayReadIsSavedForIt() throws Exception {
+    permit("hub", "/");
+    permit("ruled");
+    allow("ruled", AccessRule.ResourceType.MQTT_TOPIC, "own");
+    client("/:ruled", persistent("ruled")).subscribe(1, "#").disconnect();
+    RawClient hub = client("/:hub", connect("")).publish("own", "saved");
+    var log = new ExchangeLog(NodeBrokers.of(cluster.node(1)), "/");
 
-try (Admin admin = TlsClients.admin(cluster)) { log.displace(admin, hub); }
+    try (Admin admin = TlsClients.admin(cluster)) {
+      log.displace(admin, hub);
+    }
 
-assertThat(log.savedBytes()).isLessThan(ExchangeLog.MIB.length());
-assertThat(client("/:ruled", persistent("ruled")).bodies(1)).containsExactly("saved");
-}
+    assertThat(log.savedBytes()).isLessThan(ExchangeLog.MIB.length());
+    assertThat(client("/:ruled", persistent("ruled")).bodies(1)).containsExactly("saved");
+  }
 
-private RawClient client(String login, ConnectBuilder connect) throws IOException {
+  private RawClient client(String login, ConnectBuilder connect) throws IOException {
     return clients.socket(clients.withoutCertificate()).connected(as(login, connect));
   }
 

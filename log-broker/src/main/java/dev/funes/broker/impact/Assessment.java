@@ -37,6 +37,7 @@ final class Assessment {
     addReferences();
     addRejection();
     changes.policies.noteTransientQueues(changes.before, report);
+    changes.policies.noteSubscriptions(report);
     changes.deletedGroups.values().forEach(this::addGroup);
     try {
       new QueueLosses(

@@ -5,12 +5,16 @@ import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.policy.PolicyRules;
+import dev.funes.broker.policy.SubscriptionPolicies;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.ChangePoliciesRequest;
+import dev.funes.proto.v1.Policy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -18,6 +22,7 @@ import java.util.function.Predicate;
 final class PolicyChanges {
   private final QueueLookup queues;
   private final Policies before;
+  private final List<Policy> forMqtt = new ArrayList<>();
   private Policies after;
   private int count;
 
@@ -34,7 +39,13 @@ final class PolicyChanges {
   void add(ChangePoliciesRequest request) {
     count += request.getSetCount() + request.getDeleteCount();
     PolicyRules.requireCount(count);
-    after = after.with(PolicyRules.checked(request));
+    ChangePoliciesRequest checked = PolicyRules.checked(request);
+    after = after.with(checked);
+    checked.getSetList().stream().filter(Policies::isForMqtt).forEach(forMqtt::add);
+  }
+
+  void noteSubscriptions(ImpactReport report) {
+    forMqtt.forEach(each -> SubscriptionPolicies.warning(each).ifPresent(report::note));
   }
 
   /** Gives the altered queues their policies, and adds the queues whose policies change. */

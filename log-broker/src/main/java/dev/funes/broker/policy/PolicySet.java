@@ -1,7 +1,5 @@
 package dev.funes.broker.policy;
 
-import java.util.stream.Stream;
-import java.util.OptionalLong;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.Policies;
 import dev.funes.cluster.CatalogEntry;
@@ -22,10 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Implements {@link Policies}: finds the policies that apply to a name. Immutable. */
@@ -99,12 +99,18 @@ public final class PolicySet implements Policies {
   }
 
   @Override
-public OptionalLong subscriptionTtlMillis(String virtualHost, String queue) {
-return match(virtualHost, queue, PolicyTarget.CLASSIC_QUEUE).stream().flatMap(match -> Stream.of(match.policy(), match.operator())).filter(Policies::isForMqtt)
- .flatMap(policy -> Stream.ofNullable(policy.getDefinitionMap().get(PolicyKey.MESSAGE_TTL.text()))).mapToLong(Long::parseLong).min();
-}
+  public OptionalLong subscriptionTtlMillis(String virtualHost, String queue) {
+    return match(virtualHost, queue, PolicyTarget.CLASSIC_QUEUE).stream()
+        .flatMap(match -> Stream.of(match.policy(), match.operator()))
+        .filter(Policies::isForMqtt)
+        .flatMap(
+            policy ->
+                Stream.ofNullable(policy.getDefinitionMap().get(PolicyKey.MESSAGE_TTL.text())))
+        .mapToLong(Long::parseLong)
+        .min();
+  }
 
-@Override
+  @Override
   public PolicySet with(ChangePoliciesRequest change) {
     if (change.getSetCount() + change.getDeleteCount() == 0) {
       return this;

@@ -1,8 +1,5 @@
 package dev.funes.broker.rows;
 
-import dev.funes.replication.data.RetentionFloor;
-import dev.funes.cluster.PartitionId;
-import java.util.function.ToLongBiFunction;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.PeerClient;
@@ -10,6 +7,7 @@ import dev.funes.broker.RowApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
@@ -17,11 +15,13 @@ import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.TableRow;
 import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.data.DataGroup;
+import dev.funes.replication.data.RetentionFloor;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
 
 /** Routes operations on rows to the leaders of their shards. Thread-safe. */
@@ -44,9 +44,13 @@ public final class RowOperations implements RowApi, RowPeerApi {
     this.routing = routing;
     this.peers = peers;
     this.executor = executor;
-routing.replica().setRetentionGate((_, _) -> RetentionFloor.UNKNOWN); }
+    routing.replica().setRetentionGate((_, _) -> RetentionFloor.UNKNOWN);
+  }
 
-@Override public void beforeRetention(ToLongBiFunction<PartitionId, Long> gate) { routing.replica().setRetentionGate(gate::applyAsLong); }
+  @Override
+  public void beforeRetention(ToLongBiFunction<PartitionId, Long> gate) {
+    routing.replica().setRetentionGate(gate::applyAsLong);
+  }
 
   @Override
   public int shardCount() {

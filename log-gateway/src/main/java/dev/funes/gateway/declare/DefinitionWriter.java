@@ -114,9 +114,11 @@ public final class DefinitionWriter {
   }
 
   /** The retention time with which the topic of an exchange is created. */
-public static long retentionMillis(String topic) { return topicSettings(topic).retentionMillis(); }
+  public static long retentionMillis(String topic) {
+    return topicSettings(topic).retentionMillis();
+  }
 
-static LogSettings topicSettings(String topic) {
+  static LogSettings topicSettings(String topic) {
     return topic.equals(MqttTopicAccess.LOG.name()) ? SESSION_TOPIC_SETTINGS : TOPIC_SETTINGS;
   }
 

@@ -34,7 +34,7 @@ public final class FeedSubscriber {
   }
 
   final boolean isPersistent;
-private final SharedFeeds node;
+  private final SharedFeeds node;
   private final GatewayCaller caller;
   private final SubscriberAccess access;
   private final Owner owner;
@@ -63,7 +63,8 @@ private final SharedFeeds node;
       String self,
       TopicSink sink,
       Owner owner) {
-    this.isPersistent = spec.isPersistent(); this.node = node;
+    this.isPersistent = spec.isPersistent();
+    this.node = node;
     this.caller = caller;
     this.access = new SubscriberAccess(caller, spec.dialect());
     this.pump = new SubscriberPump(node.meters, caller, sink, owner, this);

@@ -152,7 +152,8 @@ final class SharedFeed implements PartitionFollower.Reader {
         waiting.remove(); // It is not behind.
         continue;
       }
-      CompletableFuture<FeedPage> read = log.readWithSaved(first.unreadOffset(), meters.skipped, first.isPersistent);
+      CompletableFuture<FeedPage> read =
+          log.readWithSaved(first.unreadOffset(), meters.skipped, first.isPersistent);
       reads.put(first, read);
       meters.rereads.increment();
       var _ = read.whenCompleteAsync((page, failure) -> finish(first, page, failure), log.thread());

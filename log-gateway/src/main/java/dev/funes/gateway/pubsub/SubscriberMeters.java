@@ -14,7 +14,8 @@ final class SubscriberMeters {
   final Counter retainedDropped;
   final Counter expired;
   final Counter removed;
-  final Counter denied; final Counter full;
+  final Counter denied;
+  final Counter full;
 
   SubscriberMeters(MeterRegistry registry, AtomicLong bufferedBytes) {
     Gauge.builder("pubsub.subscriptions", subscriptions::get)
@@ -38,7 +39,8 @@ final class SubscriberMeters {
             "Messages that were not retained because the table was full");
     expired = dropped(registry, "expired");
     removed = dropped(registry, "removed");
-    denied = dropped(registry, "denied"); full = dropped(registry, "full");
+    denied = dropped(registry, "denied");
+    full = dropped(registry, "full");
   }
 
   private static Counter dropped(MeterRegistry registry, String reason) {

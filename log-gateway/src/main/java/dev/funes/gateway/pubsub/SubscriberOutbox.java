@@ -26,11 +26,10 @@ import org.jspecify.annotations.Nullable;
 final class SubscriberOutbox {
   private static final int BATCH_BYTES_MAX = 256 << 10;
 
-  
-
   final SessionSubscriptions subscriptions;
   final InFlight inFlight;
-  final SubscriberBacklog backlog; final SubscriberExpiry expiry = new SubscriberExpiry();
+  final SubscriberBacklog backlog;
+  final SubscriberExpiry expiry = new SubscriberExpiry();
   private final SubscriberMeters meters;
 
   /** By pattern, in the order of subscription. */
@@ -45,8 +44,6 @@ final class SubscriberOutbox {
   private int batchBytes;
   private Predicate<String> readable = _ -> true;
   private @Nullable Predicate<String> allowedPatterns;
-
-  
 
   SubscriberOutbox(
       SessionSubscriptions subscriptions,
@@ -189,7 +186,8 @@ final class SubscriberOutbox {
     while (proceeds && batchBytes < BATCH_BYTES_MAX) {
       proceeds = scans.isEmpty() ? takeFromLog(nowMillis) : takeRetained(nowMillis);
     }
-    expiry.afterDeliveries(nowMillis, inFlight.hasRoom(), backlog.follows() && backlog.peek() == null);
+    expiry.afterDeliveries(
+        nowMillis, inFlight.hasRoom(), backlog.follows() && backlog.peek() == null);
     List<TopicDelivery> taken = List.copyOf(batch);
     batch.clear();
     batchBytes = 0;
@@ -227,7 +225,10 @@ final class SubscriberOutbox {
     }
     boolean isNew = backlog.remove();
     Delivery repeated = inFlight.takeResend(record.offset());
-    if (repeated != null && expiry.exceedsPolicy(record, repeated.getQos())) { meters.expired.increment(); withdraw(repeated.getId()); } else if (repeated != null) {
+    if (repeated != null && expiry.exceedsPolicy(record, repeated.getQos())) {
+      meters.expired.increment();
+      withdraw(repeated.getId());
+    } else if (repeated != null) {
       resend(repeated, record, subscriptions.match(record));
     } else if (isNew) {
       send(record, subscriptions.match(record), false, nowMillis);
@@ -266,7 +267,9 @@ final class SubscriberOutbox {
   private void send(TopicRecord record, @Nullable Match match, boolean isRetained, long nowMillis) {
     if (match != null && !mayRead(record, isRetained)) {
       meters.denied.increment();
-    } else if (match != null && !expiry.hasExpired(record, isRetained, nowMillis) && (isRetained || !expiry.exceedsPolicy(record, match.subscribedQos()))) {
+    } else if (match != null
+        && !expiry.hasExpired(record, isRetained, nowMillis)
+        && (isRetained || !expiry.exceedsPolicy(record, match.subscribedQos()))) {
       add(
           match.qos() == 0 ? 0 : inFlight.add(record, match.qos(), isRetained),
           false,
@@ -291,8 +294,6 @@ final class SubscriberOutbox {
     return false;
   }
 
-  
-
   private void resend(Delivery delivery, TopicRecord record, @Nullable Match now) {
     if (!mayRead(record, delivery.hasRetainedKey())) {
       meters.denied.increment();
@@ -301,7 +302,11 @@ final class SubscriberOutbox {
     }
     boolean isRetained = delivery.hasRetainedKey() || (now != null && now.retained());
     List<Integer> identifiers = now == null ? List.of() : now.identifiers();
-    add(delivery.getId(), true, new Match(delivery.getQos(), delivery.getQos(), isRetained, identifiers), record);
+    add(
+        delivery.getId(),
+        true,
+        new Match(delivery.getQos(), delivery.getQos(), isRetained, identifiers),
+        record);
   }
 
   private void add(int id, boolean duplicate, Match match, TopicRecord record) {

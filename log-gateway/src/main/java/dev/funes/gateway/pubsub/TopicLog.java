@@ -1,9 +1,8 @@
 package dev.funes.gateway.pubsub;
 
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import dev.funes.cluster.FeatureLevel;
-import java.util.function.LongFunction;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
@@ -11,6 +10,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.transientqueue.PartitionFollower;
@@ -19,6 +19,7 @@ import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,20 +51,34 @@ record TopicLog(
    *     if their removal loses nothing
    */
   CompletableFuture<FeedPage> read(long offset, @Nullable Counter skipped) {
-return readOr(offset, start -> completedFuture(counted(new FeedPage(offset, start, List.of()), skipped)));
-}
+    return readOr(
+        offset, start -> completedFuture(counted(new FeedPage(offset, start, List.of()), skipped)));
+  }
 
-/** Like {@link #read}, with the saved messages in place of what retention has removed. */
-CompletableFuture<FeedPage> readWithSaved(long offset, Counter skipped, boolean isPersistent) {
-if (broker.view().featureLevel() < FeatureLevel.SAVED_MESSAGES) { return read(offset, skipped); }
-var saved = new SavedMessages(broker.rows(), topic.topicId());
-return readOr(offset, start -> saved.read(offset, start).thenCombine(saved.state(), (page, state) -> isPersistent && page.next() <= state.position().getOffset() ? page : counted(page, skipped)));
-}
+  /** Like {@link #read}, with the saved messages in place of what retention has removed. */
+  CompletableFuture<FeedPage> readWithSaved(long offset, Counter skipped, boolean isPersistent) {
+    if (broker.view().featureLevel() < FeatureLevel.SAVED_MESSAGES) {
+      return read(offset, skipped);
+    }
+    var saved = new SavedMessages(broker.rows(), topic.topicId());
+    return readOr(
+        offset,
+        start ->
+            saved
+                .read(offset, start)
+                .thenCombine(
+                    saved.state(),
+                    (page, state) ->
+                        isPersistent && page.next() <= state.position().getOffset()
+                            ? page
+                            : counted(page, skipped)));
+  }
 
-/**
- * @param removed gets the log start offset, if that is beyond the offset
- */
-private CompletableFuture<FeedPage> readOr(long offset, LongFunction<CompletableFuture<FeedPage>> removed) {
+  /**
+   * @param removed gets the log start offset, if that is beyond the offset
+   */
+  private CompletableFuture<FeedPage> readOr(
+      long offset, LongFunction<CompletableFuture<FeedPage>> removed) {
     CompletableFuture<FeedPage> page = new CompletableFuture<>();
     PartitionFollower follower =
         follow(
@@ -87,22 +102,41 @@ private CompletableFuture<FeedPage> readOr(long offset, LongFunction<Completable
   }
 
   private void skip(
-      long offset, BrokerError error, LongFunction<CompletableFuture<FeedPage>> removed, CompletableFuture<FeedPage> page) {
-var _ = offset(OffsetQuery.earliest(topic.name(), 0))
- .thenCompose(start -> start > offset ? removed.apply(start) : failedFuture(new BrokerException(error)))
- .whenCompleteAsync((result, failure) -> {
-  if (failure == null) { page.complete(result); } else { page.completeExceptionally(new BrokerException(BrokerErrors.unavailable(error.message()))); }
- }, thread);
-}
+      long offset,
+      BrokerError error,
+      LongFunction<CompletableFuture<FeedPage>> removed,
+      CompletableFuture<FeedPage> page) {
+    var _ =
+        offset(OffsetQuery.earliest(topic.name(), 0))
+            .thenCompose(
+                start ->
+                    start > offset
+                        ? removed.apply(start)
+                        : failedFuture(new BrokerException(error)))
+            .whenCompleteAsync(
+                (result, failure) -> {
+                  if (failure == null) {
+                    page.complete(result);
+                  } else {
+                    page.completeExceptionally(
+                        new BrokerException(BrokerErrors.unavailable(error.message())));
+                  }
+                },
+                thread);
+  }
 
-private FeedPage counted(FeedPage page, @Nullable Counter skipped) {
-long missing = page.next() - page.from() - page.records().size();
-if (skipped != null && missing > 0) {
- LOG.warn("retention removed offsets {} to {} of topic {} before they were read for subscribers", page.from(), page.next() - 1, topic.name());
- skipped.increment((double) missing);
-}
-return page;
-}
+  private FeedPage counted(FeedPage page, @Nullable Counter skipped) {
+    long missing = page.next() - page.from() - page.records().size();
+    if (skipped != null && missing > 0) {
+      LOG.warn(
+          "retention removed offsets {} to {} of topic {} before they were read for subscribers",
+          page.from(),
+          page.next() - 1,
+          topic.name());
+      skipped.increment((double) missing);
+    }
+    return page;
+  }
 
   private CompletableFuture<Long> offset(OffsetQuery query) {
     return BrokerCalls.retryIdempotent(

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
-import dev.funes.broker.SessionKeys;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
@@ -85,9 +84,7 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
     this.publisher =
         new SessionPublisher(
             caller, client, node.feeds.retained(caller.virtualHost()), this, isPersistent);
-    this.state =
-        new SessionState(
-            caller, spec.name(), subscriber, publisher);
+    this.state = new SessionState(caller, spec.name(), subscriber, publisher);
   }
 
   static GatewayException takenOver() {

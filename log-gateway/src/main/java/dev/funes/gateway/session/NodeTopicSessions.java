@@ -1,6 +1,5 @@
 package dev.funes.gateway.session;
 
-import dev.funes.gateway.pubsub.MessageSaver;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -19,6 +18,7 @@ import dev.funes.gateway.TopicSink;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.publish.ClientPublisher;
+import dev.funes.gateway.pubsub.MessageSaver;
 import dev.funes.gateway.pubsub.RetainedWriters;
 import dev.funes.gateway.pubsub.SharedFeeds;
 import dev.funes.proto.v1.RowTable;
@@ -107,9 +107,9 @@ public final class NodeTopicSessions implements AutoCloseable {
     var _ = workers.repeat("check sessions", sweeper::checkOwn);
     var _ = workers.repeat("end shared subscriptions", shares::sweep);
     var saver = new MessageSaver(feeds, node.routes());
-broker.rows().beforeRetention(saver::retentionLimit);
-var _ = workers.repeat("save the messages of sessions", saver);
-Runnable retain =
+    broker.rows().beforeRetention(saver::retentionLimit);
+    var _ = workers.repeat("save the messages of sessions", saver);
+    Runnable retain =
         workers.repeat("assign retained messages", new RetainedWriters(feeds, workers));
     broker
         .catalog()

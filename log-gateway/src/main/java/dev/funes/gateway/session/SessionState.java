@@ -1,10 +1,10 @@
 package dev.funes.gateway.session;
 
-import dev.funes.gateway.GatewayCaller;
-import dev.funes.broker.SessionKeys;
-import dev.funes.cluster.FeatureLevel;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.SessionKeys;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.pubsub.FeedSubscriber;
@@ -26,7 +26,8 @@ final class SessionState {
 
   private static final int NOTE_BYTES_MAX = 512;
 
-  private final GatewayCaller caller; private final String name;
+  private final GatewayCaller caller;
+  private final String name;
   private final FeedSubscriber subscriber;
   private final SessionPublisher publisher;
   private final AtomicBoolean subscriptionsChanged = new AtomicBoolean();
@@ -35,8 +36,13 @@ final class SessionState {
   private volatile long savedPosition;
   private int ticks = ThreadLocalRandom.current().nextInt(IDLE_TICKS);
 
-  SessionState(GatewayCaller caller, String clientId, FeedSubscriber subscriber, SessionPublisher publisher) {
-    this.caller = caller; this.name = SessionKeys.name(caller.virtualHost(), clientId);
+  SessionState(
+      GatewayCaller caller,
+      String clientId,
+      FeedSubscriber subscriber,
+      SessionPublisher publisher) {
+    this.caller = caller;
+    this.name = SessionKeys.name(caller.virtualHost(), clientId);
     this.subscriber = subscriber;
     this.publisher = publisher;
   }
@@ -82,8 +88,12 @@ final class SessionState {
         subscriptionsChanged.getAndSet(false)
             ? StoredSubscriptions.newBuilder().addAllNotes(notes)
             : null;
-    if (subscriptions != null && !caller.context().principal().isUnrestricted() && caller.broker().view().featureLevel() >= FeatureLevel.SAVED_MESSAGES) { subscriptions.setReader(caller.author()); }
-StoredProgress progress =
+    if (subscriptions != null
+        && !caller.context().principal().isUnrestricted()
+        && caller.broker().view().featureLevel() >= FeatureLevel.SAVED_MESSAGES) {
+      subscriptions.setReader(caller.author());
+    }
+    StoredProgress progress =
         subscriber.store(subscriptions).addAllUnreleased(publisher.unreleased()).build();
     savedPosition = progress.getPosition();
     TableRow row = SessionRows.progress(name, progress);

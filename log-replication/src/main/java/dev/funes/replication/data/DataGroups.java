@@ -56,7 +56,8 @@ public final class DataGroups {
   /** The share of each replica. It is computed again whenever one starts. */
   private volatile int openFilesMax;
 
-  private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN; private volatile RetentionGate gate = (_, wanted) -> wanted;
+  private volatile RetentionFloor floor = (_, _) -> RetentionFloor.UNKNOWN;
+  private volatile RetentionGate gate = (_, wanted) -> wanted;
 
   private volatile Placement announced;
 
@@ -150,7 +151,8 @@ public final class DataGroups {
             group,
             views,
             catalogs,
-            (queueId, partition) -> floor.offset(queueId, partition), (partition, wanted) -> gate.offset(partition, wanted),
+            (queueId, partition) -> floor.offset(queueId, partition),
+            (partition, wanted) -> gate.offset(partition, wanted),
             config.clock(),
             config.limits(),
             maintenance.executor("apply retention and expiry"));
@@ -185,7 +187,9 @@ public final class DataGroups {
     this.floor = floor;
   }
 
-public void setRetentionGate(RetentionGate gate) { this.gate = gate; }
+  public void setRetentionGate(RetentionGate gate) {
+    this.gate = gate;
+  }
 
   /** Runs on the apply thread of the metadata, for each new view. */
   public void topicsChanged() {

@@ -49,7 +49,8 @@ final class LeaderExpiry {
   private final GroupExpiry groups;
   private final SlotExpiry slots;
   private final Supplier<Catalog> catalogs;
-  private final RetentionFloor floor; private final RetentionGate gate;
+  private final RetentionFloor floor;
+  private final RetentionGate gate;
   private final RowExpiry rows;
   private final int groupsPerRound;
   private final GroupCursor orphanCursor = new GroupCursor();
@@ -61,12 +62,14 @@ final class LeaderExpiry {
       DataGroup group,
       Supplier<ClusterView> views,
       Supplier<Catalog> catalogs,
-      RetentionFloor floor, RetentionGate gate,
+      RetentionFloor floor,
+      RetentionGate gate,
       InstantSource clock,
       ReplicaLimits limits,
       Executor maintenance) {
     this.catalogs = catalogs;
-    this.floor = floor; this.gate = gate;
+    this.floor = floor;
+    this.gate = gate;
     this.rows = new RowExpiry(group::rows, group::propose, maintenance);
     this.group = group;
     this.views = views;
@@ -102,7 +105,10 @@ final class LeaderExpiry {
       if (start > log.logStartOffset()) {
         start = Math.min(start, neededFrom(partition.id()));
       }
-if (start > log.logStartOffset() && catalogs.get().get(CatalogKind.EXCHANGE, partition.topicName()) != null) { start = Math.min(start, gate.offset(partition.id(), start)); }
+      if (start > log.logStartOffset()
+          && catalogs.get().get(CatalogKind.EXCHANGE, partition.topicName()) != null) {
+        start = Math.min(start, gate.offset(partition.id(), start));
+      }
       if (start > log.logStartOffset()) {
         propose(new TrimBefore(partition.id(), start));
       }

@@ -1,6 +1,5 @@
 package dev.funes.replication.node;
 
-import dev.funes.replication.data.RetentionGate;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
@@ -26,6 +25,7 @@ import dev.funes.replication.compaction.Compactor;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.data.RetentionFloor;
+import dev.funes.replication.data.RetentionGate;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.DiskReserve.Shortage;
 import dev.funes.replication.metadata.CatalogOutcome;
@@ -377,8 +377,10 @@ public final class Replica implements AutoCloseable {
     parts.setRetentionFloor(floor);
   }
 
-/** Call it before {@link #setRetentionFloor}, until which exchanges keep all their records. */
-public void setRetentionGate(RetentionGate gate) { parts.setRetentionGate(gate); }
+  /** Call it before {@link #setRetentionFloor}, until which exchanges keep all their records. */
+  public void setRetentionGate(RetentionGate gate) {
+    parts.setRetentionGate(gate);
+  }
 
   /** Returns the scrubber, which checks segments for corruption once it is started. */
   public Scrubber scrubber() {

@@ -1,6 +1,5 @@
 package dev.funes.replication.node;
 
-import dev.funes.replication.data.RetentionGate;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -18,6 +17,7 @@ import dev.funes.replication.data.DataGroups;
 import dev.funes.replication.data.DiskWatch;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.data.RetentionFloor;
+import dev.funes.replication.data.RetentionGate;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.membership.ReplicaMembership;
 import dev.funes.replication.membership.ReplicaPeers;
@@ -160,7 +160,9 @@ final class ReplicaParts {
     dataGroups.setRetentionFloor(floor);
   }
 
-void setRetentionGate(RetentionGate gate) { dataGroups.setRetentionGate(gate); }
+  void setRetentionGate(RetentionGate gate) {
+    dataGroups.setRetentionGate(gate);
+  }
 
   List<Consumer<RaftGroupId>> leadershipListeners() {
     return dataGroups.leadershipListeners();

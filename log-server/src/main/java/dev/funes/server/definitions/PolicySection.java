@@ -8,6 +8,7 @@ import dev.funes.broker.PolicyApi;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.policy.PolicyRules;
 import dev.funes.broker.policy.RabbitPolicies;
+import dev.funes.broker.policy.SubscriptionPolicies;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.ChangePoliciesRequest;
@@ -120,7 +121,9 @@ final class PolicySection extends Section<Policy> {
           });
       fields.put(DEFINITION, supported);
     }
-    return Optional.of(RabbitPolicies.read(host, name, isOperator, fields));
+    Policy policy = RabbitPolicies.read(host, name, isOperator, fields);
+    SubscriptionPolicies.warning(policy).ifPresent(plan::warn);
+    return Optional.of(policy);
   }
 
   @Override
