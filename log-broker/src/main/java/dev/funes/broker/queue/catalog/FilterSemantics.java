@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.catalog;
 
 import dev.funes.broker.routing.Routing;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.SemanticsBoundary;
 import dev.funes.proto.v1.Queue;
@@ -29,16 +30,16 @@ final class FilterSemantics {
 
   /** Without a choice, a new filter has the current semantics, however old its queue is. */
   static QueueSettings afterAlteration(
-      Queue before, QueueSettings given, QueueSettings merged, Routing routing) {
+      Queue before, QueueSettings given, QueueSettings merged, int level, Catalog catalog) {
     boolean keepsFilter =
         !given.hasFilter()
             || (!given.getFilter().isEmpty()
                 && given.getFilter().equals(before.getSettings().getFilter()));
-    int level = routing.replica().view().featureLevel();
+
     if (keepsFilter || given.hasFilterSemantics() || level < FeatureLevel.STORED_SEMANTICS) {
       return merged;
     }
-    var boundary = SemanticsBoundary.of(level, routing.replica().metadata().catalog());
+    var boundary = SemanticsBoundary.of(level, catalog);
     return !given.getFilter().isEmpty() && before.getQueueId() < boundary.firstLaterId()
         ? merged.toBuilder().setFilterSemantics(Semantics.SEMANTICS_CURRENT).build()
         : merged.toBuilder().clearFilterSemantics().build();

@@ -274,7 +274,11 @@ public final class QueueDefinitions {
           QueueSettings given = request.getSettings();
           QueueSettings settings =
               FilterSemantics.afterAlteration(
-                  before, given, override(before.getSettings(), given), routing);
+                  before,
+                  given,
+                  override(before.getSettings(), given),
+                  routing.replica().view().featureLevel(),
+                  catalog.current());
           QueueRules.requireSameOrder(before.getSettings(), settings);
           Queue altered =
               QueueRules.withAuthor(
