@@ -1,5 +1,7 @@
 package dev.funes.broker.queue;
 
+import static dev.funes.broker.DeadLetterSyntax.hasTarget;
+
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
@@ -8,7 +10,6 @@ import dev.funes.broker.QueueBacklog;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.Retry;
 import dev.funes.concurrent.Futures;
-import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribePartsRequest;
 import dev.funes.proto.v1.DescribePartsResponse.Parts;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -101,10 +102,7 @@ final class QueueDescriptions {
     for (QueuePartition each : report.getPartitionsList()) {
       if (each.getPartition() == partition) {
         QueueFigures figures = each.getFigures();
-        DeadLetterPolicy.Action action = settings.getDeadLetters().getAction();
-        boolean forwards =
-            action == DeadLetterPolicy.Action.TO_EXCHANGE
-                || action == DeadLetterPolicy.Action.TO_QUEUE;
+        boolean forwards = hasTarget(settings.getDeadLetters());
         long waiting = forwards && settings.getKeepUnroutable() ? figures.getDead() : 0;
         return new QueueBacklog(
             figures.getReady() + figures.getBehindTransaction() + waiting,

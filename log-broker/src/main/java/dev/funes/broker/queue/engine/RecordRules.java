@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import static dev.funes.broker.DeadLetterSyntax.hasTarget;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.InternalNames;
@@ -146,9 +147,7 @@ final class RecordRules {
   }
 
   boolean hasDeadLetterTarget() {
-    DeadLetterPolicy.Action action = settings.getDeadLetters().getAction();
-    return action == DeadLetterPolicy.Action.TO_QUEUE
-        || action == DeadLetterPolicy.Action.TO_EXCHANGE;
+    return hasTarget(settings.getDeadLetters());
   }
 
   /** The time to live starts when the record's delay ends. A router leaves both to its targets. */

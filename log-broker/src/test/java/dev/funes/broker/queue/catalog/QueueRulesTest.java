@@ -7,6 +7,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterPolicy.Action;
+import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.Map;
@@ -29,6 +30,17 @@ class QueueRulesTest {
     rejects("ttl_millis", "100 years", settings().setTtlMillis(Long.MAX_VALUE));
     rejects("length_max", "was -2", settings().setLengthMax(-2));
     rejects("delay_millis", "365 days", settings().setDelayMillis(31_536_000_001L));
+    rejects("delayed_retry", "9 is unknown", settings().setDelayedRetryValue(9));
+    rejects(
+        "delayed_retry_min_millis",
+        "1 or more",
+        settings().setDelayedRetry(DelayedRetry.DELAYED_RETRY_ALL));
+    rejects("delayed_retry_min_millis", "was -1", settings().setDelayedRetryMinMillis(-1));
+    rejects(
+        "delayed_retry_max_millis",
+        "365 days",
+        settings().setDelayedRetryMaxMillis(Long.MAX_VALUE));
+    rejects("dead_letters_max", "was -2", settings().setDeadLettersMax(-2));
     rejects("length_bytes_max", "was -2", settings().setLengthBytesMax(-2));
     rejects(
         "overflow",
@@ -102,7 +114,7 @@ class QueueRulesTest {
     assertThat(QueueSettings.getDescriptor().getFields())
         .filteredOn(field -> !QueueRules.DEFAULTS.hasField(field))
         .map(field -> field.getName())
-        .containsExactly("discard_expired");
+        .containsExactly("discard_expired", "filter_semantics");
   }
 
   @Test
