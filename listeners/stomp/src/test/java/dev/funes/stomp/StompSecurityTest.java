@@ -1,5 +1,7 @@
 package dev.funes.stomp;
 
+import dev.funes.gateway.AmqpHeader;
+import java.nio.charset.StandardCharsets;
 import static dev.funes.stomp.TestClient.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +11,7 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
+import dev.funes.client.QueuePosition;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
@@ -135,6 +138,20 @@ class StompSecurityTest {
     lamp.call("SEND destination:/topic/devices.lamp.set", "own");
 
     assertThat(lamp.bodies(1)).containsExactly("own");
+  }
+
+  @Test
+  void anImpersonatorSetsAnyUserId() throws IOException {
+    String file = """
+        vhosts: []
+        users: [{name: relay, tags: impersonator, permissions: {/: {configure: ., write: ., read: .}}}]
+        """;
+    admin.definitions().apply(admin.definitions().plan("f", file.getBytes(StandardCharsets.UTF_8), false));
+
+    connect("relay").call("SEND destination:/queue/relayed user-id:other", "a");
+
+    var stored = admin.queues().peek("relayed", QueuePosition.FIRST, 1).records().getFirst();
+    assertThat(AmqpHeader.of(stored.record().headers()).property("user-id")).asString().isEqualTo("other");
   }
 
   @Test
