@@ -1,7 +1,5 @@
 package dev.funes.stomp;
 
-import dev.funes.gateway.AmqpHeader;
-import java.nio.charset.StandardCharsets;
 import static dev.funes.stomp.TestClient.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,14 +9,15 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
-import dev.funes.client.QueuePosition;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.QueuePosition;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.Schema;
 import dev.funes.client.SchemaType;
 import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
+import dev.funes.gateway.AmqpHeader;
 import dev.funes.server.testing.FunesCluster;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -28,6 +27,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -142,16 +142,21 @@ class StompSecurityTest {
 
   @Test
   void anImpersonatorSetsAnyUserId() throws IOException {
-    String file = """
+    String file =
+        """
         vhosts: []
         users: [{name: relay, tags: impersonator, permissions: {/: {configure: ., write: ., read: .}}}]
         """;
-    admin.definitions().apply(admin.definitions().plan("f", file.getBytes(StandardCharsets.UTF_8), false));
+    admin
+        .definitions()
+        .apply(admin.definitions().plan("f", file.getBytes(StandardCharsets.UTF_8), false));
 
     connect("relay").call("SEND destination:/queue/relayed user-id:other", "a");
 
     var stored = admin.queues().peek("relayed", QueuePosition.FIRST, 1).records().getFirst();
-    assertThat(AmqpHeader.of(stored.record().headers()).property("user-id")).asString().isEqualTo("other");
+    assertThat(AmqpHeader.of(stored.record().headers()).property("user-id"))
+        .asString()
+        .isEqualTo("other");
   }
 
   @Test

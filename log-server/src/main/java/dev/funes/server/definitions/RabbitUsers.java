@@ -31,6 +31,9 @@ final class RabbitUsers {
       Comparator.comparing((AccountEntry each) -> !each.isUser())
           .thenComparing(each -> !each.update().getGrant().hasExchange());
 
+  /** Hashing them takes CPU time, and the management API runs any number of imports at once. */
+  private static final int PASSWORDS_MAX = 500;
+
   private final ClusterAccess cluster;
   private final Plan plan;
   private final SecurityView view;
@@ -57,7 +60,18 @@ final class RabbitUsers {
       entries.forEach(
           each -> plan.at(each.source(), () -> skip(each, obstacle, each.mayRestrict(view))));
     } else if (!entries.isEmpty()) {
+      requireFewPasswords(entries);
       plan(valid(entries));
+    }
+  }
+
+  private void requireFewPasswords(List<AccountEntry> entries) {
+    long count =
+        entries.stream().filter(each -> !each.update().getPut().getPassword().isEmpty()).count();
+    if (!plan.isReviewed() && count > PASSWORDS_MAX) {
+      throw Plan.invalid(
+          "at most %d users may have a password instead of a password_hash, but %d do"
+              .formatted(PASSWORDS_MAX, count));
     }
   }
 

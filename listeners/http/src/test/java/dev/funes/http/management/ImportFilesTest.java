@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,6 +190,13 @@ class ImportFilesTest {
         assertThat(result.get()).contains("warnings");
       }
     }
+  }
+
+  @Test
+  void theManagementApiLimitsThePasswordsThatItHashes() {
+    var users = IntStream.range(0, 501).mapToObj("{'name':'@%d','password':'p'}"::formatted);
+
+    expect(ImportPath.MANAGEMENT_API, "at most 500 users | 'users':" + users.toList(), "", false);
   }
 
   private static void expect(ImportPath path, String table, String more, boolean succeeds) {
