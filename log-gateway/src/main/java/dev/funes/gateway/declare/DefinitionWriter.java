@@ -1,5 +1,6 @@
 package dev.funes.gateway.declare;
 
+import java.util.OptionalLong;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -113,10 +114,11 @@ public final class DefinitionWriter {
         .thenApply(_ -> exchange);
   }
 
-  /** The retention time with which the topic of an exchange is created. */
-  public static long retentionMillis(String topic) {
-    return topicSettings(topic).retentionMillis();
-  }
+  /** Returns the retention time of an exchange's topic, if an operator has set another limit. */
+public static OptionalLong alteredRetentionMillis(Topic topic) {
+long millis = topic.settings().retentionMillis();
+return millis == LogSettings.UNLIMITED || millis == topicSettings(topic.name()).retentionMillis() ? OptionalLong.empty() : OptionalLong.of(millis);
+}
 
   static LogSettings topicSettings(String topic) {
     return topic.equals(MqttTopicAccess.LOG.name()) ? SESSION_TOPIC_SETTINGS : TOPIC_SETTINGS;

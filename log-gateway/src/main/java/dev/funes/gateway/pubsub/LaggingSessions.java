@@ -130,9 +130,6 @@ final class LaggingSessions {
 
   /** A retention time that an operator has chosen also holds for saved messages. */
   private long ageMillisMax() {
-    long millis = topic.settings().retentionMillis();
-    return millis < 0 || millis == DefinitionWriter.retentionMillis(topic.name())
-        ? Long.MAX_VALUE
-        : millis;
+    return DefinitionWriter.alteredRetentionMillis(topic).orElse(Long.MAX_VALUE);
   }
 }
