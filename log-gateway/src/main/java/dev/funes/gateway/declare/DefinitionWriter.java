@@ -1,6 +1,5 @@
 package dev.funes.gateway.declare;
 
-import java.util.OptionalLong;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
@@ -29,6 +28,7 @@ import dev.funes.proto.v1.Exchange;
 import dev.funes.security.MqttTopicAccess;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -115,10 +115,13 @@ public final class DefinitionWriter {
   }
 
   /** Returns the retention time of an exchange's topic, if an operator has set another limit. */
-public static OptionalLong alteredRetentionMillis(Topic topic) {
-long millis = topic.settings().retentionMillis();
-return millis == LogSettings.UNLIMITED || millis == topicSettings(topic.name()).retentionMillis() ? OptionalLong.empty() : OptionalLong.of(millis);
-}
+  public static OptionalLong alteredRetentionMillis(Topic topic) {
+    long millis = topic.settings().retentionMillis();
+    return millis == LogSettings.UNLIMITED
+            || millis == topicSettings(topic.name()).retentionMillis()
+        ? OptionalLong.empty()
+        : OptionalLong.of(millis);
+  }
 
   static LogSettings topicSettings(String topic) {
     return topic.equals(MqttTopicAccess.LOG.name()) ? SESSION_TOPIC_SETTINGS : TOPIC_SETTINGS;
