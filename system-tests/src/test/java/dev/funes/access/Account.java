@@ -28,7 +28,7 @@ enum Account {
   List<Login> create(SecureNode node) throws Exception {
     List<Login> logins =
         switch (this) {
-          case SUPER_USER -> List.of(SecureNode.ADMIN);
+          case SUPER_USER -> List.of(node.tokens.login("admin"), SecureNode.ADMIN);
           case CERTIFICATE -> List.of(Login.certificate(name()));
           case TOKEN -> List.of(node.tokens.login(name()));
           case PASSWORD -> List.of(node.createUser(name()));
@@ -49,7 +49,12 @@ enum Account {
     switch (this) {
       case SUPER_USER, PERMISSION ->
           security.addRules(
-              List.of(AccessRule.deny(login.name(), Operation.ALL, ResourceType.TOPIC, "*")));
+              List.of(
+                  AccessRule.deny(
+                      this == SUPER_USER ? "admin" : name(),
+                      Operation.ALL,
+                      ResourceType.TOPIC,
+                      "*")));
       case NO_ACCESS -> {}
       case PASSWORD -> security.setPassword(name(), "another password");
       case CERTIFICATE, WRITER, MQTT_RULE -> node.removeRules(name());
