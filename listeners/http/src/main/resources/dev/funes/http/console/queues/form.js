@@ -7,7 +7,7 @@ import { field, formText, openDialog } from "../ui/dialog.js";
 import { dataLossCheck } from "../ui/impact.js";
 import { toast } from "../ui/toast.js";
 
-/** @typedef {Required<Omit<Api.QueueChange, "deadLetterRoutingKey">>} Settings */
+/** @typedef {Required<Omit<Api.QueueChange, "deadLetterRoutingKey" | "filterSemantics">>} Settings */
 
 const NO_LIMIT = -1;
 const LEASE = { label: "Lease", units: TIME, unit: "seconds" };
