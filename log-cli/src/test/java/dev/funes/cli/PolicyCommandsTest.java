@@ -192,4 +192,26 @@ class PolicyCommandsTest {
     apply("queues: [{name: s, vhost: v, auto_delete: true, lease: 1m}]", "--yes")
         .failedWith(ExitCode.USAGE, "auto_delete");
   }
+
+  @Test
+  void aLimitOnDeadLettersNeedsConsentAndItsDropsAreCounted() {
+    apply(
+            "queues: [{name: full, amqp: {arguments: {x-queue-type: quorum}}, max-length: 0, dead-letters: keep}]",
+            "--yes")
+        .succeeded();
+    fill("full");
+    await().until(() -> run("queue describe full -f json").text().contains("\"dead\":3"));
+
+    String set = "policy set few full max-dead-letters=1 unlimited-nacks=true";
+    assertNeedsConsent(run(set));
+    run(set + " --allow-data-loss").succeeded();
+
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(run("queue describe full -f json").text())
+                    .contains("\"dead-letter-limit\":2"));
+    assertThat(run("queue describe full").text()).contains("unlimited-nacks, max-dead-letters 1");
+    assertThat(apply(run("export").text(), "--yes").succeeded().text()).contains("no changes");
+  }
 }
