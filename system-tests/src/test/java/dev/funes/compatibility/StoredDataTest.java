@@ -72,6 +72,9 @@ class StoredDataTest {
       funes.setEnvironment("FUNES_SERVER", "127.0.0.1:17171");
       List<Process> nodes = startNodes(funes, 1);
       assertThat(funes.run("queue consume first -e")).containsExactly("waiting");
+      assertThat(funes.run("export"))
+          .as("a file that older nodes accept")
+          .noneMatch(line -> line.startsWith("policies"));
       assertThat(funes.run("cluster upgrade --yes").getLast())
           .startsWith("raised the feature level");
       stop(nodes);

@@ -69,6 +69,9 @@ final class PolicySection extends Section<Policy> {
 
   @Override
   void export(Map<String, Object> file) {
+    if (cluster.view().featureLevel() < FeatureLevel.POLICIES) {
+      return; // An older node would reject the section.
+    }
     if (cluster.allows(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER)) {
       super.export(file);
     } else if (!stored().all().isEmpty()) {
