@@ -116,10 +116,14 @@ final class PolicySection extends Section<Policy> {
       Map<String, Object> supported = new LinkedHashMap<>();
       definition.forEach(
           (key, value) -> {
-            if (PolicyRules.isSupported(key.toString())) {
-              supported.put(key.toString(), value);
+            String what = "key " + key + " of " + shown;
+            if (!PolicyRules.isSupported(key.toString())) {
+              skip.accept(what, "Funes does not support it");
+            } else if (cluster.view().featureLevel() < PolicyRules.featureLevel(key.toString())) {
+              skip.accept(
+                  what, "it requires feature level " + PolicyRules.featureLevel(key.toString()));
             } else {
-              skip.accept("key " + key + " of " + shown, "Funes does not support it");
+              supported.put(key.toString(), value);
             }
           });
       fields.put(DEFINITION, supported);
