@@ -45,10 +45,11 @@ public final class ListenerSettings {
               IS_URL_PREFIX,
               "URLs such as https://app.example.com/hooks/, without a wildcard or query"),
           option("amqp", "ignore-x-delay"),
-          option("stomp", "ignore-x-delay"),
+          option("stomp", "ignore-x-delay", "select-older-virtual-hosts"),
           option("http", "report-stream-queue"),
           option("aws", "accept-unenforced-attributes"),
-          option("mqtt", "discard-denied", "ignore-colons-in-username"),
+          option(
+              "mqtt", "discard-denied", "ignore-colons-in-username", "select-older-virtual-hosts"),
           new Setting(
               "mqtt",
               "certificate-virtual-hosts",

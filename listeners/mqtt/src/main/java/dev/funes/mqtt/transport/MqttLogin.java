@@ -9,6 +9,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.OlderVirtualHosts;
 import dev.funes.gateway.TopicSession;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.ClientLogin;
@@ -85,9 +86,19 @@ final class MqttLogin {
   }
 
   private String virtualHost(Principal principal, Name name) {
-    return principal.kind() == Principal.Kind.CERTIFICATE
-        ? server.settings().certificateHosts().getOrDefault(principal.name(), name.virtualHost)
-        : name.virtualHost;
+    MqttSettings settings = server.settings();
+    boolean isCertified = principal.kind() == Principal.Kind.CERTIFICATE;
+    String mapped = isCertified ? settings.certificateHosts().get(principal.name()) : null;
+    if (mapped != null) {
+      return mapped;
+    }
+    // Earlier releases accepted any user name from these clients.
+    boolean stays =
+        (isCertified || client.tls() == null)
+            && !settings.selectsOlderHosts()
+            && !name.virtualHost.equals(settings.virtualHost())
+            && OlderVirtualHosts.staysInDefault(server.broker(), principal, name.virtualHost);
+    return stays ? settings.virtualHost() : name.virtualHost;
   }
 
   private CompletableFuture<Name> parse(String login) {

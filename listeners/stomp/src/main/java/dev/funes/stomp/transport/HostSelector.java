@@ -6,7 +6,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.host.VirtualHosts;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
-import dev.funes.gateway.HostAdmission;
+import dev.funes.gateway.OlderVirtualHosts;
 import dev.funes.listener.HostAuthority;
 import dev.funes.listener.KnownHosts;
 import dev.funes.security.Principal;
@@ -22,13 +22,15 @@ final class HostSelector {
 
   private final Broker broker;
   private final KnownHosts nodeNames;
+  private final boolean selectsOlderHosts;
 
   /** False until the first read barrier: a restarted node may not know all virtual hosts yet. */
   private volatile boolean caughtUp;
 
-  HostSelector(Broker broker, KnownHosts nodeNames) {
+  HostSelector(Broker broker, KnownHosts nodeNames, boolean selectsOlderHosts) {
     this.broker = broker;
     this.nodeNames = nodeNames;
+    this.selectsOlderHosts = selectsOlderHosts;
   }
 
   CompletableFuture<String> select(String host, Principal user) {
@@ -36,11 +38,14 @@ final class HostSelector {
       return completedFuture(host);
     }
     // A virtual host that is named like the node must not capture the clients of the default one.
-    if (host.isEmpty() || (isNodeName(host) && mayUseDefault(user))) {
+    if (host.isEmpty() || (isNodeName(host) && OlderVirtualHosts.mayUseDefault(broker, user))) {
       return completedFuture(DEFAULT);
     }
     if (caughtUp) {
-      return completedFuture(isProvisioned(host, user) ? host : DEFAULT);
+      boolean selects =
+          isProvisioned(host, user)
+              && (selectsOlderHosts || !OlderVirtualHosts.staysInDefault(broker, user, host));
+      return completedFuture(selects ? host : DEFAULT);
     }
     return BrokerCalls.retryIdempotent(broker.catalog()::sync)
         .thenCompose(
@@ -56,10 +61,6 @@ final class HostSelector {
 
   private boolean isNodeName(String host) {
     return HostAuthority.parse(host).filter(nodeNames::contains).isPresent();
-  }
-
-  private boolean mayUseDefault(Principal user) {
-    return user.isUnrestricted() || HostAdmission.admits(broker, user.name(), DEFAULT);
   }
 
   /** Below the feature level, older nodes would send the same client to the default one. */

@@ -7,6 +7,7 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.HoldingLimits;
 import dev.funes.gateway.MessageTimes;
+import dev.funes.gateway.OlderVirtualHosts;
 import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolServer;
 import dev.funes.listener.WebSockets;
@@ -37,7 +38,10 @@ public record StompServer(
             node.broker(),
             node.component(Gateway.class),
             node.clock(),
-            new HostSelector(node.broker(), new KnownHosts(address)),
+            new HostSelector(
+                node.broker(),
+                new KnownHosts(address),
+                address.hasOption(OlderVirtualHosts.OPTION)),
             meters,
             address.hasOption(MessageTimes.IGNORE_DELAY_OPTION),
             HoldingLimits.of(address));
