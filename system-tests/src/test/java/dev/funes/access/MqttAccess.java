@@ -19,11 +19,15 @@ final class MqttAccess extends ProtocolClient implements MqttCallback {
   private final String topic;
 
   MqttAccess(SecureNode node, Login login, Destination destination) throws Exception {
+    this(node, login, destination, new MqttConnectOptions());
+  }
+
+  MqttAccess(SecureNode node, Login login, Destination destination, MqttConnectOptions options)
+      throws Exception {
     topic =
         destination.isQueue()
             ? "$queue/" + destination.name()
             : destination.name().replace('.', '/');
-    var options = new MqttConnectOptions();
     options.setMqttVersion(MqttConnectOptions.MQTT_VERSION_3_1_1);
     options.setSocketFactory(node.tls(login).getSocketFactory());
     options.setUserName(

@@ -1,5 +1,6 @@
 package dev.funes.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +9,7 @@ import dev.funes.client.QueueSettings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,13 +81,16 @@ class TokenLoginTest {
     AmqpAccess shortened = NODE.track(new AmqpAccess(NODE, lasting, ANN));
     shortened.renew(brief);
     ProtocolClient amqp = Protocol.AMQP.connect(NODE, brief, ANN);
-    ProtocolClient mqtt = Protocol.MQTT.connect(NODE, brief, ANN);
+    var withWill = new MqttConnectOptions();
+    withWill.setWill("$queue/ann", "offline".getBytes(UTF_8), 1, false);
+    ProtocolClient mqtt = NODE.track(new MqttAccess(NODE, brief, ANN, withWill));
     ProtocolClient stomp = Protocol.STOMP.connect(NODE, brief, ANN);
 
     assertThat(amqp.awaitEnd()).hasMessageContainingAll("reply-code=320", "expired");
     assertThat(shortened.awaitEnd()).hasMessageContainingAll("reply-code=320", "expired");
     assertThat(mqtt.awaitEnd()).hasMessageContaining("Connection lost");
     assertThat(stomp.awaitEnd()).hasMessageContainingAll("UNAUTHENTICATED", "expired");
+    renewed.awaitMessage("offline");
     renewed.send("renewed");
     renewed.awaitMessage("renewed");
   }

@@ -7,6 +7,7 @@ import static dev.funes.mqtt.RawClient.withWill;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
@@ -105,6 +106,38 @@ class MqttPermissionsTest {
     confine("lamp", "^devices");
     billing.publish("$queue/lamp", "secret");
     assertThat(lamp.rest()).map(RawClient::outcome).singleElement().asString().startsWith("87");
+  }
+
+  @Test
+  void aSharedSubscriptionNeedsAPermissionOnItsQueue() throws Exception {
+    permit("pool");
+    String names = "^(amq\\.topic$|mqtt\\.share\\.pool/)";
+    alter(
+        "pool", AccountUpdate.newBuilder().setGrant(permission("iot", names).setConfigure(names)));
+    RawClient pool = client("pool", connect(""));
+
+    assertThat(pool.trySubscribe(1, "$share/pool/work", "$share/other/work"))
+        .containsExactly(1, 0x87);
+    assertThat(pool.publish("work", "job").bodies(1)).containsExactly("job");
+  }
+
+  @Test
+  void aChangedPasswordDropsTheWill() throws Exception {
+    List.of("stolen", "monitor").forEach(user -> permit(user, "iot"));
+    RawClient monitor = client("monitor", connect("")).subscribe(1, "presence");
+    RawClient stolen = client("stolen", withWill(connect(""), "presence"));
+    var dropped =
+        NodeBrokers.of(cluster.node(1)).metrics().registry().counter("sessions.wills.dropped");
+    double before = dropped.count();
+
+    alter(
+        "stolen",
+        AccountUpdate.newBuilder()
+            .setPut(AccountSettings.newBuilder().setPassword("a replacement")));
+
+    assertThat(stolen.error()).startsWith("87");
+    await().atMost(RawClient.PATIENCE).until(() -> dropped.count() > before);
+    assertThat(monitor.publish("presence", "end").bodies(1)).containsExactly("end");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.funes.gateway.session;
 
+import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.Topic;
@@ -18,6 +19,7 @@ import dev.funes.proto.v1.StoredWill;
 import dev.funes.record.MessageHeaders;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
+import dev.funes.security.Principal;
 import io.micrometer.core.instrument.Counter;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -99,9 +101,11 @@ final class WillMessages {
                         }));
   }
 
-  /** False only if the client is known to have lost its permission or its credential. */
+  /**
+   * False only if the client is known to have lost its permission, or its credential is revoked.
+   */
   CompletableFuture<Boolean> isStillAllowed(GatewayCaller caller, Message message) {
-    return Futures.call(() -> authorize(caller, message))
+    return Futures.call(() -> authorize(ignoringExpiry(caller), message))
         .handle(
             (_, failure) ->
                 failure == null
@@ -112,6 +116,24 @@ final class WillMessages {
                       }
                       default -> true;
                     });
+  }
+
+  /**
+   * The client set its will with a valid credential, and expiry is a routine end of a connection.
+   */
+  private static GatewayCaller ignoringExpiry(GatewayCaller caller) {
+    RequestContext context = caller.context();
+    Principal user = context.principal();
+    if (user.expiresAtMillis() == Principal.NEVER) {
+      return caller;
+    }
+    var lasting =
+        new Principal(user.name(), user.kind(), Principal.NEVER, user.credentialVersion());
+    return new GatewayCaller(
+        caller.broker(),
+        RequestContext.ofClient(lasting, context.connection()).withGrant(context.grant()),
+        caller.virtualHost(),
+        caller.clientId());
   }
 
   /** Stores the will once, also if several nodes publish it. Fails if it should be tried again. */
