@@ -105,7 +105,19 @@ class SemanticsTest {
         .containsPattern("orders-key +current\n")
         .doesNotContain("legacy");
 
-    ok("cluster semantics --set legacy --undecided --subject orders-key");
+    produceFramedKey();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> ok("queue describe eu").contains("1 filtered"));
+    assertThat(
+            run("cluster semantics --set legacy --undecided --subject orders-key")
+                .succeeded()
+                .err())
+        .contains("queue eu has skipped 1 record", "funes queue rewind");
+    assertThat(run("cluster semantics --set legacy --queue eu").succeeded().err())
+        .doesNotContain("skipped");
+    ok("queue rewind eu --to start --yes");
+    assertThat(ok("queue consume eu -n 1 -f %k")).isEqualTo(FRAMED_KEY);
     assertThat(run("doctor").text()).doesNotContain("semantics");
     assertThat(ok("consume blobs -e --decode -f %v"))
         .as("written without a length")

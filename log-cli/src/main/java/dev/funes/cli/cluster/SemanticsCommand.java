@@ -8,6 +8,7 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.Terminal;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.ProposedChange;
 import dev.funes.client.QueueSettings;
@@ -18,6 +19,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +114,27 @@ final class SemanticsCommand implements Callable<Integer> {
         case SUBJECT -> admin.schemas().setSemantics(object.name(), wanted);
         case SCHEMA -> admin.schemas().setSemantics(Integer.parseInt(object.name()), wanted);
       }
+    }
+    listed.stream()
+        .filter(each -> each.semantics() != wanted)
+        .map(SemanticsInfo::object)
+        .filter(object -> object.kind() == StoredObject.Kind.QUEUE && selected.contains(object))
+        .forEach(queue -> reportSkipped(admin, queue));
+  }
+
+  /** A queue that skipped its backlog under the wrong semantics looks as if it were done. */
+  private void reportSkipped(Admin admin, StoredObject queue) {
+    Map<String, Long> dropped =
+        admin.queues().describe(queue.name()).summary().figures().droppedTotal();
+    long skipped = dropped.getOrDefault("filtered", 0L) + dropped.getOrDefault("filter-error", 0L);
+    if (skipped > 0) {
+      spec.commandLine()
+          .getErr()
+          .println(
+              Terminal.printable(
+                  "note: %s has skipped %s %s so far. 'funes queue rewind' filters retained records again, and also repeats acknowledged ones."
+                      .formatted(
+                          queue, SizeFormat.count(skipped), skipped == 1 ? "record" : "records")));
     }
   }
 
