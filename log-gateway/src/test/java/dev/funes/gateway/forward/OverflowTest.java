@@ -11,6 +11,7 @@ import dev.funes.client.DeadLetterPolicy;
 import dev.funes.client.OverflowPolicy;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.ProposedChange;
 import dev.funes.client.QueueSettings;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
@@ -222,6 +223,30 @@ class OverflowTest {
     client.api.deleteQueue("orphan", false, false).join();
 
     assertThat(dropped.count()).isEqualTo(before + 2);
+  }
+
+  @Test
+  void aNativeDeletionCountsWaitingDeadLettersAsALossAndForwardsNone() {
+    admin.queues().create("crowded", rejecting(1));
+    admin
+        .queues()
+        .create(
+            "removed",
+            QueueSettings.DEFAULTS
+                .withLengthMax(0)
+                .withDeadLetters(DeadLetterPolicy.toQueue("crowded")));
+    assertThat(publish(client, "", "removed", "a b c")).isEqualTo("a b c");
+    await(
+        () ->
+            assertThat(client.figures("removed"))
+                .matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
+
+    assertThat(admin.assess(List.of(ProposedChange.deleteQueue("removed"))).losses())
+        .map(loss -> loss.description())
+        .anyMatch(text -> text.startsWith("queue removed: 2 "));
+    admin.queues().delete("removed");
+
+    assertThat(client.figures("crowded").getReady()).isEqualTo(1);
   }
 
   private static QueueSettings rejecting(long lengthMax) {
