@@ -28,7 +28,7 @@ public interface DefinitionsImporter {
   }
 
   /**
-   * Checks a file, imports it, and returns the warnings. Nobody reviews a plan first, so an entry
+   * Checks a file, imports it, and returns the warnings. There is no plan to review, so an entry
    * that Funes does not support is an error. It blocks, and throws {@link BrokerException}.
    *
    * @param onlyHost the virtual host for all entries; null if each names its own

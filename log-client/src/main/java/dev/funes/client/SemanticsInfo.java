@@ -26,7 +26,7 @@ public final class SemanticsInfo {
   }
 
   /**
-   * True if it has the current semantics, but may be older than they are, and nobody has chosen.
+   * True if it has the current semantics, but may be older than they are, and no choice is stored.
    */
   public boolean undecided() {
     return message.getUndecided();

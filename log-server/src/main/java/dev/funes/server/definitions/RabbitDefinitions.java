@@ -109,7 +109,7 @@ final class RabbitDefinitions {
       hosts.readSettings(file, onlyHost);
       users.ignore(file);
     }
-    // Without a review, nobody would notice an entry in the wrong virtual host.
+    // Without a review, an entry in the wrong virtual host would go unnoticed.
     Function<ConfigSection, String> hostOf =
         onlyHost != null
             ? _ -> onlyHost

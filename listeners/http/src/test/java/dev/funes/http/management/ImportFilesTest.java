@@ -54,7 +54,7 @@ class ImportFilesTest {
       """;
 
   /**
-   * These entries restrict nobody. Only a plan can show that they are left out before it happens.
+   * These entries restrict no user. Only a plan can show that they are left out before it happens.
    */
   private static final String UNSUPPORTED =
       """
