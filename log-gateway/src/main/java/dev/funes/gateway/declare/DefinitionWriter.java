@@ -15,6 +15,7 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.BuiltInExchanges;
@@ -117,7 +118,10 @@ public final class DefinitionWriter {
   /** Returns the retention time of an exchange's topic, if an operator has set another limit. */
   public static OptionalLong alteredRetentionMillis(Topic topic) {
     long millis = topic.settings().retentionMillis();
-    return millis == LogSettings.UNLIMITED || millis == defaultSettings(topic).retentionMillis()
+    // Outside the default virtual host, 30 days that were set explicitly are the operator's limit.
+    boolean isExplicit = topic.configs().containsKey(TopicConfig.RETENTION_MS.key());
+    LogSettings defaults = isExplicit ? formerSettings(topic) : defaultSettings(topic);
+    return millis == LogSettings.UNLIMITED || millis == defaults.retentionMillis()
         ? OptionalLong.empty()
         : OptionalLong.of(millis);
   }
@@ -132,13 +136,19 @@ public final class DefinitionWriter {
    */
   static LogSettings defaultSettings(Topic topic) {
     LogSettings current = topicSettings(topic.name());
-    LogSettings former = topic.name().equals(MqttTopicAccess.LOG.name()) ? current : TOPIC_SETTINGS;
+    LogSettings former = formerSettings(topic);
     LogSettings stored = topic.settings();
     return new LogSettings(
         current.segmentBytes(),
         (stored.segmentMillis() == former.segmentMillis() ? former : current).segmentMillis(),
         (stored.retentionMillis() == former.retentionMillis() ? former : current).retentionMillis(),
         current.retentionBytes());
+  }
+
+  private static LogSettings formerSettings(Topic topic) {
+    return topic.name().equals(MqttTopicAccess.LOG.name())
+        ? SESSION_TOPIC_SETTINGS
+        : TOPIC_SETTINGS;
   }
 
   void requireRoomForBinding(String sourceTopic) {

@@ -21,9 +21,26 @@ class DefinitionWriterTest {
     assertThat(altered("/", DAY)).hasValue(DAY);
   }
 
+  @Test
+  void anExplicitRetentionKeepsItsMeaningFromOlderReleases() {
+    assertThat(explicit("eu", 30 * DAY)).hasValue(30 * DAY);
+    assertThat(explicit("eu", DAY)).isEmpty();
+    assertThat(explicit("/", 30 * DAY)).isEmpty();
+    assertThat(explicit("/", DAY)).hasValue(DAY);
+  }
+
+  private static OptionalLong explicit(String host, long retentionMillis) {
+    return altered(host, retentionMillis, Map.of("retention.ms", Long.toString(retentionMillis)));
+  }
+
   private static OptionalLong altered(String host, long retentionMillis) {
+    return altered(host, retentionMillis, Map.of());
+  }
+
+  private static OptionalLong altered(
+      String host, long retentionMillis, Map<String, String> configs) {
     var settings = new LogSettings(64 << 20, DAY, retentionMillis, 1 << 30);
     return DefinitionWriter.alteredRetentionMillis(
-        new Topic(ResourceNames.exchangeTopic(host, "amq.topic"), 1, 1, settings, Map.of()));
+        new Topic(ResourceNames.exchangeTopic(host, "amq.topic"), 1, 1, settings, configs));
   }
 }
