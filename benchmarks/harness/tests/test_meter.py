@@ -39,3 +39,15 @@ class MeterTest(unittest.TestCase):
         self.meter.idle(10)
         cost = self.meter.each(lambda n: self.machine.spend(1, 0.05 if n < 10 else 0.002))
         self.assertAlmostEqual(cost, 2)
+
+    def test_a_call_that_is_lost_in_uneven_idling_is_repeated(self):
+        self.meter.idle(10)
+        costs = iter([-0.001])
+        cost = self.meter.once_or_each(lambda: self.machine.spend(0.05, next(costs, 0.002)))
+        self.assertAlmostEqual(cost, 2)
+
+    def test_a_measurable_call_is_not_repeated(self):
+        self.meter.idle(10)
+        costs = iter([0.25])
+        cost = self.meter.once_or_each(lambda: self.machine.spend(1, next(costs)))
+        self.assertAlmostEqual(cost, 250)

@@ -12,6 +12,8 @@ ROUND_OPERATIONS_MAX = 40
 ROUND_CPU_S = 0.5
 SETTLE_SECONDS_MAX = 60
 QUIET_CORES = 0.2
+MEASURABLE_MS = 10
+"""A cheaper call can come out negative: idling is uneven, and compiler time has 10 ms steps."""
 
 
 class Meter:
@@ -46,6 +48,11 @@ class Meter:
         action()
         used = self._cpu_s() - before - self._idle_cores * (self._now() - start)
         return 1_000 * used
+
+    def once_or_each(self, action: Callable[[], object]) -> float:
+        """Like `once`, but repeats an action that is too cheap to measure alone."""
+        cost = self.once(action)
+        return cost if cost >= MEASURABLE_MS else self.each(lambda _: action())
 
     def each(self, action: Callable[[int], object]) -> float:
         """Returns the CPU milliseconds of one call, in the median round after one to warm up.

@@ -56,7 +56,7 @@ def survey(dimension: Dimension, idle_seconds: int) -> Figures:
     take("One message, ms", lambda: meter.each(dimension.message))
     if dimension.list_path:
         take("A page, ms", lambda: meter.each(dimension.page))
-        take("List by HTTP, ms", lambda: meter.once(dimension.list_by_http))
+        take("List by HTTP, ms", lambda: meter.once_or_each(dimension.list_by_http))
     take("Create and delete one, ms", lambda: meter.each(dimension.cycle))
     if dimension.list_command:
         take("List by CLI, ms", lambda: meter.once(dimension.list_by_command))
