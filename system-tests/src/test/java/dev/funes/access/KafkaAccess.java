@@ -1,5 +1,6 @@
 package dev.funes.access;
 
+import static dev.funes.access.SecureNode.eventually;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
@@ -81,7 +82,13 @@ final class KafkaAccess extends ProtocolClient {
       settings.put("retries", 0);
       producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
     }
-    producer.send(new ProducerRecord<>(destination.resource(), body)).get();
+    var sent = producer.send(new ProducerRecord<>(destination.resource(), body));
+    eventually().alias("the result of the write").until(() -> sent.isDone() || loginHasFailed());
+    if (!sent.isDone()) {
+      // With any broker, a buffered record only expires. A wait for metadata throws the rejection.
+      producer.partitionsFor("not-cached");
+    }
+    sent.get();
   }
 
   @Override
@@ -115,6 +122,12 @@ final class KafkaAccess extends ProtocolClient {
     if (member != null) {
       var _ = catchThrowable(() -> member.close(POLL)); // It repeats a denial.
     }
+  }
+
+  private boolean loginHasFailed() {
+    return producer.metrics().values().stream()
+        .filter(metric -> metric.metricName().name().equals("failed-authentication-total"))
+        .anyMatch(metric -> (double) metric.metricValue() > 0);
   }
 
   private void useSasl(String mechanism, Class<?> module, Login login) {
