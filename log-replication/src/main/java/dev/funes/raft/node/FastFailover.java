@@ -39,6 +39,9 @@ final class FastFailover {
   /** How many turns a replica with a long apply backlog leaves to those with an equal log. */
   private static final int BACKLOG_TURNS = 4;
 
+  /** The last log entry and the current term of another replica. */
+  private record PeerState(TermIndex lastEntry, long term) {}
+
   private final RaftGroupId id;
   private final RaftServer server;
   private final RaftServer.Division division;
@@ -52,10 +55,11 @@ final class FastFailover {
 
   /**
    * Returns true if this replica should start an election now. It must wait while a responding
-   * replica has a more recent log, because that replica would deny its vote. After a lost election
-   * no other can be triggered, and the group has to wait for the election timeout. With a long
-   * apply backlog it goes last, because a leader serves nothing until it has applied its log. It
-   * does not stand if all others are down: its higher term would only fail their first election.
+   * replica has a more recent log, or an equal log and a later term, because that replica would
+   * deny its vote. After a lost election no other can be triggered, and the group has to wait for
+   * the election timeout. With a long apply backlog it goes last, because a leader serves nothing
+   * until it has applied its log. It does not stand if all others are down: its higher term would
+   * only fail their first election.
    *
    * @param others the replicas other than this one and the lost leader, in order of precedence
    * @param before how many of them take precedence over this replica if their logs are equal
@@ -68,12 +72,16 @@ final class FastFailover {
     long backlog =
         division.getRaftLog().getLastCommittedIndex() - division.getInfo().getLastAppliedIndex();
     int preceding = backlog > ApplyBacklogs.ENTRIES_MAX ? before + BACKLOG_TURNS : before;
-    List<CompletableFuture<@Nullable TermIndex>> responses =
-        others.stream().map(node -> lastEntry(node, own)).toList();
+    long term = division.getInfo().getCurrentTerm();
+    List<CompletableFuture<@Nullable PeerState>> responses =
+        others.stream().map(node -> stateOf(node, own, term)).toList();
     for (int i = 0; i < responses.size(); i++) {
-      TermIndex theirs = responses.get(i).join();
-      int comparison = theirs == null ? -1 : theirs.compareTo(own);
-      if (comparison > 0 || (comparison == 0 && i < preceding)) {
+      PeerState theirs = responses.get(i).join();
+      if (theirs == null) {
+        continue;
+      }
+      int comparison = theirs.lastEntry().compareTo(own);
+      if (comparison > 0 || (comparison == 0 && (i < preceding || theirs.term() > term))) {
         return false;
       }
     }
@@ -81,20 +89,20 @@ final class FastFailover {
   }
 
   /**
-   * Returns the last log entry of another replica, null if the request fails, or {@code own} if the
+   * Returns the state of another replica, null if the request fails, or this replica's state if the
    * response is late.
    */
-  private CompletableFuture<@Nullable TermIndex> lastEntry(NodeId of, TermIndex own) {
+  private CompletableFuture<@Nullable PeerState> stateOf(NodeId of, TermIndex own, long term) {
     // Every vote response includes the last entry. A pre-vote has no effect on the replica except
     // that it resets the election timer.
     RequestVoteRequestProto preVote =
         RequestVoteRequestProto.newBuilder()
             .setServerRequest(header(server.getId(), RatisIds.peerId(of)))
-            .setCandidateTerm(division.getInfo().getCurrentTerm())
+            .setCandidateTerm(term)
             .setCandidateLastEntry(proto(own))
             .setPreVote(true)
             .build();
-    CompletableFuture<@Nullable TermIndex> response = new CompletableFuture<>();
+    CompletableFuture<@Nullable PeerState> response = new CompletableFuture<>();
     Thread.ofPlatform()
         .daemon()
         .name("raft-question-" + id)
@@ -103,13 +111,16 @@ final class FastFailover {
               try {
                 RequestVoteReplyProto reply = server.getServerRpc().requestVote(preVote);
                 response.complete(
-                    reply.hasLastEntry() ? TermIndex.valueOf(reply.getLastEntry()) : null);
+                    reply.hasLastEntry()
+                        ? new PeerState(TermIndex.valueOf(reply.getLastEntry()), reply.getTerm())
+                        : null);
               } catch (IOException | RuntimeException e) {
                 LOG.debug("raft group {}: node {} did not report its Raft log position", id, of, e);
                 response.complete(null);
               }
             });
-    return response.completeOnTimeout(own, RESPONSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    return response.completeOnTimeout(
+        new PeerState(own, term), RESPONSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 
   /**

@@ -114,6 +114,32 @@ class FastFailoverTest {
     }
   }
 
+  @Test
+  void aReplicaDoesNotStandAgainstACandidateWhoseVoteRequestIsInFlight() throws Exception {
+    try (TestCluster cluster = start()) {
+      NodeId leader = cluster.awaitLeader(GROUP);
+      cluster.commit(GROUP, leader, "all have this");
+      List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+      NodeId candidate = others.getFirst();
+      NodeId other = others.getLast();
+      await()
+          .atMost(PATIENCE)
+          .until(
+              () -> others.stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
+      connect(cluster, candidate, other);
+
+      // The vote requests wait for these locks.
+      synchronized (cluster.division(leader, GROUP)) {
+        synchronized (cluster.division(other, GROUP)) {
+          assertThat(cluster.node(candidate).failover(GROUP).startElection(leader)).isTrue();
+
+          assertThat(isTurn(cluster, other, candidate, 0)).isFalse();
+        }
+      }
+      await().atMost(PATIENCE).until(() -> cluster.node(candidate).isLeaderReady(GROUP));
+    }
+  }
+
   private TestCluster start() throws IOException {
     return TestCluster.start(
         directory, 3, 1, all -> all.withElectionMillis(SILENCE_MILLIS, SILENCE_MILLIS + 1));
