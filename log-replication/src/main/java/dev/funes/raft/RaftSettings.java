@@ -43,6 +43,12 @@ public record RaftSettings(
 
   public static final int SEGMENT_BYTES_MIN = 8 << 20;
 
+  /**
+   * Limits the entries that are retained for other nodes, because each is read at startup and has
+   * its term and file position on the heap.
+   */
+  public static final long RETAINED_ENTRIES_MAX = 32_768;
+
   public RaftSettings {
     require(electionMillisMin >= 50, "election-millis-min must be at least 50", electionMillisMin);
     require(

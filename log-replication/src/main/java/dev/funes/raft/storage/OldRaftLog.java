@@ -1,5 +1,6 @@
 package dev.funes.raft.storage;
 
+import dev.funes.raft.RaftSettings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -28,7 +29,9 @@ final class OldRaftLog {
 
   /**
    * Deletes the oldest files until those that the checkpoint fully covers total at most {@link
-   * #KEPT_BYTES}.
+   * #KEPT_BYTES}, and none ends {@link RaftSettings#RETAINED_ENTRIES_MAX} entries before it. A
+   * running node counts only from the checkpoint that it started with, so with frequent restarts it
+   * never reaches its limits.
    *
    * @param log the files by their first Raft index; deleted ones are removed from it
    */
@@ -45,7 +48,9 @@ final class OldRaftLog {
     long keptBytes = 0;
     while (!covered.isEmpty()) {
       keptBytes += Files.size(covered.getFirst().getValue());
-      if (keptBytes > KEPT_BYTES) {
+      long lastIndex = log.tailMap(covered.getFirst().getKey() + 1).firstKey() - 1;
+      if (keptBytes > KEPT_BYTES
+          || checkpointIndex - lastIndex >= RaftSettings.RETAINED_ENTRIES_MAX) {
         break;
       }
       covered.removeFirst();

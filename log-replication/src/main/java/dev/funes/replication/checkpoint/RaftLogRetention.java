@@ -1,5 +1,6 @@
 package dev.funes.replication.checkpoint;
 
+import dev.funes.raft.RaftSettings;
 import dev.funes.raft.TermIndexed;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -18,11 +19,8 @@ public final class RaftLogRetention {
    */
   public static final long ENTRY_BYTES = 8 << 10;
 
-  /**
-   * Limits the retained entries, because each is read at startup and has its term and file position
-   * on the heap. With the default limits, checkpoints are due after at most this many entries.
-   */
-  static final long ENTRIES_MAX = 32_768;
+  /** With the default limits, checkpoints are due after at most this many entries. */
+  static final long ENTRIES_MAX = RaftSettings.RETAINED_ENTRIES_MAX;
 
   private static final long LOW_DISK_MILLIS = 30_000;
   private static final long LOW_DISK_BYTES = 16L << 20;
