@@ -51,14 +51,9 @@ class FastFailoverTest {
   void theOrderDecidesBetweenEqualLogs() throws Exception {
     try (TestCluster cluster = start()) {
       NodeId leader = cluster.awaitLeader(GROUP);
-      cluster.commit(GROUP, leader, "all have this");
-      List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+      List<NodeId> others = followersWithEqualLogs(cluster, leader);
       NodeId one = others.getFirst();
       NodeId other = others.getLast();
-      await()
-          .atMost(PATIENCE)
-          .until(
-              () -> others.stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
 
       connect(cluster, one, other);
       assertThat(isTurn(cluster, one, other, 0)).isTrue();
@@ -118,14 +113,9 @@ class FastFailoverTest {
   void aReplicaDoesNotStandAgainstACandidateWhoseVoteRequestIsInFlight() throws Exception {
     try (TestCluster cluster = start()) {
       NodeId leader = cluster.awaitLeader(GROUP);
-      cluster.commit(GROUP, leader, "all have this");
-      List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+      List<NodeId> others = followersWithEqualLogs(cluster, leader);
       NodeId candidate = others.getFirst();
       NodeId other = others.getLast();
-      await()
-          .atMost(PATIENCE)
-          .until(
-              () -> others.stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
       connect(cluster, candidate, other);
 
       // The vote requests wait for these locks.
@@ -143,6 +133,16 @@ class FastFailoverTest {
   private TestCluster start() throws IOException {
     return TestCluster.start(
         directory, 3, 1, all -> all.withElectionMillis(SILENCE_MILLIS, SILENCE_MILLIS + 1));
+  }
+
+  private static List<NodeId> followersWithEqualLogs(TestCluster cluster, NodeId leader)
+      throws Exception {
+    cluster.commit(GROUP, leader, "all have this");
+    List<NodeId> others = cluster.up().stream().filter(node -> !node.equals(leader)).toList();
+    await()
+        .atMost(PATIENCE)
+        .until(() -> others.stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
+    return others;
   }
 
   /** Opens the connections, which can take longer than the response timeout. */
