@@ -33,7 +33,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class ResourceLeakCheck implements Check {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(10);
-  private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final int WARM_UP_OF = 4;
   private static final int WINDOW_OF = 6;
   private static final int STEADY_SAMPLES_MIN = 6;
@@ -133,14 +132,10 @@ final class ResourceLeakCheck implements Check {
       int node, List<Op.Sample> samples, ResourceGrowth growth, Verdict.Builder verdict) {
     String name = "node " + node;
     Map<Long, List<Op.Sample>> processes = new TreeMap<>();
-    List<Op.Sample> warm = new ArrayList<>();
     for (Op.Sample sample : samples) {
-      List<Op.Sample> own = processes.computeIfAbsent(sample.pid(), _ -> new ArrayList<>());
-      own.add(sample);
-      if (sample.invokedNanos() - own.getFirst().invokedNanos() >= YOUNG_NANOS) {
-        warm.add(sample);
-      }
+      processes.computeIfAbsent(sample.pid(), _ -> new ArrayList<>()).add(sample);
     }
+    List<Op.Sample> warm = samples.stream().filter(sample -> !sample.young()).toList();
     if (isLong(samples)
         && windows(name + ", " + processes.size() + " processes", samples, warm, growth)) {
       verdict.count("nodes compared", 1);

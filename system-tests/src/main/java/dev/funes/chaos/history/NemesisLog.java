@@ -86,6 +86,7 @@ public final class NemesisLog implements Closeable {
           json.writeNumberField("disk", sample.diskBytes());
           json.writeNumberField("pid", sample.pid());
           json.writeNumberField("extraDisk", sample.extraDiskBytes());
+          json.writeNumberField("young", sample.young() ? 1 : 0);
         });
   }
 

@@ -183,6 +183,7 @@ public sealed interface Op
    * @param settled true if the cluster was healthy and a full GC preceded the sample
    * @param pid changes with each restart; 0 if unknown
    * @param extraDiskBytes the size of the extra workloads' topics, which diskBytes excludes
+   * @param young true if the process had started too recently to be compared with older ones
    */
   record Sample(
       long invokedNanos,
@@ -194,9 +195,10 @@ public sealed interface Op
       long diskBytes,
       boolean settled,
       long pid,
-      long extraDiskBytes)
+      long extraDiskBytes,
+      boolean young)
       implements Op {
-    /** A sample of a run without extra workloads. */
+    /** A sample of a process that is not young, in a run without extra workloads. */
     public Sample(
         long invokedNanos,
         int node,
@@ -217,7 +219,8 @@ public sealed interface Op
           diskBytes,
           settled,
           pid,
-          0);
+          0,
+          false);
     }
 
     @Override

@@ -190,7 +190,8 @@ final class OpReader {
             line.number("disk"),
             line.phase().equals("settled"),
             line.number("pid", 0),
-            line.number("extraDisk", 0)));
+            line.number("extraDisk", 0),
+            line.number("young", 0) != 0));
   }
 
   private void write(HistoryLine line) throws IOException {

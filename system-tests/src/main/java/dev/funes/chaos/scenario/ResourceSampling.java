@@ -6,6 +6,8 @@ import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.workload.ProcessSampler;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -16,7 +18,7 @@ final class ResourceSampling implements AutoCloseable {
   private static final long AT_REST_NANOS_MIN = TimeUnit.SECONDS.toNanos(60);
 
   /** The attach signal can terminate a JVM that has just started. */
-  private static final long YOUNG_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final long ATTACHABLE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   /**
    * A younger process has not filled its thread pools, so a later sample would look like a leak.
@@ -32,8 +34,8 @@ final class ResourceSampling implements AutoCloseable {
   private final ChaosCluster cluster;
   private final NemesisLog log;
   private final Thread thread = new Thread(this::run, "sampling");
+  private final Map<Integer, Long> atRestNanosByNode = new HashMap<>();
   private Set<String> extraTopics = Set.of();
-  private long atRestNanos;
 
   ResourceSampling(ChaosCluster cluster, NemesisLog log) {
     this.cluster = cluster;
@@ -52,26 +54,31 @@ final class ResourceSampling implements AutoCloseable {
     try {
       while (true) {
         Thread.sleep(EVERY_MILLIS);
-        sample(false, YOUNG_NANOS);
+        for (ChaosNode node : cluster.nodes()) {
+          var _ = sample(node, false, ATTACHABLE_NANOS);
+        }
       }
     } catch (InterruptedException e) {
       // Closed.
     }
   }
 
-  /** Samples a recovered cluster, at most once a minute because it triggers a full GC. */
+  /**
+   * Samples a recovered cluster. This triggers a full GC, so each node is sampled at most once a
+   * minute. A node that is skipped as too young is tried again after the next fault.
+   */
   void atRest() {
-    long now = System.nanoTime();
-    if (atRestNanos == 0 || now - atRestNanos >= AT_REST_NANOS_MIN) {
-      sample(true, WARM_NANOS);
-      atRestNanos = System.nanoTime() | 1;
+    for (ChaosNode node : cluster.nodes()) {
+      Long last = atRestNanosByNode.get(node.id());
+      if (last == null || System.nanoTime() - last >= AT_REST_NANOS_MIN) {
+        sampleAtRest(node, WARM_NANOS);
+      }
     }
   }
 
   /** Like {@link #atRest}, without the rate limit, and whatever the age of the processes. */
   void atRestNow() {
-    sample(true, 0);
-    atRestNanos = System.nanoTime() | 1;
+    cluster.nodes().forEach(node -> sampleAtRest(node, 0));
   }
 
   /** Samples a cluster under load and without faults, for long enough to compare. */
@@ -82,17 +89,24 @@ final class ResourceSampling implements AutoCloseable {
     }
   }
 
-  private void sample(boolean settled, long ageNanosMin) {
-    for (ChaosNode node : cluster.nodes()) {
-      Process process = node.process();
-      if (process != null && System.nanoTime() - node.startedAtNanos() > ageNanosMin) {
-        ProcessSampler.sample(
-            log, node.id(), process.pid(), node.disk().data(), extraTopics, settled);
-        if (settled) {
-          LockSupport.parkNanos(AFTER_COLLECTION_NANOS);
-        }
-      }
+  private void sampleAtRest(ChaosNode node, long ageNanosMin) {
+    if (sample(node, true, ageNanosMin)) {
+      atRestNanosByNode.put(node.id(), System.nanoTime());
+      LockSupport.parkNanos(AFTER_COLLECTION_NANOS);
     }
+  }
+
+  /** Returns false if the node is down, or has not run for long enough. */
+  private boolean sample(ChaosNode node, boolean settled, long ageNanosMin) {
+    Process process = node.process();
+    long ageNanos = System.nanoTime() - node.startedAtNanos();
+    if (process == null || ageNanos <= ageNanosMin) {
+      return false;
+    }
+    boolean young = ageNanos <= WARM_NANOS;
+    ProcessSampler.sample(
+        log, node.id(), process.pid(), node.disk().data(), extraTopics, settled, young);
+    return true;
   }
 
   @Override

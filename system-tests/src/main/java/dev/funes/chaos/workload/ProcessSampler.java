@@ -29,9 +29,16 @@ public final class ProcessSampler {
    * @param extraTopics the topics whose disk use is recorded separately
    * @param settled true between faults; a full GC then precedes the sample, to make such samples
    *     comparable
+   * @param young see {@link Op.Sample#young}
    */
   public static void sample(
-      NemesisLog log, int node, long pid, Path data, Set<String> extraTopics, boolean settled) {
+      NemesisLog log,
+      int node,
+      long pid,
+      Path data,
+      Set<String> extraTopics,
+      boolean settled,
+      boolean young) {
     Path process = Path.of("/proc", Long.toString(pid));
     Heap heap = heap(pid, settled);
     log.sample(
@@ -45,7 +52,8 @@ public final class ProcessSampler {
             bytesBelow(data, file -> !belongsTo(extraTopics, file)),
             settled,
             pid,
-            bytesBelow(data, file -> belongsTo(extraTopics, file))));
+            bytesBelow(data, file -> belongsTo(extraTopics, file)),
+            young));
   }
 
   private static long entries(Path directory) {

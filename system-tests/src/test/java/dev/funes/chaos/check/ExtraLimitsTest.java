@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** C12 and C13 in runs with extra workloads, frequent restarts or a scale-out. */
@@ -92,10 +93,31 @@ final class ExtraLimitsTest {
   void aNodeWhoseProcessesAreAllYoungIsComparedBetweenFaults() {
     Verdict verdict =
         new ResourceLeakCheck()
-            .run(GOOD.with(List.of(sample(0, 100, 1, 1), sample(SECONDS, 100, 1, 2))));
+            .run(GOOD.with(List.of(ofNewProcess(0, 30, true), ofNewProcess(SECONDS, 30, true))));
 
     assertThat(verdict.green()).isTrue();
     assertThat(verdict.notes().getFirst()).contains("between faults");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, true", "60, false"})
+  void theFirstSampleOfAProcessCountsUnlessItIsYoung(long lateHeapMib, boolean green) {
+    List<Op> samples = new ArrayList<>();
+    for (int second = 0; second <= SECONDS; second += 40) {
+      samples.add(ofNewProcess(second, second < 400 ? 30 : lateHeapMib, false));
+      samples.add(ofNewProcess(second + 10, 1, true));
+    }
+
+    Verdict verdict = new ResourceLeakCheck().run(GOOD.with(samples));
+
+    assertThat(verdict.green()).isEqualTo(green);
+    assertThat(verdict.notes().getFirst())
+        .contains("processes", "heap KiB 30720 to " + (lateHeapMib << 10));
+  }
+
+  private static Op ofNewProcess(int second, long heapMib, boolean young) {
+    return new Op.Sample(
+        seconds(second), 1, heapMib << 20, 100, 100, 1 << 20, 1 << 20, true, second + 1, 0, young);
   }
 
   private static Edit stall(Class<?> kind, String writer) {
@@ -112,6 +134,16 @@ final class ExtraLimitsTest {
 
   private static Op sample(int second, long diskMib, long extraMib, long pid) {
     return new Op.Sample(
-        seconds(second), 1, 1 << 20, 100, 100, 1 << 20, diskMib << 20, true, pid, extraMib << 20);
+        seconds(second),
+        1,
+        1 << 20,
+        100,
+        100,
+        1 << 20,
+        diskMib << 20,
+        true,
+        pid,
+        extraMib << 20,
+        false);
   }
 }

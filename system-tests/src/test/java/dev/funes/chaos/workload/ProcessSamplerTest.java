@@ -60,8 +60,8 @@ final class ProcessSamplerTest {
     Process holder = startHolder();
     try (NemesisLog log = NemesisLog.open(dir, RunClock.started())) {
       assertThat(holder.inputReader(UTF_8).readLine()).isEqualTo("ready");
-      ProcessSampler.sample(log, 2, holder.pid(), dir.resolve("data"), Set.of("jobs"), true);
-      ProcessSampler.sample(log, 3, Long.MAX_VALUE, dir.resolve("nowhere"), Set.of(), false);
+      ProcessSampler.sample(log, 2, holder.pid(), dir.resolve("data"), Set.of("jobs"), true, true);
+      ProcessSampler.sample(log, 3, Long.MAX_VALUE, dir.resolve("nowhere"), Set.of(), false, false);
     } finally {
       holder.destroyForcibly();
     }
@@ -76,6 +76,9 @@ final class ProcessSamplerTest {
     assertThat(held.nativeBytes()).isGreaterThan(NATIVE_BYTES);
     assertThat(held.diskBytes()).isEqualTo(1000);
     assertThat(held.extraDiskBytes()).isEqualTo(30);
+    assertThat(history.all(Op.Sample.class))
+        .extracting(Op.Sample::young)
+        .containsExactly(true, false);
     assertThat(history.all(Op.Sample.class).getLast().threads()).isEqualTo(-1);
   }
 }
