@@ -70,7 +70,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /** Node 1 is the only voter of the metadata Raft group, and the others are its listeners. */
-  static TestCluster startWithOneMetadataVoter(Path directory, int nodeCount) throws IOException {
+  public static TestCluster startWithOneMetadataVoter(Path directory, int nodeCount)
+      throws IOException {
     TestCluster cluster =
         new TestCluster(
             directory, new Placement("test", endpoints(nodeCount), 1, 1), settings -> settings);
