@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.client.Admin;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.TopicPartition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -42,9 +44,25 @@ class CatchUpTest {
 
     assertThat(count("pubsub.rereads") - reads).isLessThanOrEqualTo(2.0 * filters.size());
     assertThat(count("block.filter.indexed.records") - indexed)
-        .isBetween(4.0 * OTHERS, 5.0 * OTHERS + 5);
+        .isBetween(5.0 * OTHERS - 256, 5.0 * OTHERS + 5);
     assertThat(count("block.filter.examined.records") - examined)
         .isLessThan(filters.size() * 7 * 256.0);
+  }
+
+  @Test
+  void aBatchThatIsLongerThanAPageOfFiltersIsNotScanned() {
+    device("pump").subscribe(1, "site/a/pump/cmd").disconnect();
+    List<ProducerRecord> batch = new ArrayList<>(List.of(record("pump", "first".getBytes(UTF_8))));
+    IntStream.range(0, 5 * OTHERS).forEach(i -> batch.add(record("d" + i, new byte[0])));
+    try (Producer producer = Producer.open(node.nativeConfig())) {
+      producer.appendAtomically(new TopicPartition(log.name(), 0), batch).join();
+    }
+    publisher.publish("site/a/pump/cmd", "last");
+    double examined = count("block.filter.examined.records");
+
+    assertThat(device("pump").bodies(2)).containsExactly("first", "last");
+
+    assertThat(count("block.filter.examined.records") - examined).isLessThanOrEqualTo(2 * 256);
   }
 
   @Test
@@ -82,16 +100,16 @@ class CatchUpTest {
     try (Producer producer = Producer.open(node.nativeConfig())) {
       for (String body : bodies) {
         IntStream.range(0, OTHERS)
-            .mapToObj(
-                i ->
-                    producer.send(
-                        ProducerRecord.of(
-                            log.name(), ("site.a.d" + i + ".cmd").getBytes(UTF_8), new byte[150])))
+            .mapToObj(i -> producer.send(record("d" + i, new byte[150])))
             .toList()
             .forEach(CompletableFuture::join);
         publisher.publish("site/a/pump/cmd", body);
       }
     }
+  }
+
+  private ProducerRecord record(String device, byte[] body) {
+    return ProducerRecord.of(log.name(), ("site.a." + device + ".cmd").getBytes(UTF_8), body);
   }
 
   private RawClient device(String id) {

@@ -53,6 +53,9 @@ final class PartitionReader {
   private @Nullable Remainder remainder;
   private boolean done;
 
+  /** Where the current chunk ends at the latest; never after {@link #until}. */
+  private long chunkUntil;
+
   /** The offset at which decoding failed and the batches are being verified again. */
   private long suspectOffset = -1;
 
@@ -186,12 +189,14 @@ final class PartitionReader {
     }
     try {
       if (skipper == null) {
+        chunkUntil = until;
         return resultOf(open.fetch(offset, until, bytesMax), consumer);
       }
       BlockSkipper.Stop stop = skipper.skip(open, offset, until);
       offset = stop.offset();
+      chunkUntil = stop.readUntil();
       return stop.mustRead()
-          ? resultOf(open.fetch(offset, until, skipper.readBytes(bytesMax)), consumer)
+          ? resultOf(open.fetch(offset, chunkUntil, skipper.readBytes(bytesMax)), consumer)
           : result(new FetchResult.Progress(offset));
     } catch (NotCachedException e) {
       downloads.watch(e);
@@ -298,7 +303,7 @@ final class PartitionReader {
     RecordChunk chunk =
         new RecordChunk(
             new RecordChunk.Selection(
-                range.topic(), range.partition(), offset, until, filter, skipper),
+                range.topic(), range.partition(), offset, chunkUntil, filter, skipper),
             bytesMax,
             System::nanoTime);
     long reached;
@@ -321,7 +326,7 @@ final class PartitionReader {
     if (waitingBytes > 0) {
       return null;
     }
-    offset = Math.min(reached, until);
+    offset = Math.min(reached, chunkUntil);
     return result(chunk.content(offset));
   }
 

@@ -14,8 +14,9 @@ public final class BlockSkipper {
    * How far a skip came.
    *
    * @param mustRead false if the reader should report its progress, and skip again later
+   * @param readUntil where the reader must skip again, so that it does not scan past the filters
    */
-  public record Stop(long offset, boolean mustRead) {}
+  public record Stop(long offset, boolean mustRead, long readUntil) {}
 
   private final BlockFilters filters;
   private final FilterCache.Key key;
@@ -46,13 +47,13 @@ public final class BlockSkipper {
   public Stop skip(IsolatedLog log, long from, long until) {
     long end = Math.min(until, log.end());
     if (from >= end || from < log.log().logStartOffset()) {
-      return new Stop(from, true);
+      return new Stop(from, true, until);
     }
     long started = System.nanoTime();
     long offset = from;
     do {
       FilterPage page = filters.find(key.at(offset));
-      if (page == null && builds && end - offset >= FilterPageBuilder.BLOCK_RECORDS_MAX) {
+      if (page == null && wouldBuild(offset, end)) {
         if (offset > from) {
           break; // The build may throw, which would lose the progress.
         }
@@ -63,10 +64,11 @@ public final class BlockSkipper {
       }
       offset = Math.min(probe(page, offset), end);
       if (offset < end && offset < candidatesTo) {
-        return new Stop(offset, true);
+        return new Stop(
+            offset, true, page != null && wouldBuild(page.to(), end) ? page.to() : until);
       }
     } while (offset < end && System.nanoTime() - started < SKIP_NANOS_MAX);
-    return new Stop(offset, false);
+    return new Stop(offset, false, until);
   }
 
   /** Returns how many bytes to read after a skip. */
@@ -95,6 +97,10 @@ public final class BlockSkipper {
   /** The size of the records that were decoded for this reader, also to build filters. */
   public long examinedBytes() {
     return examinedBytes;
+  }
+
+  private boolean wouldBuild(long offset, long end) {
+    return builds && end - offset >= FilterPageBuilder.BLOCK_RECORDS_MAX;
   }
 
   private @Nullable FilterPage build(IsolatedLog log, long offset, long end) {
