@@ -7,7 +7,7 @@ package dev.funes.concurrent;
 public class ResourceClosedException extends IllegalStateException {
   private static final long serialVersionUID = 1;
 
-  protected ResourceClosedException(String message) {
+  public ResourceClosedException(String message) {
     super(message);
   }
 }

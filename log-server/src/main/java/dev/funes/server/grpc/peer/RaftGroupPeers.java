@@ -4,6 +4,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.ResourceClosedException;
 import dev.funes.proto.v1.DescribeReplicaRequest;
 import dev.funes.proto.v1.DescribeReplicaResponse;
 import dev.funes.proto.v1.ForgetReplicaRequest;
@@ -106,7 +107,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
 
   private synchronized ManagedChannel channel(NodeEndpoint to) {
     if (closed) {
-      throw new IllegalStateException("the node is shutting down");
+      throw new ResourceClosedException("the node is shutting down");
     }
     ManagedChannel channel = channels.computeIfAbsent(to, node -> dialer.channelTo(node).build());
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.BrokerErrors;
@@ -9,6 +10,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.UnreachableNodes;
+import dev.funes.concurrent.ResourceClosedException;
 import dev.funes.proto.v1.DiskStateRequest;
 import dev.funes.proto.v1.DiskStateResponse;
 import dev.funes.server.grpc.transport.PeerChannels;
@@ -76,6 +78,15 @@ class PeerLinksTest {
       await().ignoreExceptions().until(() -> peers.reaches(asked, Set.of(NODE)).join());
       assertThat(peers.reaches(asked, Set.of(NODE, new NodeId(9))).join()).isFalse();
     }
+  }
+
+  @Test
+  void aTaskThatProbesDuringAShutdownHasNotFailed() {
+    RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT);
+    peers.close();
+
+    assertThatThrownBy(() -> peers.reaches(placement().node(NODE), Set.of()).join())
+        .isInstanceOf(ResourceClosedException.class);
   }
 
   private GrpcPeerClient client(Placement placement) {
