@@ -23,10 +23,18 @@ public final class HeldMessages {
 
   private record Held(ReceivedMessage message, long sinceMillis) {}
 
+  private static final class OfQueue {
+    /** Oldest first. */
+    final SequencedMap<ReceivedMessage.Position, Held> messages = new LinkedHashMap<>();
+
+    /** The longest timeout that a consumer has requested since it was last empty. */
+    long requestedMillis;
+  }
+
   private final HoldingLimits limits;
 
-  /** By queue id, oldest first. {@link #timedOut} removes the empty ones. */
-  private final Map<Long, SequencedMap<ReceivedMessage.Position, Held>> queues = new HashMap<>();
+  /** By queue id. {@link #timedOut} removes the empty ones. */
+  private final Map<Long, OfQueue> queues = new HashMap<>();
 
   private int size;
 
@@ -39,7 +47,7 @@ public final class HeldMessages {
    * settles the copy.
    */
   public boolean absorb(ReceivedMessage copy) {
-    Held first = size == 0 ? null : ofQueue(copy).get(copy.position());
+    Held first = size == 0 ? null : ofQueue(copy).messages.get(copy.position());
     if (first != null) {
       first.message.merge(copy);
     }
@@ -48,15 +56,26 @@ public final class HeldMessages {
 
   /** Adds a message that was not {@linkplain #absorb absorbed}. */
   public void add(ReceivedMessage message) {
+    add(message, 0);
+  }
+
+  /**
+   * Adds a message whose consumer has its own timeout. That can only raise the queue's, and then
+   * covers all messages held from the queue, because a timeout would requeue them all.
+   */
+  public void add(ReceivedMessage message, long requestedMillis) {
+    OfQueue queue = ofQueue(message);
+    queue.requestedMillis =
+        Math.max(requestedMillis, queue.messages.isEmpty() ? 0 : queue.requestedMillis);
     Held added = new Held(message, nowMillis());
-    if (ofQueue(message).put(message.position(), added) == null && ++size > RESERVED) {
+    if (queue.messages.put(message.position(), added) == null && ++size > RESERVED) {
       limits.sharedRoom.decrementAndGet();
     }
   }
 
   /** Call it before the message is settled. */
   public void remove(ReceivedMessage message) {
-    if (ofQueue(message).remove(message.position()) != null && --size >= RESERVED) {
+    if (ofQueue(message).messages.remove(message.position()) != null && --size >= RESERVED) {
       limits.sharedRoom.incrementAndGet();
     }
   }
@@ -88,10 +107,11 @@ public final class HeldMessages {
    */
   public Optional<String> timedOut() {
     long now = nowMillis();
-    queues.values().removeIf(Map::isEmpty);
-    for (var held : queues.values()) {
-      Held oldest = held.firstEntry().getValue();
-      long timeoutMillis = oldest.message.timeoutMillis(limits.timeoutMillis);
+    queues.values().removeIf(queue -> queue.messages.isEmpty());
+    for (OfQueue queue : queues.values()) {
+      Held oldest = queue.messages.firstEntry().getValue();
+      long timeoutMillis =
+          Math.max(queue.requestedMillis, oldest.message.timeoutMillis(limits.timeoutMillis));
       if (now - oldest.sinceMillis >= timeoutMillis) {
         return Optional.of(
             "delivery acknowledgement timed out after %d ms for queue '%s'; raise x-consumer-timeout or the node's consumer timeout"
@@ -101,8 +121,8 @@ public final class HeldMessages {
     return Optional.empty();
   }
 
-  private Map<ReceivedMessage.Position, Held> ofQueue(ReceivedMessage message) {
-    return queues.computeIfAbsent(message.position().queueId(), _ -> new LinkedHashMap<>());
+  private OfQueue ofQueue(ReceivedMessage message) {
+    return queues.computeIfAbsent(message.position().queueId(), _ -> new OfQueue());
   }
 
   private static long nowMillis() {

@@ -81,5 +81,13 @@ class HeldMessagesTest {
     assertThat(held.timedOut().orElseThrow()).contains("0 ms for queue 'q'");
     held.remove(new Delivered(0));
     assertThat(held.timedOut()).isEmpty();
+
+    held.add(new Delivered(1), 86_400_000);
+    held.add(new Delivered(2));
+    assertThat(held.timedOut()).isEmpty();
+    held.remove(new Delivered(1));
+    held.remove(new Delivered(2));
+    held.add(new Delivered(3));
+    assertThat(held.timedOut()).isPresent();
   }
 }

@@ -50,6 +50,28 @@ class UnacknowledgedTest {
   }
 
   @Test
+  void aConsumerCanRaiseItsOwnTimeout() throws Exception {
+    TestBroker.onlyFunes(); // RabbitMQ has this argument from 4.3.
+    String queue = queue(channel, Map.of("x-consumer-timeout", 100));
+    channel.basicQos(1);
+    Inbox patient = new Inbox(channel, queue, false, Map.of("x-consumer-timeout", 86_400_000));
+    send(channel, queue, "long");
+    var held = patient.next();
+
+    for (Object ineffective : List.of(1, "a day")) {
+      Channel slow = channel.getConnection().createChannel();
+      Inbox inbox = new Inbox(slow, queue, false, Map.of("x-consumer-timeout", ineffective));
+      send(channel, queue, "short");
+      assertThat(inbox.bodies(1)).containsExactly("short");
+      assertThat(error(slow, () -> {})).contains("channel 406", "timed out", "100 ms");
+      channel.basicAck(get(channel, queue).getEnvelope().getDeliveryTag(), false);
+    }
+
+    patient.ack(held);
+    assertThat(channel.queueDelete(queue).getMessageCount()).isZero();
+  }
+
+  @Test
   void aTimeoutMayBeLongAndDifferInARedeclaration() throws Exception {
     String queue = queue(channel, Map.of("x-consumer-timeout", Long.MAX_VALUE));
     channel.queueDeclare(queue, true, false, false, Map.of("x-consumer-timeout", 86_400_000));

@@ -2,6 +2,7 @@ package dev.funes.amqp.channel;
 
 import dev.funes.amqp.message.FieldText;
 import dev.funes.amqp.wire.FieldValue;
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.GatewayException;
@@ -42,6 +43,13 @@ final class AmqpArguments {
     } catch (GatewayException e) {
       throw AmqpFailures.of(e);
     }
+  }
+
+  /** Returns a consumer's own timeout, or 0 if it has no valid one. */
+  static long consumerTimeoutMillis(Map<String, FieldValue> table) {
+    return values(table).get(DeclarationArguments.CONSUMER_TIMEOUT) instanceof Long millis
+        ? Math.clamp(millis, 0, QueueTimeLimits.LEASE_MILLIS_MAX)
+        : 0;
   }
 
   /** Returns the fields that are not void, with the types of JSON. */

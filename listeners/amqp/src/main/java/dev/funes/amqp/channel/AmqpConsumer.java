@@ -20,6 +20,9 @@ final class AmqpConsumer implements MessageSink {
   final String tag;
   final boolean noAck;
 
+  /** Its {@code x-consumer-timeout}, or 0. */
+  final long timeoutMillis;
+
   private final ChannelConsumers owner;
   private final AmqpSession session;
   private final int prefetch;
@@ -31,12 +34,18 @@ final class AmqpConsumer implements MessageSink {
   private int unacked;
 
   AmqpConsumer(
-      ChannelConsumers owner, AmqpSession session, String tag, boolean noAck, int prefetch) {
+      ChannelConsumers owner,
+      AmqpSession session,
+      String tag,
+      boolean noAck,
+      int prefetch,
+      long timeoutMillis) {
     this.owner = owner;
     this.session = session;
     this.tag = tag;
     this.noAck = noAck;
     this.prefetch = prefetch == 0 ? Integer.MAX_VALUE : prefetch;
+    this.timeoutMillis = timeoutMillis;
   }
 
   @Override

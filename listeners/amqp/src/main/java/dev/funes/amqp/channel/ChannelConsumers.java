@@ -98,13 +98,16 @@ final class ChannelConsumers {
     String given = in.string();
     WireReader.Bits flags = in.bits(); // no-local (ignored), no-ack, exclusive, no-wait
     String subject = GatewayException.subject("queue", session.virtualHost(), queue);
+    var arguments = in.table();
     ConsumerOptions options =
-        AmqpArguments.consumer(in.table(), "a consumer of " + subject, flags.has(2));
+        AmqpArguments.consumer(arguments, "a consumer of " + subject, flags.has(2));
     if (queue.equals(REPLY_QUEUE) && !options.stream().equals(StreamOptions.NONE)) {
       throw ReplyCode.PRECONDITION_FAILED.error("reply consumer cannot read a stream");
     }
     String tag = given.isEmpty() ? "amq.ctag-" + UUID.randomUUID() : given;
-    AmqpConsumer consumer = new AmqpConsumer(this, session, tag, flags.has(1), consumerPrefetch);
+    long timeoutMillis = AmqpArguments.consumerTimeoutMillis(arguments);
+    AmqpConsumer consumer =
+        new AmqpConsumer(this, session, tag, flags.has(1), consumerPrefetch, timeoutMillis);
     add(consumer, queue.equals(REPLY_QUEUE));
     var subscribed =
         consumer.equals(replies)
@@ -309,7 +312,7 @@ final class ChannelConsumers {
       settlements.add(message.received(), Disposition.ACK);
     } else {
       unacked.add(new UnackedDeliveries.Entry(tag, message.received(), consumer));
-      held.add(message.received());
+      held.add(message.received(), consumer.timeoutMillis);
       consumer.countUnacked(1);
       channelRoom--;
     }
