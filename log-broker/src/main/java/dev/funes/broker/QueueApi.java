@@ -28,6 +28,7 @@ import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.StageSettlementsRequest;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +70,8 @@ public interface QueueApi {
   CompletableFuture<ReceiveResponse> receive(RequestContext context, ReceiveRequest request);
 
   CompletableFuture<SettleResponse> settle(RequestContext context, SettleRequest request);
+
+  CompletableFuture<SettleResponse> stage(RequestContext context, StageSettlementsRequest request);
 
   CompletableFuture<PeekQueueResponse> peek(RequestContext context, PeekQueueRequest request);
 

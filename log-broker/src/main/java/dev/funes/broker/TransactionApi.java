@@ -7,6 +7,8 @@ import dev.funes.proto.v1.DescribeTransactionRequest;
 import dev.funes.proto.v1.DescribeTransactionResponse;
 import dev.funes.proto.v1.EndTransactionRequest;
 import dev.funes.proto.v1.EndTransactionResponse;
+import dev.funes.proto.v1.ExtendTransactionRequest;
+import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.InitTransactionsResponse;
 import dev.funes.proto.v1.ListTransactionsRequest;
@@ -101,6 +103,12 @@ public interface TransactionApi {
 
   CompletableFuture<DescribeTransactionResponse> describe(
       RequestContext context, DescribeTransactionRequest request);
+
+  /**
+   * Raises the id's timeout until its next {@link #init}, for the node's own transactions. It
+   * checks no permissions, and needs feature level 16.
+   */
+  CompletableFuture<ExtendTransactionResponse> extend(ExtendTransactionRequest request);
 
   /** Requires WRITE on the id or ALTER on the cluster. */
   CompletableFuture<AbortTransactionResponse> abort(

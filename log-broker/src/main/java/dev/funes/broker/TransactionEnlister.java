@@ -18,4 +18,8 @@ public interface TransactionEnlister {
       TransactionalProducer producer, PartitionId partition, boolean adds);
 
   CompletableFuture<Long> enlist(TransactionalProducer producer, String group, boolean adds);
+
+  /** Always adds the participant. */
+  CompletableFuture<Long> enlistQueue(
+      TransactionalProducer producer, long queueId, PartitionId partition);
 }

@@ -4,6 +4,8 @@ import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
 import dev.funes.proto.v1.EnlistRequest;
 import dev.funes.proto.v1.EnlistResponse;
+import dev.funes.proto.v1.ExtendTransactionRequest;
+import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface TransactionPeerApi {
   CompletableFuture<EnlistResponse> enlist(EnlistRequest request);
+
+  CompletableFuture<ExtendTransactionResponse> extend(ExtendTransactionRequest request);
 
   CompletableFuture<CloseSlotsResponse> closeSlots(CloseSlotsRequest request);
 

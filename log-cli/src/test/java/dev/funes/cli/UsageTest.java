@@ -391,7 +391,7 @@ class UsageTest {
             run("--version").text()
                 + "commit "
                 + Cli.builtCommit("unknown")
-                + "\nfeature level 15\n");
+                + "\nfeature level 16\n");
   }
 
   @Test

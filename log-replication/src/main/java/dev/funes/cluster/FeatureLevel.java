@@ -177,8 +177,11 @@ public final class FeatureLevel {
   /** State that grows with traffic shares the heap that a node's objects leave. */
   public static final int SHARED_HEAP = 15;
 
+  /** Adds settlements in transactions, and the extension of a transaction's timeout. */
+  public static final int QUEUE_TRANSACTIONS = 16;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = IDENTIFIED_PEERS;
+  public static final int SUPPORTED = QUEUE_TRANSACTIONS;
 
   private FeatureLevel() {}
 

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
  * 'a' id                                         a copy of it, while its transaction is active
  * 'p' id length (2) id 'p' topic id (8) partition (4)   a participant; the transaction's number
  * 'p' id length (2) id 'g' group                        likewise
+ * 'p' id length (2) id 'q' queue id (8) topic id (8) partition (4)   likewise
  * </pre>
  */
 final class TransactionKeys {
@@ -25,6 +26,7 @@ final class TransactionKeys {
   private static final byte PARTICIPANT = 'p';
   private static final byte PARTITION = 'p';
   private static final byte GROUP = 'g';
+  private static final byte QUEUE = 'q';
 
   private TransactionKeys() {}
 
@@ -57,6 +59,13 @@ final class TransactionKeys {
                   .putLong(partition.topicId())
                   .putInt(partition.partition())
                   .array();
+          case Participant.QueuePartition(long queueId, PartitionId partition) ->
+              ByteBuffer.allocate(1 + 2 * Long.BYTES + Integer.BYTES)
+                  .put(QUEUE)
+                  .putLong(queueId)
+                  .putLong(partition.topicId())
+                  .putInt(partition.partition())
+                  .array();
           case Participant.Group(String name) -> of(GROUP, name);
         };
     return ByteBuffer.allocate(prefix.length + rest.length).put(prefix).put(rest).array();
@@ -64,8 +73,11 @@ final class TransactionKeys {
 
   static Participant participant(byte[] key, int prefixLength) {
     ByteBuffer in = ByteBuffer.wrap(key).position(prefixLength);
-    return in.get() == PARTITION
-        ? new Participant.Partition(new PartitionId(in.getLong(), in.getInt()))
-        : new Participant.Group(new String(key, in.position(), in.remaining(), UTF_8));
+    return switch (in.get()) {
+      case PARTITION -> new Participant.Partition(new PartitionId(in.getLong(), in.getInt()));
+      case QUEUE ->
+          new Participant.QueuePartition(in.getLong(), new PartitionId(in.getLong(), in.getInt()));
+      default -> new Participant.Group(new String(key, in.position(), in.remaining(), UTF_8));
+    };
   }
 }

@@ -87,6 +87,11 @@ public record TransactionRecord(
         latest.isActive() ? latest : Transaction.empty(latest.number()));
   }
 
+  public TransactionRecord extended(int newTimeoutMillis, long nowMillis) {
+    return new TransactionRecord(
+        producer, previous, Math.max(timeoutMillis, newTimeoutMillis), nowMillis, latest);
+  }
+
   public TransactionRecord completed(long nowMillis) {
     return with(latest.completed(), nowMillis);
   }

@@ -31,7 +31,7 @@ public final class TransactionRows {
     return value != null && number(value) == number;
   }
 
-  /** Returns the groups and then the partitions of an active transaction, each in order. */
+  /** Returns the groups, partitions and queues of an active transaction, each in order. */
   public List<Participant> participants(String id, long number) {
     byte[] prefix = TransactionKeys.participants(id);
     List<Participant> found = new ArrayList<>();

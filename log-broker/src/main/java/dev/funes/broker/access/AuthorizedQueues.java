@@ -42,6 +42,7 @@ import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.StageSettlementsRequest;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
@@ -177,6 +178,16 @@ final class AuthorizedQueues implements QueueApi {
   @Override
   public CompletableFuture<SettleResponse> settle(RequestContext context, SettleRequest request) {
     return call(context, Operation.READ, request.getQueue(), api -> api.settle(context, request));
+  }
+
+  @Override
+  public CompletableFuture<SettleResponse> stage(
+      RequestContext context, StageSettlementsRequest request) {
+    return guard.call(
+        context,
+        RequiredPermission.onTransactionalId(Operation.WRITE, request.getTransactionalId()),
+        () ->
+            call(context, Operation.READ, request.getQueue(), api -> api.stage(context, request)));
   }
 
   @Override

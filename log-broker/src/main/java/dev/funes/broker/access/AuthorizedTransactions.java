@@ -12,6 +12,8 @@ import dev.funes.proto.v1.DescribeTransactionRequest;
 import dev.funes.proto.v1.DescribeTransactionResponse;
 import dev.funes.proto.v1.EndTransactionRequest;
 import dev.funes.proto.v1.EndTransactionResponse;
+import dev.funes.proto.v1.ExtendTransactionRequest;
+import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.InitTransactionsResponse;
 import dev.funes.proto.v1.ListTransactionsRequest;
@@ -115,6 +117,11 @@ final class AuthorizedTransactions implements TransactionApi {
   }
 
   @Override
+  public CompletableFuture<ExtendTransactionResponse> extend(ExtendTransactionRequest request) {
+    return api.extend(request);
+  }
+
+  @Override
   public CompletableFuture<AbortTransactionResponse> abort(
       RequestContext context, AbortTransactionRequest request) {
     RequiredPermission write = toWrite(request.getTransactionalId());
@@ -170,17 +177,14 @@ final class AuthorizedTransactions implements TransactionApi {
   private DescribeTransactionResponse visible(
       RequestContext context, DescribeTransactionResponse all) {
     Predicate<String> topics = guard.visibleTopics(context);
+    Predicate<String> groups =
+        group -> guard.allows(context, RequiredPermission.onGroup(Operation.DESCRIBE, group));
     return DescribeTransactionResponse.newBuilder()
         .setTransaction(all.getTransaction())
         .addAllTopics(
             all.getTopicsList().stream().filter(topic -> topics.test(topic.getTopic())).toList())
-        .addAllGroups(
-            all.getGroupsList().stream()
-                .filter(
-                    group ->
-                        guard.allows(
-                            context, RequiredPermission.onGroup(Operation.DESCRIBE, group)))
-                .toList())
+        .addAllGroups(all.getGroupsList().stream().filter(groups).toList())
+        .addAllQueues(all.getQueuesList().stream().filter(groups).toList())
         .build();
   }
 

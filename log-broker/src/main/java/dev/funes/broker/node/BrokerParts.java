@@ -190,11 +190,15 @@ public final class BrokerParts {
             threads.filters(),
             decoders::ofQueue,
             clock);
+    this.transactions =
+        new TransactionCoordinator(
+            routing, peers, queueEngine::closeSlot, limits, registry, clock, threads.requests());
     this.queues =
         new NodeQueues(
             routing,
             queueDefinitions,
             queueEngine,
+            transactions.enlister(),
             network::newClient,
             load.fetches(),
             threads.requests(),
@@ -202,8 +206,6 @@ public final class BrokerParts {
 
     this.coordinator = GroupCoordinator.start(replica, clock, access.topicVisibility());
     this.traffic = new Traffic(registry, replica::view, load);
-    this.transactions =
-        new TransactionCoordinator(routing, peers, limits, registry, clock, threads.requests());
 
     LogApi unmeasuredLog =
         access.protect(

@@ -6,6 +6,7 @@ import dev.funes.broker.Capacity;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.Retry;
+import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.FetchBytes;
@@ -49,6 +50,7 @@ public final class NodeQueues implements AutoCloseable {
   final QueueLeaders leaders;
   final NodeQueueSessions sessions;
   final SettlementSender settlements;
+  final SettlementStaging staging;
   final QueueDescriptions descriptions;
   final QueueChanges changes;
   private final PeerPool pool;
@@ -69,6 +71,7 @@ public final class NodeQueues implements AutoCloseable {
       Routing routing,
       QueueDefinitions definitions,
       QueueEngine engine,
+      TransactionEnlister enlister,
       Supplier<PeerClient> newPeers,
       FetchBytes buffered,
       Executor executor,
@@ -84,6 +87,7 @@ public final class NodeQueues implements AutoCloseable {
     this.sessions =
         new NodeQueueSessions(new LiveQueueSession.Shared(leaders, retry, executor, clock));
     this.settlements = new SettlementSender(leaders, retry);
+    this.staging = new SettlementStaging(enlister, settlements, retry);
     this.descriptions = new QueueDescriptions(leaders, retry);
     this.changes = new QueueChanges(leaders, retry, routing.offsets());
   }

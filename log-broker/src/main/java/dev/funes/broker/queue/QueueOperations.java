@@ -33,7 +33,6 @@ import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.QueueSummary;
-import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.ReceiveResponse;
 import dev.funes.proto.v1.RedriveRequest;
@@ -43,6 +42,7 @@ import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.proto.v1.StageSettlementsRequest;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.OptionalInt;
@@ -210,15 +210,22 @@ final class QueueOperations implements QueueApi {
       }
     }
     return find(context, request.getQueue())
+        .thenCompose(queue -> layout(queue, SettlementStaging.partitions(queue, settlements)))
+        .thenCompose(layout -> node.settlements.settle(layout, settlements));
+  }
+
+  @Override
+  public CompletableFuture<SettleResponse> stage(
+      RequestContext context, StageSettlementsRequest request) {
+    QueueRequests.check(request);
+    return node.routing
+        .features()
+        .require(FeatureLevel.QUEUE_TRANSACTIONS, "a settlement in a transaction")
+        .thenCompose(_ -> find(context, request.getQueue()))
         .thenCompose(
             queue ->
-                layout(
-                    queue,
-                    settlements.stream()
-                        .map(Settlement::getReceipt)
-                        .filter(receipt -> receipt.getQueueId() == queue.getQueueId())
-                        .mapToInt(Receipt::getPartition)))
-        .thenCompose(layout -> node.settlements.settle(layout, settlements));
+                layout(queue, SettlementStaging.partitions(queue, request.getSettlementsList())))
+        .thenCompose(layout -> node.staging.stage(layout, request));
   }
 
   @Override

@@ -20,6 +20,7 @@ import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RewindQueueRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.proto.v1.StageSettlementsRequest;
 import dev.funes.security.Resource;
 import java.util.List;
 
@@ -88,6 +89,21 @@ final class QueueRequests {
   static void check(SettleRequest request) {
     count("settlements", request.getSettlementsCount(), SETTLEMENTS_MAX);
     request.getSettlementsList().forEach(QueueRequests::check);
+  }
+
+  static void check(StageSettlementsRequest request) {
+    range("producer.epoch", request.getProducer().getEpoch(), 0, Short.MAX_VALUE);
+    count("settlements", request.getSettlementsCount(), SETTLEMENTS_MAX);
+    for (Settlement each : request.getSettlementsList()) {
+      check(each);
+      if ((each.getAction() != Settlement.Action.ACK
+              && each.getAction() != Settlement.Action.REJECT)
+          || each.getValidityValue() != 0
+          || !each.getReason().isEmpty()) {
+        throw invalid(
+            "settlements", "a transaction takes only ACK and REJECT, without a reason or validity");
+      }
+    }
   }
 
   private static void check(Settlement settlement) {

@@ -24,10 +24,24 @@ import java.util.stream.IntStream;
 final class SettlementSender {
   private final QueuePeerApi leaders;
   private final Retry retry;
+  private final SettlePartsRequest template;
 
   SettlementSender(QueuePeerApi leaders, Retry retry) {
+    this(leaders, retry, SettlePartsRequest.getDefaultInstance());
+  }
+
+  private SettlementSender(QueuePeerApi leaders, Retry retry, SettlePartsRequest template) {
+    this.template = template;
     this.leaders = leaders;
     this.retry = retry;
+  }
+
+  /** Returns a sender that stages its settlements in a transaction. */
+  SettlementSender inTransaction(long producerId, long number) {
+    return new SettlementSender(
+        leaders,
+        retry,
+        template.toBuilder().setProducerId(producerId).setTransactionNumber(number).build());
   }
 
   /** A leader that fails makes the results of its settlements UNKNOWN, and affects no others. */
@@ -83,7 +97,7 @@ final class SettlementSender {
   private CompletableFuture<List<Result>> send(
       QueueLayout layout, QueueParts parts, List<Settlement> settlements, boolean repeated) {
     SettlePartsRequest request =
-        SettlePartsRequest.newBuilder().setParts(parts).addAllSettlements(settlements).build();
+        template.toBuilder().setParts(parts).addAllSettlements(settlements).build();
     return retry
         .until(layout::isOutdated)
         .idempotentAttempts(
@@ -93,7 +107,7 @@ final class SettlementSender {
                     .thenApply(SettleResponse::getResultsList)
                     .thenApply(
                         results ->
-                            maybeApplied || repeated
+                            (maybeApplied || repeated) && request.getTransactionNumber() == 0
                                 ? ofRepetition(settlements, results)
                                 : results))
         .exceptionallyCompose(

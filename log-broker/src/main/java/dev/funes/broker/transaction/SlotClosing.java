@@ -45,15 +45,17 @@ final class SlotClosing {
   private final Replica replica;
   private final ReadBarriers barriers;
   private final LeaderCalls calls;
+  private final QueueSlots queues;
   private final Executor executor;
 
   /** Participants in one Raft group. */
   private record Recipients(RaftGroupId raftGroup, List<Participant> participants) {}
 
-  SlotClosing(Routing routing, LeaderCalls calls, Executor executor) {
+  SlotClosing(Routing routing, LeaderCalls calls, QueueSlots queues, Executor executor) {
     this.replica = routing.replica();
     this.barriers = routing.barriers();
     this.calls = calls;
+    this.queues = queues;
     this.executor = executor;
   }
 
@@ -68,7 +70,7 @@ final class SlotClosing {
     // An older view would name the wrong Raft group, and the slot would stay open for ever.
     ClusterView view = replica.view();
     return participants.stream()
-            .anyMatch(each -> each instanceof Participant.Partition(var id) && view.isNewer(id))
+            .anyMatch(each -> each.partition().filter(view::isNewer).isPresent())
         ? barriers.view().thenCompose(_ -> send(end, participants, wanted, FIRST_RETRY_MILLIS))
         : send(end, participants, wanted, FIRST_RETRY_MILLIS);
   }
@@ -119,8 +121,10 @@ final class SlotClosing {
   private static boolean isElsewhere(
       Participant participant, RaftGroupId raftGroup, ClusterView view) {
     boolean isUnknown =
-        participant instanceof Participant.Partition(var id)
-            && (view.topic(id.topicId()) == null || view.isNewer(id));
+        participant
+            .partition()
+            .filter(id -> view.topic(id.topicId()) == null || view.isNewer(id))
+            .isPresent();
     return !isUnknown && !participant.raftGroup(view.placement()).equals(raftGroup);
   }
 
@@ -165,21 +169,24 @@ final class SlotClosing {
       DataGroup group, TransactionEnd end, List<Participant> participants) {
     return CompletableFuture.allOf(
             participants.stream()
-                .map(participant -> group.propose(command(participant, end)))
-                .map(
-                    proposed ->
-                        proposed.thenAccept(
-                            outcome ->
-                                OutcomeMapping.requireDone(replica.placement(), "", outcome)))
+                .map(participant -> closeOne(group, end, participant))
                 .toArray(CompletableFuture[]::new))
         .thenApply(_ -> CloseSlotsResponse.getDefaultInstance());
   }
 
-  private static Command command(Participant participant, TransactionEnd end) {
+  private CompletableFuture<?> closeOne(
+      DataGroup group, TransactionEnd end, Participant participant) {
     return switch (participant) {
-      case Participant.Partition(var id) -> new CloseSlot(id, end);
-      case Participant.Group(String name) -> new CloseGroupSlot(name, end);
+      case Participant.Partition(var id) -> propose(group, new CloseSlot(id, end));
+      case Participant.Group(String name) -> propose(group, new CloseGroupSlot(name, end));
+      case Participant.QueuePartition queue -> queues.close(group.id(), queue, end);
     };
+  }
+
+  private CompletableFuture<Void> propose(DataGroup group, Command command) {
+    return group
+        .propose(command)
+        .thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), "", outcome));
   }
 
   private static CloseSlotsRequest request(TransactionEnd end, Recipients to) {

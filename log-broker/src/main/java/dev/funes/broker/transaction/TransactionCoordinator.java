@@ -12,6 +12,8 @@ import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
 import dev.funes.proto.v1.EnlistRequest;
 import dev.funes.proto.v1.EnlistResponse;
+import dev.funes.proto.v1.ExtendTransactionRequest;
+import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.replication.node.Replica;
@@ -39,6 +41,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
   public TransactionCoordinator(
       Routing routing,
       PeerClient peers,
+      QueueSlots queues,
       BrokerLimits limits,
       MeterRegistry registry,
       InstantSource clock,
@@ -46,7 +49,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
     Replica replica = routing.replica();
     LeaderCalls calls = new LeaderCalls(routing, peers);
     TransactionMeters meters = new TransactionMeters(registry);
-    this.slots = new SlotClosing(routing, calls, executor);
+    this.slots = new SlotClosing(routing, calls, queues, executor);
     this.deliveries = new DecisionDeliveries(slots, meters, executor);
     TransactionTransitions transitions =
         new TransactionTransitions(replica::placement, deliveries, executor);
@@ -80,6 +83,11 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
   @Override
   public CompletableFuture<EnlistResponse> enlist(EnlistRequest request) {
     return enlistments.receive(request);
+  }
+
+  @Override
+  public CompletableFuture<ExtendTransactionResponse> extend(ExtendTransactionRequest request) {
+    return operations.extendHere(request);
   }
 
   @Override

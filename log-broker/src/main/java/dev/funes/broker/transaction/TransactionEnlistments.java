@@ -44,6 +44,12 @@ final class TransactionEnlistments implements TransactionEnlister {
     return enlist(producer, new Participant.Group(group), adds);
   }
 
+  @Override
+  public CompletableFuture<Long> enlistQueue(
+      TransactionalProducer producer, long queueId, PartitionId partition) {
+    return enlist(producer, new Participant.QueuePartition(queueId, partition), true);
+  }
+
   /** Serves the call of a participant on another node. */
   CompletableFuture<EnlistResponse> receive(EnlistRequest request) {
     String id = TransactionRequests.id(request.getTransactionalId());

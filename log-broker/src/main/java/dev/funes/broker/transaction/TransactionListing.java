@@ -30,8 +30,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /** Lists and describes transactional ids, after a read barrier on their coordinator. */
@@ -200,9 +202,13 @@ final class TransactionListing {
       return response.build();
     }
     Map<String, TransactionTopic.Builder> topics = new TreeMap<>();
+    Set<String> queues = new TreeSet<>();
     for (Participant participant : rows.participants(id, stored.latest().number())) {
       switch (participant) {
         case Participant.Group(String name) -> response.addGroups(name);
+        case Participant.QueuePartition(long queueId, _) ->
+            Optional.ofNullable(replica.metadata().catalog().get(queueId))
+                .ifPresent(queue -> queues.add(queue.key().name()));
         case Participant.Partition(PartitionId partition) -> {
           Topic topic = view.topic(partition.topicId());
           if (topic != null) {
@@ -214,6 +220,6 @@ final class TransactionListing {
       }
     }
     topics.values().forEach(response::addTopics);
-    return response.build();
+    return response.addAllQueues(queues).build();
   }
 }

@@ -27,6 +27,8 @@ final class TransactionMessages {
     switch (participant) {
       case Participant.Partition(var id) ->
           message.setTopicId(id.topicId()).setPartition(id.partition());
+      case Participant.QueuePartition(long queueId, var id) ->
+          message.setQueueId(queueId).setTopicId(id.topicId()).setPartition(id.partition());
       case Participant.Group(String name) -> message.setGroup(name);
     }
     return message.build();

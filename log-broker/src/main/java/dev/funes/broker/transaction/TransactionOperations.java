@@ -20,6 +20,8 @@ import dev.funes.proto.v1.DescribeTransactionRequest;
 import dev.funes.proto.v1.DescribeTransactionResponse;
 import dev.funes.proto.v1.EndTransactionRequest;
 import dev.funes.proto.v1.EndTransactionResponse;
+import dev.funes.proto.v1.ExtendTransactionRequest;
+import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.InitTransactionsResponse;
 import dev.funes.proto.v1.ListTransactionsRequest;
@@ -209,6 +211,24 @@ final class TransactionOperations implements TransactionApi {
                     leader,
                     request.toBuilder().setForwarded(true).build(),
                     AbortTransactionResponse.class));
+  }
+
+  @Override
+  public CompletableFuture<ExtendTransactionResponse> extend(ExtendTransactionRequest request) {
+    return calls.anywhere(
+        calls.coordinating(request.getTransactionalId()),
+        _ -> extendHere(request),
+        () -> request,
+        ExtendTransactionResponse.class);
+  }
+
+  CompletableFuture<ExtendTransactionResponse> extendHere(ExtendTransactionRequest request) {
+    String id = TransactionRequests.id(request.getTransactionalId());
+    ProducerPair producer = TransactionRequests.pair("producer", request.getProducer());
+    int millis = Math.min(request.getTimeoutMillis(), limits.transactionTimeoutMillisMax());
+    return calls
+        .here(calls.coordinating(id), group -> transitions.extend(group, id, producer, millis))
+        .thenApply(_ -> ExtendTransactionResponse.getDefaultInstance());
   }
 
   private CompletableFuture<Long> add(

@@ -49,7 +49,10 @@ final class TransactionRequests {
     }
     requireNotNegative("topic_id", message.getTopicId());
     requireNotNegative("partition", message.getPartition());
-    return new Participant.Partition(new PartitionId(message.getTopicId(), message.getPartition()));
+    var id = new PartitionId(message.getTopicId(), message.getPartition());
+    return message.getQueueId() == 0
+        ? new Participant.Partition(id)
+        : new Participant.QueuePartition(message.getQueueId(), id);
   }
 
   static RaftGroupId dataRaftGroup(Placement placement, int value) {

@@ -9,6 +9,7 @@ import dev.funes.replication.command.TransactionCommand.AbortTransaction;
 import dev.funes.replication.command.TransactionCommand.AddParticipants;
 import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
 import dev.funes.replication.command.TransactionCommand.EndTransaction;
+import dev.funes.replication.command.TransactionCommand.ExtendTransaction;
 import dev.funes.replication.command.TransactionCommand.InitTransactions;
 import dev.funes.replication.command.TransactionOutcome.Rejection;
 import dev.funes.replication.data.DataGroup;
@@ -85,6 +86,13 @@ final class TransactionTransitions {
                     ? CompletableFuture.completedFuture(OptionalLong.of(openNumber(group, id)))
                     : decided(group, id, outcome).thenApply(_ -> OptionalLong.empty()),
             executor);
+  }
+
+  CompletableFuture<TransactionRecord> extend(
+      DataGroup group, String id, ProducerPair producer, int timeoutMillis) {
+    return group
+        .propose(new ExtendTransaction(id, producer, timeoutMillis))
+        .thenApplyAsync(outcome -> accepted(id, outcome), executor);
   }
 
   CompletableFuture<TransactionRecord> abort(DataGroup group, String id, long number) {

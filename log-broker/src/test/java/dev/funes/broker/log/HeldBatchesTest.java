@@ -30,6 +30,12 @@ class HeldBatchesTest {
 
   private final class PendingCoordinator implements TransactionEnlister {
     @Override
+    public CompletableFuture<Long> enlistQueue(
+        TransactionalProducer producer, long queueId, PartitionId partition) {
+      throw new AssertionError("a batch enlists no queue");
+    }
+
+    @Override
     public CompletableFuture<Long> enlist(
         TransactionalProducer producer, PartitionId partition, boolean adds) {
       calls.add(new CompletableFuture<>());

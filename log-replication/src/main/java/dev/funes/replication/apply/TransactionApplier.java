@@ -9,6 +9,7 @@ import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
 import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
 import dev.funes.replication.command.TransactionCommand.EndTransaction;
 import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import dev.funes.replication.command.TransactionCommand.ExtendTransaction;
 import dev.funes.replication.command.TransactionCommand.InitTransactions;
 import dev.funes.replication.command.TransactionOutcome;
 import dev.funes.replication.command.TransactionOutcome.Accepted;
@@ -54,6 +55,8 @@ final class TransactionApplier {
       case EndTransaction end -> ifKnown(load(end.id(), null), record -> end(end, record));
       case EndKeepingEpoch end ->
           ifKnown(load(end.id(), null), record -> endKeepingEpoch(end, record));
+      case ExtendTransaction extend ->
+          ifKnown(load(extend.id(), null), record -> extend(extend, record));
       case AbortTransaction abort ->
           ifKnown(load(abort.id(), null), record -> abort(abort, record));
       case CompleteTransaction(String id, TransactionEnd delivered) -> {
@@ -184,6 +187,14 @@ final class TransactionApplier {
       return Rejection.NOT_OPEN; // This epoch has had no transaction.
     }
     return latest.result() == decision ? new Accepted(record) : Rejection.OTHER_DECISION;
+  }
+
+  private TransactionOutcome extend(ExtendTransaction extend, TransactionRecord record) {
+    Rejection rejection = Rejection.ofCaller(record, extend.producer());
+    return rejection != null
+        ? rejection
+        : new Accepted(
+            store(extend.id(), record, record.extended(extend.timeoutMillis(), nowMillis)));
   }
 
   private TransactionOutcome abort(AbortTransaction abort, TransactionRecord record) {

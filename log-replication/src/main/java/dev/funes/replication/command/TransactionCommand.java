@@ -62,6 +62,10 @@ public sealed interface TransactionCommand extends Command {
    */
   record AbortTransaction(String id, long number, boolean timedOut) implements TransactionCommand {}
 
+  /** Raises the timeout, which still counts from the start of a transaction. */
+  record ExtendTransaction(String id, ProducerPair producer, int timeoutMillis)
+      implements TransactionCommand {}
+
   /** Records that every participant has the decision. */
   record CompleteTransaction(String id, TransactionEnd delivered) implements TransactionCommand {}
 

@@ -7,6 +7,7 @@ import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
 import dev.funes.replication.command.TransactionCommand.EndKeepingEpoch;
 import dev.funes.replication.command.TransactionCommand.EndTransaction;
 import dev.funes.replication.command.TransactionCommand.ExpireTransactions;
+import dev.funes.replication.command.TransactionCommand.ExtendTransaction;
 import dev.funes.replication.command.TransactionCommand.InitTransactions;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
@@ -25,6 +26,12 @@ final class TransactionCommandCodec {
   private static final byte ABORT = 44;
   private static final byte COMPLETE = 45;
   private static final byte EXPIRE = 46;
+  private static final byte EXTEND = 47;
+
+  // The kinds of participants.
+  private static final byte PARTITION = 0;
+  private static final byte GROUP = 1;
+  private static final byte QUEUE = 2;
 
   private static final int FLAG_BYTES = Byte.BYTES;
   private static final int PAIR_BYTES = Long.BYTES + Short.BYTES;
@@ -32,7 +39,7 @@ final class TransactionCommandCodec {
   private TransactionCommandCodec() {}
 
   static boolean hasType(byte type) {
-    return type >= INIT && type <= EXPIRE;
+    return type >= INIT && type <= EXTEND;
   }
 
   static int sizeBytes(TransactionCommand command) {
@@ -53,6 +60,8 @@ final class TransactionCommandCodec {
       case AbortTransaction abort -> WireFormat.stringBytes(abort.id()) + Long.BYTES + FLAG_BYTES;
       case CompleteTransaction complete ->
           WireFormat.stringBytes(complete.id()) + WireFormat.TRANSACTION_END_BYTES;
+      case ExtendTransaction extend ->
+          WireFormat.stringBytes(extend.id()) + PAIR_BYTES + Integer.BYTES;
       case ExpireTransactions _ -> Long.BYTES;
     };
   }
@@ -99,6 +108,11 @@ final class TransactionCommandCodec {
         WireFormat.putTransactionEnd(out, delivered);
         yield COMPLETE;
       }
+      case ExtendTransaction(String id, var producer, int timeoutMillis) -> {
+        WireFormat.putString(out, id);
+        putPair(out, producer).putInt(timeoutMillis);
+        yield EXTEND;
+      }
       case ExpireTransactions(long beforeMillis) -> {
         out.putLong(beforeMillis);
         yield EXPIRE;
@@ -124,6 +138,7 @@ final class TransactionCommandCodec {
       case END_KEEPING_EPOCH ->
           new EndKeepingEpoch(id, readPair(in), WireFormat.readFlag(in), WireFormat.readLong(in));
       case ABORT -> new AbortTransaction(id, WireFormat.readLong(in), WireFormat.readFlag(in));
+      case EXTEND -> new ExtendTransaction(id, readPair(in), WireFormat.readInt(in));
       case COMPLETE -> new CompleteTransaction(id, WireFormat.readTransactionEnd(in));
       default -> throw new IllegalArgumentException("expected a transaction command, was " + type);
     };
@@ -138,6 +153,7 @@ final class TransactionCommandCodec {
   private static int participantBytes(Participant participant) {
     return FLAG_BYTES
         + switch (participant) {
+          case Participant.QueuePartition _ -> Long.BYTES + WireFormat.PARTITION_BYTES;
           case Participant.Partition _ -> WireFormat.PARTITION_BYTES;
           case Participant.Group(String name) -> WireFormat.stringBytes(name);
         };
@@ -161,8 +177,10 @@ final class TransactionCommandCodec {
 
   private static void putParticipant(ByteBuffer out, Participant participant) {
     switch (participant) {
-      case Participant.Partition(var id) -> WireFormat.putPartition(out.put(flag(false)), id);
-      case Participant.Group(String name) -> WireFormat.putString(out.put(flag(true)), name);
+      case Participant.Partition(var id) -> WireFormat.putPartition(out.put(PARTITION), id);
+      case Participant.QueuePartition(long queueId, var id) ->
+          WireFormat.putPartition(out.put(QUEUE).putLong(queueId), id);
+      case Participant.Group(String name) -> WireFormat.putString(out.put(GROUP), name);
     }
   }
 
@@ -186,11 +204,20 @@ final class TransactionCommandCodec {
   private static List<Participant> readParticipants(ByteBuffer in) {
     List<Participant> participants = new ArrayList<>();
     for (int left = WireFormat.readCount(in, FLAG_BYTES + Short.BYTES); left > 0; left--) {
-      participants.add(
-          WireFormat.readFlag(in)
-              ? new Participant.Group(WireFormat.readString(in))
-              : new Participant.Partition(WireFormat.readPartition(in)));
+      participants.add(readParticipant(in));
     }
     return participants;
+  }
+
+  private static Participant readParticipant(ByteBuffer in) {
+    WireFormat.requireRemaining(in, Byte.BYTES);
+    byte kind = in.get();
+    return switch (kind) {
+      case PARTITION -> new Participant.Partition(WireFormat.readPartition(in));
+      case GROUP -> new Participant.Group(WireFormat.readString(in));
+      case QUEUE ->
+          new Participant.QueuePartition(WireFormat.readLong(in), WireFormat.readPartition(in));
+      default -> throw new MalformedEntryException("expected a kind of participant, was " + kind);
+    };
   }
 }

@@ -126,7 +126,7 @@ public final class RecoveryPlan implements AutoCloseable {
                 groups.size())
             .withPartitions(partitions.run(groups));
     ClusterView view = former().with(placement, request.members);
-    new TransactionRepair(groups, view, transactions, notes).run();
+    new TransactionRepair(groups, view, catalog(), transactions, notes).run();
     for (SurvivingGroup group : groups.values()) {
       tier.plan(group, namespace(group.id()), view, notes);
       if (group.isMissing()) {

@@ -142,7 +142,9 @@ final class SurvivingGroup implements AutoCloseable {
     ByteBuffer entry = new DataEntry(System.currentTimeMillis(), List.of(command)).encode();
     Outcome outcome =
         EntryReply.decode(state.apply(last.term(), last.index(), entry)).outcomes().getFirst();
-    if (!(outcome instanceof Outcome.Done || outcome instanceof Outcome.Appended)) {
+    if (!(outcome instanceof Outcome.Done
+        || outcome instanceof Outcome.Appended
+        || outcome instanceof Outcome.RowsChanged)) {
       throw new IOException("raft group " + id + ": " + command + " failed: " + outcome);
     }
   }

@@ -2,6 +2,7 @@ package dev.funes.replication.recovery;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -13,6 +14,7 @@ import dev.funes.transaction.GroupSlotRows;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.PartitionSlot;
 import dev.funes.transaction.ProducerPair;
+import dev.funes.transaction.QueueSlot;
 import dev.funes.transaction.SlotRows;
 import dev.funes.transaction.Transaction;
 import dev.funes.transaction.TransactionChanges;
@@ -50,6 +52,7 @@ final class TransactionRepair {
 
   private final Map<RaftGroupId, SurvivingGroup> groups;
   private final ClusterView view;
+  private final Catalog catalog;
   private final TransactionHistory history;
   private final RecoveryNotes notes;
   private final Map<SlotKey, Slot> slots = new HashMap<>();
@@ -57,14 +60,19 @@ final class TransactionRepair {
   private final Map<Long, Doubt> doubts = new HashMap<>();
   private final Set<Long> unchecked = new TreeSet<>();
 
+  /** By producer id, the latest transaction that may have settled records of a queue. */
+  private final Map<Long, QueueSlot> settled = new HashMap<>();
+
   /** The view must place each partition where it is now. */
   TransactionRepair(
       Map<RaftGroupId, SurvivingGroup> groups,
       ClusterView view,
+      Catalog catalog,
       TransactionHistory history,
       RecoveryNotes notes) {
     this.groups = groups;
     this.view = view;
+    this.catalog = catalog;
     this.history = history;
     this.notes = notes;
   }
@@ -74,8 +82,9 @@ final class TransactionRepair {
     groups.values().forEach(this::checkLatest);
     history.commits().forEach(this::check);
     slots.forEach(this::check);
+    keepSettled();
     undoCommits();
-    abortOpenSlots();
+    closeOpenSlots();
     resetIds();
     for (long producerId : unchecked) {
       notes.loss(
@@ -99,6 +108,23 @@ final class TransactionRepair {
                       new Slot(closed.number(), closed.epoch(), false, closed.closedMillis());
                 });
           }
+        });
+    SurvivingQueueSlots.forEach(
+        group,
+        view,
+        catalog,
+        (queue, slot) -> {
+          slots.put(
+              new SlotKey(queue, slot.producerId()),
+              new Slot(slot.number(), (short) 0, slot.isOpen(), slot.millis()));
+          settled.merge(
+              slot.producerId(),
+              slot,
+              (a, b) ->
+                  lastSettled(a) > lastSettled(b)
+                          || (lastSettled(a) == lastSettled(b) && a.number() < b.number())
+                      ? a
+                      : b);
         });
     GroupSlotRows.forEachSlot(
         rows,
@@ -146,9 +172,12 @@ final class TransactionRepair {
       Slot slot = slots.get(new SlotKey(participant, producerId));
       long ended = slot == null ? -1 : slot.number - (slot.isOpen ? 1 : 0);
       boolean isDeleted =
-          participant instanceof Participant.Partition(var id)
-              && view.topic(id.topicId()) == null
-              && !view.isNewer(id);
+          participant
+                  .partition()
+                  .filter(id -> view.topic(id.topicId()) == null && !view.isNewer(id))
+                  .isPresent()
+              || (participant instanceof Participant.QueuePartition queue
+                  && catalog.isDeleted(queue.queueId()));
       if (ended < commit.end().number()
           && !isDeleted
           && !group.isMissing()
@@ -180,6 +209,26 @@ final class TransactionRepair {
         (a, b) -> a.number < b.number || (a.number == b.number && a.millis > b.millis) ? a : b);
   }
 
+  /**
+   * An acknowledgement cannot be undone, so undoing the rest of its transaction would lose
+   * messages.
+   */
+  private void keepSettled() {
+    settled.forEach(
+        (producerId, slot) -> {
+          Doubt doubt = doubts.get(producerId);
+          if (doubt != null && doubt.number <= lastSettled(slot)) {
+            doubts.put(producerId, new Doubt(lastSettled(slot) + 1, doubt.millis));
+            unchecked.add(producerId);
+          }
+        });
+  }
+
+  /** The last transaction that may have settled records in the slot's queue. */
+  private static long lastSettled(QueueSlot slot) {
+    return slot.number() - (slot.status() == QueueSlot.Status.COMMITTED ? 0 : 1);
+  }
+
   private void undoCommits() throws IOException {
     Map<Participant, List<TransactionHistory.Arrival>> arrivals = new HashMap<>();
     Map<Long, Set<Long>> undone = new TreeMap<>();
@@ -197,6 +246,7 @@ final class TransactionRepair {
       boolean isComplete =
           switch (each.getKey()) {
             case Participant.Partition(var id) -> undo.removeRecords(id);
+            case Participant.QueuePartition _ -> false;
             case Participant.Group(var name) ->
                 undo.revertOffsets(name, history, this::startOffset);
           };
@@ -220,19 +270,30 @@ final class TransactionRepair {
                     .formatted(name(producerId), numbers.size())));
   }
 
-  private void abortOpenSlots() throws IOException {
+  private void closeOpenSlots() throws IOException {
     for (var each : slots.entrySet()) {
       SlotKey key = each.getKey();
       Slot slot = each.getValue();
       if (slot.isOpen) {
-        var end = new TransactionEnd(key.producerId, slot.epoch, slot.number, false);
+        QueueSlot known = settled.get(key.producerId);
+        // Another queue gets its records back, because the node may lack their results.
+        boolean commits =
+            known != null
+                && known.number() == slot.number
+                && known.status() == QueueSlot.Status.COMMITTED
+                && key.participant instanceof Participant.Partition;
+        var end = new TransactionEnd(key.producerId, slot.epoch, slot.number, commits);
         groupOf(key.participant)
             .apply(
                 switch (key.participant) {
                   case Participant.Partition(var id) -> new Command.CloseSlot(id, end);
+                  case Participant.QueuePartition queue ->
+                      SurvivingQueueSlots.close(groupOf(queue), queue, end);
                   case Participant.Group(var name) -> new GroupCommand.CloseGroupSlot(name, end);
                 });
-        notes.repair("the open transaction of %s is aborted".formatted(name(key.producerId)));
+        notes.repair(
+            "the open transaction of %s is %s"
+                .formatted(name(key.producerId), commits ? "committed" : "aborted"));
       }
     }
   }

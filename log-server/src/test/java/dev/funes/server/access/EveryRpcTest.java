@@ -144,6 +144,7 @@ final class EveryRpcTest {
               rpc("Consume", "open {" + QUEUE + " holder: 'a'}", READ_GROUP),
               rpc("Receive", QUEUE, READ_GROUP),
               rpc("Settle", QUEUE, READ_GROUP),
+              rpc("StageSettlements", ID + " " + QUEUE, WRITE_ID, READ_GROUP),
               rpc("PeekQueue", QUEUE, READ_GROUP),
               rpc("ListPolicies", "", "DESCRIBE_CONFIGS cluster *"),
               rpc(

@@ -43,14 +43,16 @@ final class TransactionResponses {
     }
   }
 
-  record Details(Summary transaction, List<Topic> topics, List<String> groups) {
+  record Details(
+      Summary transaction, List<Topic> topics, List<String> groups, List<String> queues) {
     static Details of(DescribeTransactionResponse described) {
       return new Details(
           Summary.of(described.getTransaction()),
           described.getTopicsList().stream()
               .map(each -> new Topic(each.getTopic(), each.getPartitionsList()))
               .toList(),
-          described.getGroupsList());
+          described.getGroupsList(),
+          described.getQueuesList());
     }
   }
 

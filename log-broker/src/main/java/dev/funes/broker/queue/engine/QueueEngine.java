@@ -38,6 +38,8 @@ import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.replication.data.RetentionFloor;
+import dev.funes.transaction.Participant;
+import dev.funes.transaction.TransactionEnd;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
@@ -129,7 +131,26 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
 
   @Override
   public CompletableFuture<SettleResponse> settle(SettlePartsRequest request) {
-    return submit(request.getParts(), new SettleCall(request.getSettlementsList()));
+    return submit(
+        request.getParts(),
+        request.getTransactionNumber() == 0
+            ? new SettleCall(request.getSettlementsList())
+            : new StageCall(request));
+  }
+
+  /** Applies the decision of a transaction. It succeeds if the queue has been deleted. */
+  public CompletableFuture<?> closeSlot(
+      RaftGroupId raftGroup, Participant.QueuePartition target, TransactionEnd end) {
+    var call = new CloseSlotCall(target.id().partition(), end);
+    return orIfDeleted(
+        context
+            .queues()
+            .find(target.queueId())
+            .thenCompose(
+                queue ->
+                    asLeader(
+                        raftGroup.value(), leadership -> leadership.runner(queue).submit(call))),
+        end);
   }
 
   @Override

@@ -30,7 +30,8 @@ import java.util.function.UnaryOperator;
  *
  * <p>Not shown: a record is done at once if it is filtered out, purged, skipped or lost from the
  * log, or if the queue discards its dead letter. One that the filter cannot decode or afford is
- * dead. A rewind makes records unread again, and a late settlement counts until the next lease.
+ * dead. A rewind makes records unread again, and a late settlement counts until the next lease. A
+ * transaction keeps a lease until its decision.
  *
  * <p>A record is in exactly one place. Unread records start at {@link #next}, or are in the {@link
  * PriorityBacklog}. Ready and leased ones are in the {@link UnsettledWindow}, as are delayed ones
@@ -50,6 +51,7 @@ final class QueuePartitionState {
   private final BlockedRows blocked;
   private final PriorityBacklog priorities;
   private final PurgedRow purged;
+  private final StagedSettlements staged;
   private final LeaseCursor cursor = new LeaseCursor(this);
   private final QueuePartitionRewind rewind;
   private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
@@ -77,6 +79,7 @@ final class QueuePartitionState {
     this.dead = new DeadRows(rows, partition, stored);
     this.purged = new PurgedRow(rows, partition);
     this.rewind = new QueuePartitionRewind(this, stored.clearing());
+    this.staged = new StagedSettlements(this, rows);
     this.next = stored.next();
     this.leaseId = stored.leaseId();
     this.deliveredTotal = stored.deliveredTotal();
@@ -116,6 +119,10 @@ final class QueuePartitionState {
 
   PurgedRow purged() {
     return purged;
+  }
+
+  StagedSettlements staged() {
+    return staged;
   }
 
   LeaseCursor cursor() {

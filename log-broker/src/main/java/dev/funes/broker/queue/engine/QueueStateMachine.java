@@ -161,6 +161,7 @@ final class QueueStateMachine {
     credits.update(step, holders, credit > 0);
     for (QueuePartitionState state : inTurn) {
       if (!state.rewind().isClearing()) {
+        var _ = state.staged().proceed(step);
         state.advanceTime(step);
         state.cursor().removeIneligible(step, credit);
       }

@@ -84,6 +84,10 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
   }
 
   private QueueRecordState.Builder leased(UnsettledRange range) {
+    if (range.isStaged()) {
+      return state(State.LEASED, "its settlement waits for the end of a transaction")
+          .setDeliveryCount(range.deliveries());
+    }
     return state(State.LEASED, "")
         .setDeliveryCount(range.deliveries())
         .setUntilMillis(range.millis())

@@ -6,6 +6,7 @@ import java.util.Arrays;
 /**
  * The keys of a state machine's rows, which are a stored format. A key is the partition (4 bytes),
  * the kind of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
+ * {@link dev.funes.transaction.QueueSlot} adds the kind {@code s}.
  */
 final class RowKeys {
   /** One row for the partition. */

@@ -23,9 +23,12 @@ final class SettleCall extends QueueCall<SettleResponse> {
     this.settlements = settlements;
   }
 
-  /** False for the leases of Receive calls. */
+  /** False for the leases of Receive calls and transactions. */
   static boolean isConsumer(String holder) {
-    return !holder.isEmpty() && !holder.equals(SHARED_HOLDER) && !holder.equals(TRANSFER_HOLDER);
+    return !holder.isEmpty()
+        && !holder.equals(SHARED_HOLDER)
+        && !holder.equals(TRANSFER_HOLDER)
+        && !StagedSettlements.isStaged(holder);
   }
 
   @Override
@@ -64,18 +67,27 @@ final class SettleCall extends QueueCall<SettleResponse> {
         || isBlockedExtension(state, range, settlement)) {
       addResults(false, 1);
     } else {
-      int count = 1;
-      long countMax =
-          Math.min(
-              Math.min(range.to(), state.rewind().clearsFrom()) - offset, sliceRecords(settlement));
-      while (count < countMax
-          && index + count < settlements.size()
-          && continues(settlement, count, settlements.get(index + count))) {
-        count++;
-      }
+      int count = runLength(settlements, index, state, range);
       apply(step, state, state.window().extract(range, offset, offset + count), settlement);
       addResults(true, count);
     }
+  }
+
+  /** Counts the equal settlements of consecutive records of a range, up to one slice. */
+  static int runLength(
+      List<Settlement> settlements, int index, QueuePartitionState state, UnsettledRange range) {
+    Settlement first = settlements.get(index);
+    long countMax =
+        Math.min(
+            Math.min(range.to(), state.rewind().clearsFrom()) - first.getReceipt().getOffset(),
+            sliceRecords(first));
+    int count = 1;
+    while (count < countMax
+        && index + count < settlements.size()
+        && continues(first, count, settlements.get(index + count))) {
+      count++;
+    }
+    return count;
   }
 
   private static void apply(
@@ -106,6 +118,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
     long leaseId = settlement.getReceipt().getLeaseId();
     boolean isLatest = leaseId == range.leaseId();
     return leaseId > 0
+        && !range.isStaged()
         && switch (settlement.getValidity()) {
           case UNTIL_NEXT_LEASE, UNRECOGNIZED -> isLatest;
           // A step settles before it ends the leases that are due.

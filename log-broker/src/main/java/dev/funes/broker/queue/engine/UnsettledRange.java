@@ -90,6 +90,26 @@ record UnsettledRange(
         traits);
   }
 
+  /** See {@link StagedSettlements}. */
+  UnsettledRange staged(String transaction) {
+    return new UnsettledRange(
+        from,
+        to,
+        State.LEASED,
+        deliveries,
+        uncounted,
+        RecordRules.NEVER,
+        leaseId,
+        transaction,
+        key,
+        redriven,
+        traits);
+  }
+
+  boolean isStaged() {
+    return StagedSettlements.isStaged(holder);
+  }
+
   UnsettledRange expired() {
     return new UnsettledRange(
         from, to, State.READY, deliveries, uncounted, 0, leaseId, holder, key, redriven, traits);

@@ -154,6 +154,12 @@ final class UnsettledWindow {
     return timed.isEmpty() ? null : timed.first();
   }
 
+  /** The leased ranges that no time ends. */
+  Collection<UnsettledRange> withoutDeadline() {
+    return timed.tailSet(
+        UnsettledRange.unread(-1, 0, RecordTraits.NONE).extended(RecordRules.NEVER));
+  }
+
   @Nullable UnsettledRange first(Predicate<UnsettledRange> test) {
     for (UnsettledRange range : ranges.values()) {
       if (test.test(range)) {

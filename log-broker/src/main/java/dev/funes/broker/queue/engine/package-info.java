@@ -11,15 +11,16 @@
  *       {@code LoadedQueueState}, {@code NodeMemory}, {@code ClockJumps}.
  *   <li><b>Steps:</b> {@code QueueStateMachine}, {@code QueueStep}, {@code PhaseTimer}, {@code
  *       StepWriter}.
- *   <li><b>Calls:</b> {@code QueueCall}, {@code LeaseCall}, {@code SettleCall}, {@code RenewCall},
- *       {@code PurgeCall}, {@code RedriveCall}, {@code RewindCall}, {@code ReportCall}, {@code
- *       BacklogCall}, {@code DescribeCall}, {@code PartitionReadCall}, {@code PeekCall}, {@code
- *       InspectCall}, {@code DeadLettersCall}.
+ *   <li><b>Calls:</b> {@code QueueCall}, {@code LeaseCall}, {@code SettleCall}, {@code StageCall},
+ *       {@code CloseSlotCall}, {@code RenewCall}, {@code PurgeCall}, {@code RedriveCall}, {@code
+ *       RewindCall}, {@code ReportCall}, {@code BacklogCall}, {@code DescribeCall}, {@code
+ *       PartitionReadCall}, {@code PeekCall}, {@code InspectCall}, {@code DeadLettersCall}.
  *   <li><b>Consumers:</b> {@code LeaseHolders}, {@code SubscribedHolder}, {@code LeaseWaiters},
  *       {@code LeaseGrant}, {@code SpareCredit}, {@code CreditHistory}, {@code LeaderRenewals},
  *       {@code HolderRoster}.
  *   <li><b>A partition's state:</b> {@code QueuePartitionState}, {@code QueueProgress}, {@code
- *       UnsettledWindow}, {@code UnsettledRange}, {@code PurgedTail}, {@code QueuePartitionRewind}.
+ *       UnsettledWindow}, {@code UnsettledRange}, {@code PurgedTail}, {@code StagedSettlements},
+ *       {@code QueuePartitionRewind}.
  *   <li><b>Choosing the next record:</b> {@code LeaseCursor}, {@code LevelCursor}, {@code
  *       UnreadCursor}, {@code KeyOrder}, {@code KeyBatches}, {@code RequeueOrder}, {@code
  *       PriorityScan}, {@code PriorityBacklog}, {@code LevelSpans}.

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.proto.v1.Settlement;
+import dev.funes.transaction.QueueSlot;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -154,5 +156,20 @@ final class RowFormatTest {
             "dead-letter-discarded",
             "dead-letter-unroutable",
             "dead-letter-cycle");
+  }
+
+  @Test
+  void transactionSlotsKeepTheirLayout() {
+    var slot = new QueueSlot(5, 6, QueueSlot.Status.ABORTED, 7);
+    assertThat(HexFormat.of().formatHex(QueueSlot.key(1, 5)))
+        .isEqualTo("00000001" + "73" + "0000000000000005");
+    assertThat(HexFormat.of().formatHex(slot.encode()))
+        .isEqualTo("01" + "0000000000000006" + "02" + "0000000000000007");
+    assertThat(QueueSlot.decode(QueueSlot.key(1, 5), slot.encode())).isEqualTo(slot);
+    assertThat(QueueSlot.Status.values())
+        .extracting(Enum::name)
+        .containsExactly("OPEN", "COMMITTED", "ABORTED");
+    assertThat(StagedSettlements.holder(5, Settlement.Action.ACK)).isEqualTo("\2" + 5);
+    assertThat(StagedSettlements.holder(5, Settlement.Action.REJECT)).isEqualTo("\3" + 5);
   }
 }

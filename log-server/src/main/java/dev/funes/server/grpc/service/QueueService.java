@@ -35,6 +35,7 @@ import dev.funes.proto.v1.SendBackRequest;
 import dev.funes.proto.v1.SendBackResponse;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.StageSettlementsRequest;
 import dev.funes.server.grpc.transport.GrpcCaller;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -103,6 +104,12 @@ final class QueueService extends QueueServiceGrpc.QueueServiceImplBase {
   @Override
   public void settle(SettleRequest request, StreamObserver<SettleResponse> responses) {
     unary.call(responses, false, context -> api.settle(context, request));
+  }
+
+  @Override
+  public void stageSettlements(
+      StageSettlementsRequest request, StreamObserver<SettleResponse> responses) {
+    unary.call(responses, false, context -> api.stage(context, request));
   }
 
   @Override

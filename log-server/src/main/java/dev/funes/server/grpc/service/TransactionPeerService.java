@@ -5,6 +5,8 @@ import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
 import dev.funes.proto.v1.EnlistRequest;
 import dev.funes.proto.v1.EnlistResponse;
+import dev.funes.proto.v1.ExtendTransactionRequest;
+import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.proto.v1.TransactionPeerServiceGrpc;
@@ -37,5 +39,11 @@ final class TransactionPeerService
       ListRaftGroupTransactionsRequest request,
       StreamObserver<ListTransactionsResponse> responses) {
     unary.respond(responses, () -> api.list(request));
+  }
+
+  @Override
+  public void extendTransaction(
+      ExtendTransactionRequest request, StreamObserver<ExtendTransactionResponse> responses) {
+    unary.respond(responses, () -> api.extend(request));
   }
 }

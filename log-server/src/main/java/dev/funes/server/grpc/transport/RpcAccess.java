@@ -132,6 +132,7 @@ public enum RpcAccess {
               NODES.to(
                   TransactionPeerServiceGrpc.SERVICE_NAME,
                   "Enlist",
+                  "ExtendTransaction",
                   "CloseSlots",
                   "ListRaftGroupTransactions"),
               CLIENTS.to(
@@ -144,6 +145,7 @@ public enum RpcAccess {
                   "Consume",
                   "Receive",
                   "Settle",
+                  "StageSettlements",
                   "PeekQueue",
                   "ListDeadLetters",
                   "Redrive",

@@ -1,0 +1,34 @@
+package dev.funes.broker.queue.engine;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.transaction.TransactionEnd;
+
+/** Applies the decision of a transaction to the settlements that it has staged in a partition. */
+final class CloseSlotCall extends QueueCall<TransactionEnd> {
+  private final int partition;
+  private final TransactionEnd end;
+
+  CloseSlotCall(int partition, TransactionEnd end) {
+    super(Phase.ORDERED);
+    this.partition = partition;
+    this.end = end;
+  }
+
+  @Override
+  boolean run(QueueStateMachine machine, QueueStep step) {
+    QueuePartitionState state = machine.partition(partition);
+    if (state == null) {
+      fail(BrokerErrors.PARTITION_MOVING, false);
+      return true;
+    }
+    if (!step.hasBudget()) {
+      return false;
+    }
+    state.staged().close(step, end);
+    if (!state.staged().proceed(step)) {
+      return false;
+    }
+    step.respond(this, end);
+    return true;
+  }
+}
