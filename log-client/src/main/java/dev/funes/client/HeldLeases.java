@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +42,8 @@ final class HeldLeases {
     private boolean extending;
     private boolean polled;
     private boolean settled;
+    // Part of an open transaction. It does not count against the prefetch.
+    private boolean enlisted;
 
     private Lease(Receipt receipt) {
       this.receipt = receipt;
@@ -60,8 +63,10 @@ final class HeldLeases {
   private final Set<Lease> held = new LinkedHashSet<>();
   private final Deque<QueueRecord> unpolled = new ArrayDeque<>();
   private final Map<Lease, CompletableFuture<?>> unconfirmed = new HashMap<>();
+  private String queueName = "";
   private String topic = "";
   private long leaseMillis;
+  private final Set<Lease> enlisted = new HashSet<>();
   // Set when records were given back unpolled. No more are requested before the next poll.
   private boolean stalled;
   private boolean allConfirmed = true;
@@ -87,6 +92,7 @@ final class HeldLeases {
 
   synchronized void opened(Queue queue) {
     Duration chosen = options.lease();
+    queueName = queue.getName();
     topic = queue.getTopic();
     leaseMillis = chosen == null ? queue.getSettings().getLeaseMillis() : chosen.toMillis();
     if (!failureIsFinal) {
@@ -204,6 +210,28 @@ final class HeldLeases {
         .copy();
   }
 
+  /** Leaves the settlement to a transaction, and returns the name of the queue. */
+  synchronized String enlist(Lease lease) {
+    requireUnsettled(lease);
+    lease.enlisted = true;
+    if (held.remove(lease)) {
+      enlisted.add(lease);
+    }
+    onCapacity.run();
+    return queueName;
+  }
+
+  /** The lease's transaction has staged it, or was aborted. */
+  void discharge(Lease lease, boolean staged) {
+    synchronized (this) {
+      lease.settled = true;
+      enlisted.remove(lease);
+    }
+    if (!staged) {
+      var unused = settler.apply(lease.settlement(Settlement.Action.NACK).setFailed(true).build());
+    }
+  }
+
   CompletableFuture<SettleOutcome> extend(Lease lease, long millis) {
     synchronized (this) {
       requireUnsettled(lease);
@@ -224,7 +252,7 @@ final class HeldLeases {
     lease.extendNanos = sentNanos + nanos(millis) / 3;
     if (outcome == SettleOutcome.CONFIRMED) {
       lease.endNanos = sentNanos + nanos(millis);
-    } else if (outcome == SettleOutcome.LEASE_LOST && !lease.settled) {
+    } else if (outcome == SettleOutcome.LEASE_LOST && !lease.settled && !lease.enlisted) {
       lease.lost = true;
       held.remove(lease);
       onCapacity.run();
@@ -232,7 +260,7 @@ final class HeldLeases {
   }
 
   private static void requireUnsettled(Lease lease) {
-    if (lease.settled) {
+    if (lease.settled || lease.enlisted) {
       throw new IllegalStateException(
           "the record at offset %d of partition %d is already settled"
               .formatted(lease.receipt.getOffset(), lease.receipt.getPartition()));
@@ -248,6 +276,12 @@ final class HeldLeases {
       while (!unpolled.isEmpty() && now - unpolled.element().lease().staleNanos >= 0) {
         stale.add(unpolled.remove().lease());
         stalled = true;
+      }
+      for (Lease lease : enlisted) {
+        if (options.autoExtend() && !lease.extending && now - lease.extendNanos >= 0) {
+          lease.extending = true;
+          due.add(lease);
+        }
       }
       for (Iterator<Lease> each = held.iterator(); each.hasNext(); ) {
         Lease lease = each.next();

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * One delivery of a record to a {@link QueueConsumer}, which holds a lease on it. Thread-safe.
  *
- * <p>Settle it once, with {@link #ack}, {@link #nack}, {@link #reject} or {@link #release}. A
- * second settlement throws {@link IllegalStateException}. These methods and {@link #extend} do not
- * block. Their result completes on the consumer's own thread, so its callbacks must not block
- * either. It fails with a {@link FunesException} only if the request certainly had no effect, for
- * example with CLOSED, UNKNOWN_QUEUE or PERMISSION_DENIED.
+ * <p>Settle it once, with {@link #ack}, {@link #nack}, {@link #reject}, {@link #release} or {@link
+ * Transaction#ack}. A second settlement throws {@link IllegalStateException}. These methods and
+ * {@link #extend} do not block. Their result completes on the consumer's own thread, so its
+ * callbacks must not block either. It fails with a {@link FunesException} only if the request
+ * certainly had no effect, for example with CLOSED, UNKNOWN_QUEUE or PERMISSION_DENIED.
  */
 public final class QueueRecord {
   /** The longest delay of a {@link #nack(Duration)} or of {@link ProducerRecord#withDelay}. */
@@ -132,6 +132,10 @@ public final class QueueRecord {
    */
   public CompletableFuture<SettleOutcome> extend(Duration duration) {
     return leases.extend(lease, QueueOptions.checkedLease(duration).toMillis());
+  }
+
+  HeldLeases leases() {
+    return leases;
   }
 
   HeldLeases.Lease lease() {

@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records and consumer offsets that are committed together or not at all. Obtain one from {@link
- * TransactionalProducer#begin}, and use it in a try-with-resources statement: {@link #close} aborts
- * it unless it was committed.
+ * Records, consumer offsets and acknowledgements that are committed together or not at all. Obtain
+ * one from {@link TransactionalProducer#begin}, and use it in a try-with-resources statement:
+ * {@link #close} aborts it unless it was committed.
  *
  * <p>Any thread may call {@code send} and {@code flush}. The other methods are for one thread at a
  * time, and must not be called from a send callback.
@@ -25,6 +25,7 @@ public final class Transaction implements AutoCloseable {
   private final BatchSender sender;
   private final TransactionRecords records;
   private final Map<Consumer, ConsumerOffsets> offsets = new LinkedHashMap<>();
+  private final TransactionAcks acks = new TransactionAcks();
   private volatile State state = State.OPEN;
   // What commit() throws in the states UNKNOWN and ABORTED.
   private @Nullable FunesException outcome;
@@ -75,6 +76,20 @@ public final class Transaction implements AutoCloseable {
    */
   public void addOffsets(Consumer consumer, Map<TopicPartition, Long> nextOffsets) {
     add(consumer, consumer.offsetsForTransaction(nextOffsets));
+  }
+
+  /**
+   * Acknowledges a record of a queue if this transaction commits. Otherwise the queue delivers it
+   * again, which counts toward its delivery limit. The commit fails with NOT_OWNER if the record
+   * has been leased again, so at most one transaction processes it. The record no longer counts
+   * against its consumer's prefetch. Keep that consumer open until the commit. Requires feature
+   * level 16.
+   *
+   * @throws IllegalStateException if the transaction has ended, or the record is already settled
+   */
+  public void ack(QueueRecord record) {
+    requireOpen();
+    acks.add(record);
   }
 
   // Offsets are sent once, in commit(), so a delayed request cannot overwrite a later one.
@@ -132,6 +147,11 @@ public final class Transaction implements AutoCloseable {
           session.stage(each);
         }
       }
+      if (!acks.isEmpty() && records.failure() == null) {
+        staged = true;
+        acks.stage(session);
+        acks.end(true);
+      }
     } catch (FunesException e) {
       // The group then takes the partitions away, and the next transaction omits them.
       inputDeleted = e.code() == ErrorCode.UNKNOWN_TOPIC && records.failure() == null;
@@ -178,6 +198,7 @@ public final class Transaction implements AutoCloseable {
     state = State.ABORTED;
     records.discard(reason);
     outcome = new TransactionAbortedException(isEmpty() ? reason : session.abort(reason));
+    acks.end(false);
   }
 
   /** Aborts the transaction if it is still open. Has no effect after {@link #commit}. */

@@ -8,7 +8,8 @@ package dev.funes.client;
  * <ul>
  *   <li>TRANSACTION_ABORTED: the transaction timed out, or an operator aborted it.
  *   <li>PRODUCER_FENCED: another producer has opened the same transactional id.
- *   <li>NOT_OWNER or UNKNOWN_MEMBER: a consumer whose offsets were added has lost a partition.
+ *   <li>NOT_OWNER or UNKNOWN_MEMBER: a consumer whose offsets were added has lost a partition, or
+ *       the lease on an acknowledged queue record has ended.
  *   <li>Any other code: a record or the offsets could not be written.
  * </ul>
  */

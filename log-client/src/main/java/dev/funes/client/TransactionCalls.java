@@ -6,11 +6,16 @@ import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.InitTransactionsResponse;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.ProducerEpoch;
+import dev.funes.proto.v1.QueueServiceGrpc;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
 import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.StageOffsetsResponse;
+import dev.funes.proto.v1.StageSettlementsRequest;
 import dev.funes.proto.v1.TransactionServiceGrpc;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of one transactional id to its coordinator. Thread-safe; the caller blocks. */
@@ -76,6 +81,24 @@ final class TransactionCalls {
     if (result.failure() != null) {
       throw result.exception();
     }
+  }
+
+  SettleResponse stage(
+      ProducerIdentity producer, String queue, List<Settlement> settlements, Duration retryFor) {
+    UnaryCalls.Result<SettleResponse> result =
+        execute(
+            QueueServiceGrpc.getStageSettlementsMethod(),
+            StageSettlementsRequest.newBuilder()
+                .setTransactionalId(transactionalId)
+                .setProducer(message(producer))
+                .setQueue(queue)
+                .addAllSettlements(settlements)
+                .build(),
+            retryFor);
+    if (result.value() == null) {
+      throw UnaryCalls.explainUnimplemented(result.exception(), "acknowledgements in transactions");
+    }
+    return result.value();
   }
 
   ProducerIdentity identity(ProducerEpoch message) {

@@ -35,6 +35,11 @@ public final class TransactionDetails {
     return List.copyOf(message.getGroupsList());
   }
 
+  /** Returns the queues whose acknowledgements are part of the transaction, sorted. */
+  public List<String> queues() {
+    return List.copyOf(message.getQueuesList());
+  }
+
   @Override
   public String toString() {
     return "TransactionDetails[%s, %s, %s]".formatted(info(), partitions(), groups());

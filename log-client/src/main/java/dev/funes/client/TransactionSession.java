@@ -2,7 +2,10 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.EndTransactionResponse;
 import dev.funes.proto.v1.InitTransactionsResponse;
+import dev.funes.proto.v1.SettleResponse;
+import dev.funes.proto.v1.Settlement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -74,6 +77,10 @@ final class TransactionSession {
 
   void stage(ConsumerOffsets offsets) {
     calls.stage(identity, offsets, retryFor);
+  }
+
+  SettleResponse stage(String queue, List<Settlement> settlements) {
+    return calls.stage(identity, queue, settlements, retryFor);
   }
 
   /**

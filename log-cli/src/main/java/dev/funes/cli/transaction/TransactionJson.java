@@ -43,6 +43,11 @@ final class TransactionJson {
       json.writeString(group);
     }
     json.writeEndArray();
+    json.writeArrayFieldStart("queues");
+    for (String queue : details.queues()) {
+      json.writeString(queue);
+    }
+    json.writeEndArray();
   }
 
   static String word(Enum<?> value) {

@@ -58,6 +58,9 @@ final class TransactionTables {
     if (!details.groups().isEmpty()) {
       out.println("consumer groups: " + Terminal.printable(String.join(", ", details.groups())));
     }
+    if (!details.queues().isEmpty()) {
+      out.println("queues: " + String.join(", ", details.queues()));
+    }
     if (!details.partitions().isEmpty()) {
       out.println();
       printPartitions(details.partitions(), out);
