@@ -51,6 +51,23 @@ public record AppendRequest(
         /* resumesSequence= */ false);
   }
 
+  /** Like {@link #ofBuiltBatch}, for a batch that adds its partition to a transaction. */
+  public static AppendRequest ofBuiltBatch(
+      NamedPartition to, ByteBuffer batch, String transactionalId) {
+    return new AppendRequest(
+        to.topic(),
+        to.partition(),
+        batch::duplicate,
+        OptionalLong.empty(),
+        /* anotherFollows= */ false,
+        batch.remaining(),
+        /* correctMaxTimestamp= */ false,
+        new TransactionClaim(transactionalId, true),
+        /* mirrorTopicId= */ 0,
+        /* ages= */ null,
+        /* resumesSequence= */ false);
+  }
+
   /** An unconditional append of a Kafka client's batch, whose maximum timestamp may be wrong. */
   public static AppendRequest ofKafkaBatch(
       String topic,

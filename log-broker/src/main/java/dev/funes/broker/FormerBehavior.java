@@ -11,7 +11,9 @@ public enum FormerBehavior {
   /** No policy expires the messages of MQTT subscriptions. */
   IGNORE_MQTT_TTL_POLICIES,
   /** In AMQP 1.0, a reply to a deleted queue fails, and only JMS clients create queues by use. */
-  REJECT_MISSING_QUEUES;
+  REJECT_MISSING_QUEUES,
+  /** A JMS commit stores its messages and then its acknowledgements, without a transaction. */
+  NON_ATOMIC_JMS_COMMITS;
 
   /** Its name in the configuration. */
   public String text() {

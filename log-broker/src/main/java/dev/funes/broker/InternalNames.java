@@ -4,13 +4,16 @@ import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
 import java.util.regex.Pattern;
 
-/** The topics and queues that only nodes use. No access rule applies to them. */
+/** The topics, queues and transactional ids that only nodes use. No access rule applies to them. */
 public final class InternalNames {
   /** These topics carry the messages of all exclusive queues of a node. */
   public static final String TOPIC_PREFIX = "funes.inbox.";
 
   /** These queues route the records that were written directly to the topic of an exchange. */
   public static final String QUEUE_PREFIX = "funes.route.";
+
+  /** With these ids, nodes commit the transactions of JMS, AMQP and STOMP clients. */
+  public static final String TRANSACTION_PREFIX = "funes.commit.";
 
   private static final Pattern ROUTER = Pattern.compile(Pattern.quote(QUEUE_PREFIX) + "[0-9]+");
 
@@ -28,6 +31,8 @@ public final class InternalNames {
 
   public static boolean contains(Resource resource) {
     return (resource.type() == ResourceType.TOPIC && resource.name().startsWith(TOPIC_PREFIX))
-        || (resource.type() == ResourceType.GROUP && resource.name().startsWith(QUEUE_PREFIX));
+        || (resource.type() == ResourceType.GROUP && resource.name().startsWith(QUEUE_PREFIX))
+        || (resource.type() == ResourceType.TRANSACTIONAL_ID
+            && resource.name().startsWith(TRANSACTION_PREFIX));
   }
 }

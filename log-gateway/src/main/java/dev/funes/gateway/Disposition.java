@@ -14,5 +14,10 @@ public enum Disposition {
   /** The message becomes a dead letter. */
   REJECT,
   /** The message was not sent to the client, so this delivery does not count. */
-  RETURN
+  RETURN;
+
+  /** True if the queue does not deliver the message again. */
+  public boolean removes() {
+    return this == ACK || this == COMMIT || this == REJECT;
+  }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
  * <p>Thread-safe. No method blocks or throws. A future fails with a cause that {@link
  * GatewayException#from} explains, and may complete on any thread, including the caller's.
  */
-public interface GatewayClient {
+public interface GatewayClient extends MessageOperations {
   /** Creates the exchange, unless an equivalent one exists. */
   CompletableFuture<Void> declareExchange(ExchangeSpec exchange);
 
@@ -68,29 +68,6 @@ public interface GatewayClient {
    */
   CompletableFuture<Void> checkPublish(String exchange, String routingKey);
 
-  /**
-   * Routes a message, and completes when every copy is committed. A partition stores the messages
-   * of one client in the order of the calls, each at most once; results complete in any order. Some
-   * copies may be stored although the result fails with UNAVAILABLE.
-   *
-   * <p>A partition drops a message with a {@link dev.funes.record.MessageHeaders#DEDUP_ID} that it
-   * has stored in the last five minutes, through any node. The call then succeeds.
-   *
-   * @param moreRoutingKeys keys by which the message is routed besides its own
-   * @return false if the message reached no queue
-   */
-  CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys);
-
-  /**
-   * Like {@link #publish}, and also returns true if a connected session subscribes to the message.
-   */
-  CompletableFuture<Boolean> publishMandatory(Message message, List<String> moreRoutingKeys);
-
-  /**
-   * Like {@link #publish}, but a bound queue that rejects the message only counts it as dropped.
-   */
-  CompletableFuture<Boolean> publishToEach(Message message);
-
   /** Like {@link #publish}, and returns where the message, or its first version, is stored. */
   CompletableFuture<PublishResult> publishAndLocate(Message message, List<String> moreRoutingKeys);
 
@@ -102,13 +79,6 @@ public interface GatewayClient {
    * @return true; it fails with NOT_FOUND if there is no such queue
    */
   CompletableFuture<Boolean> importMessage(String queue, Message message);
-
-  /**
-   * Completes when the client may publish more, within the limits on bytes in flight and its
-   * produce quota. Call it after {@link #publish}, and read nothing until it is done, which it
-   * usually is at once. Never fails.
-   */
-  CompletableFuture<Void> capacity();
 
   /** Adds a consumer, without credit. It reads a stream as its {@link StreamOptions} say. */
   CompletableFuture<ConsumerSubscription> subscribe(
@@ -141,11 +111,10 @@ public interface GatewayClient {
   CompletableFuture<Optional<GetResult>> get(String queue);
 
   /**
-   * Settles messages from any subscription or {@link #get} of this client. Completes when that is
-   * committed, or has become pointless because a lease ended or a queue was deleted. Calls are
-   * batched.
+   * Returns a commit, which the caller must run at once. Below feature level 16, it fails with
+   * UNSUPPORTED.
    */
-  CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition);
+  AtomicCommit newCommit();
 
   /**
    * Completes pending publishes and settlements, releases unsettled messages, and deletes the

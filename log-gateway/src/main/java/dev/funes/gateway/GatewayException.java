@@ -157,6 +157,10 @@ public final class GatewayException extends RuntimeException {
     return new GatewayException(Kind.NOT_FOUND, "no " + subject(type, virtualHost, name));
   }
 
+  public static GatewayException leaseLost() {
+    return new GatewayException(Kind.IN_USE, "the lease of a consumed message has ended");
+  }
+
   public Kind kind() {
     return kind;
   }

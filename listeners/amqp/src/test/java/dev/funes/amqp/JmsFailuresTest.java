@@ -12,10 +12,10 @@ import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.apache.qpid.jms.JmsTransactionInDoubtException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,7 +108,7 @@ class JmsFailuresTest {
   }
 
   @Test
-  void aCommitIsInDoubtIfAnotherConsumerHasItsMessage() throws Exception {
+  void aCommitIsRolledBackIfAnotherConsumerHasItsMessage() throws Exception {
     try (Admin admin = admin()) {
       send(session, queue, "a");
       Session first =
@@ -119,7 +119,7 @@ class JmsFailuresTest {
       next(second.createConsumer(queue));
 
       assertThatThrownBy(first::commit)
-          .isInstanceOf(JmsTransactionInDoubtException.class)
+          .isInstanceOf(TransactionRolledBackException.class)
           .hasMessageContaining("lease");
 
       second.commit();
@@ -144,6 +144,27 @@ class JmsFailuresTest {
                                   .contains(
                                       "funes queue alter " + older + " --dead-letters keep")));
       admin.queues().delete(older);
+    }
+  }
+
+  @Test
+  void onlyOneOfTwoWorkersWithTheSameMessageCommitsItsResult() throws Exception {
+    try (Admin admin = admin()) {
+      Queue results = session.createQueue(Amqp.name());
+      send(session, queue, "job");
+      Session first =
+          jms.connect("jms.prefetchPolicy.all=0").createSession(Session.SESSION_TRANSACTED);
+      next(first.createConsumer(queue));
+      send(first, results, "first");
+      admin.queues().rewind(queue.getQueueName());
+      Session second = jms.transacted();
+      next(second.createConsumer(queue));
+      send(second, results, "second");
+      second.commit();
+
+      assertThatThrownBy(first::commit).isInstanceOf(TransactionRolledBackException.class);
+      assertThat(BROKER.channel().messageCount(results.getQueueName())).isOne();
+      expect(session.createConsumer(results), "second");
     }
   }
 

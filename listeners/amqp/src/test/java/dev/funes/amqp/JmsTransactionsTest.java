@@ -1,6 +1,5 @@
 package dev.funes.amqp;
 
-import static dev.funes.amqp.JmsClients.browse;
 import static dev.funes.amqp.JmsClients.expect;
 import static dev.funes.amqp.JmsClients.next;
 import static dev.funes.amqp.JmsClients.send;
@@ -18,7 +17,7 @@ import jakarta.jms.Topic;
 import jakarta.jms.TransactionRolledBackException;
 import java.time.Duration;
 import java.util.Map;
-import org.apache.qpid.jms.JmsTransactionInDoubtException;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,19 +121,50 @@ class JmsTransactionsTest {
   }
 
   @Test
-  void aCommitThatFailsHalfwayReportsThatAndKeepsItsInput() throws Exception {
-    TestBroker.onlyFunes();
-    Queue full =
-        session.createQueue(
-            Amqp.queue(
-                BROKER.channel(), Map.of("x-max-length", 1, "x-overflow", "reject-publish")));
-    send(session, full, "fits", "does not fit");
+  void aFullQueueRollsBackWhatTheCommitHasAlreadyWritten() throws Exception {
+    Queue full = queueForOne();
+    send(plain, full, "fits");
+    session.createProducer(output).send(session.createTextMessage("x".repeat(3 << 20)));
+    send(session, full, "does not fit");
 
-    assertThatThrownBy(session::commit)
-        .isInstanceOf(JmsTransactionInDoubtException.class)
-        .hasMessageContainingAll("may have been stored", "length limit");
-    expect(consumer, "in");
-    assertThat(browse(plain, output, null)).containsExactly("out");
+    assertRolledBack("length limit");
+  }
+
+  @Test
+  void aQueueWithRoomTakesAWholeCommit() throws Exception {
+    Queue small = queueForOne();
+    send(session, small, "a", "b", "c");
+    session.commit();
+
+    expect(plain.createConsumer(small), "a", "b", "c");
+  }
+
+  @Test
+  void aLargeCommitKeepsItsOrder() throws Exception {
+    String[] texts =
+        IntStream.range(0, 3_000).mapToObj(i -> i + "x".repeat(1_000)).toArray(String[]::new);
+    send(session, input, texts);
+    session.commit();
+    expect(consumer, texts);
+    session.commit();
+    connection.close();
+
+    expect(plain.createConsumer(input));
+  }
+
+  @Test
+  void aCommitReachesATemporaryQueueAndConsumesFromIt() throws Exception {
+    Queue temporary = session.createTemporaryQueue();
+    MessageConsumer replies = session.createConsumer(temporary);
+    send(session, temporary, "reply");
+    session.commit();
+    next(replies);
+    send(session, output, "second");
+    session.commit();
+    replies.close();
+
+    expect(session.createConsumer(temporary));
+    expect(plain.createConsumer(output), "out", "second");
   }
 
   @Test
@@ -177,5 +207,11 @@ class JmsTransactionsTest {
     send(session, output, "second attempt");
     session.commit();
     expect(plain.createConsumer(output), "second attempt");
+  }
+
+  private Queue queueForOne() throws Exception {
+    TestBroker.onlyFunes();
+    return session.createQueue(
+        Amqp.queue(BROKER.channel(), Map.of("x-max-length", 1, "x-overflow", "reject-publish")));
   }
 }

@@ -8,7 +8,6 @@ import dev.funes.gateway.GetResult;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.gateway.declare.QueueHandle;
-import dev.funes.proto.v1.Settlement;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -69,18 +68,11 @@ public final class ClientConsumers {
   }
 
   public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
-    Settlement.Action action =
-        switch (disposition) {
-          case ACK, COMMIT -> Settlement.Action.ACK;
-          case REQUEUE, FAIL -> Settlement.Action.NACK;
-          case ABANDON -> Settlement.Action.EXPIRE;
-          case REJECT -> Settlement.Action.REJECT;
-          case RETURN -> Settlement.Action.RETURN;
-        };
+
     Set<CompletableFuture<Void>> requests = Collections.newSetFromMap(new IdentityHashMap<>(1));
     for (ReceivedMessage message : messages) {
       if (!message.isFromStream()) {
-        requests.add(((UnsettledDelivery) message).settle(action, disposition));
+        requests.add(((UnsettledDelivery) message).settle(disposition));
       }
     }
     return Futures.all(requests);

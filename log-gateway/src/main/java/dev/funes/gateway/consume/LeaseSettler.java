@@ -76,8 +76,7 @@ final class LeaseSettler {
         .thenRun(
             () -> {
               if (request.lost().contains(settlement)) {
-                throw new GatewayException(
-                    GatewayException.Kind.IN_USE, "the lease of a consumed message has ended");
+                throw GatewayException.leaseLost();
               }
             });
   }

@@ -4,6 +4,7 @@ import dev.funes.gateway.Disposition;
 import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.ReceivedMessage;
+import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
 import dev.funes.proto.v1.Record;
@@ -84,10 +85,32 @@ final class UnsettledDelivery implements ReceivedMessage {
     }
   }
 
-  CompletableFuture<Void> settle(Settlement.Action action, Disposition disposition) {
-    boolean failed = disposition == Disposition.FAIL;
-    return holder.settle(
-        Settlement.newBuilder().setReceipt(receipt).setAction(action).setFailed(failed).build(),
-        disposition == Disposition.COMMIT);
+  QueueHandle handle() {
+    return holder.handle();
+  }
+
+  CompletableFuture<Void> settle(Disposition disposition) {
+    return holder.settle(settlement(disposition), disposition == Disposition.COMMIT);
+  }
+
+  /** A transaction has settled the message. */
+  void release() {
+    holder.release(1);
+  }
+
+  Settlement settlement(Disposition disposition) {
+    Settlement.Action action =
+        switch (disposition) {
+          case ACK, COMMIT -> Settlement.Action.ACK;
+          case REQUEUE, FAIL -> Settlement.Action.NACK;
+          case ABANDON -> Settlement.Action.EXPIRE;
+          case REJECT -> Settlement.Action.REJECT;
+          case RETURN -> Settlement.Action.RETURN;
+        };
+    return Settlement.newBuilder()
+        .setReceipt(receipt)
+        .setAction(action)
+        .setFailed(disposition == Disposition.FAIL)
+        .build();
   }
 }

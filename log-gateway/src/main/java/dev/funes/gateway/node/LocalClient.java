@@ -4,8 +4,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.ClientIdentity;
-import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.AtomicCommit;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.ConsumerSubscription;
@@ -27,6 +27,8 @@ import dev.funes.gateway.SubscriberApi;
 import dev.funes.gateway.TopicAddress;
 import dev.funes.gateway.TopicSession;
 import dev.funes.gateway.TopicSink;
+import dev.funes.gateway.commit.ClientCommit;
+import dev.funes.gateway.commit.NodeCommits;
 import dev.funes.gateway.consume.ClientConsumers;
 import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
@@ -34,16 +36,16 @@ import dev.funes.gateway.declare.ClientQueues;
 import dev.funes.gateway.declare.ExclusiveQueues;
 import dev.funes.gateway.declare.QueueHandle;
 import dev.funes.gateway.publish.ClientPublisher;
-import dev.funes.gateway.route.SubscriberSearch;
 import dev.funes.gateway.session.ClientSessions;
 import dev.funes.gateway.stream.ClientStreams;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Passes the operations of one client to the parts that implement them, and closes those in order.
@@ -57,7 +59,7 @@ final class LocalClient implements GatewayClient {
   private final ClientBindings bindings;
   private final ClientPublisher publisher;
   private final ClientSessions sessions;
-  private final SubscriberSearch search;
+  private final NodeCommits commits;
   private final ClientConsumers consumers;
   private final ClientStreams streams;
   private final ClientIdentity identity;
@@ -66,6 +68,7 @@ final class LocalClient implements GatewayClient {
 
   // Guarded by this.
   private final Map<Object, CompletableFuture<?>> pending = new HashMap<>();
+  private final Set<ClientCommit> openCommits = ConcurrentHashMap.newKeySet();
   private volatile boolean closing;
 
   LocalClient(
@@ -77,7 +80,7 @@ final class LocalClient implements GatewayClient {
       ClientBindings bindings,
       ClientPublisher publisher,
       ClientSessions sessions,
-      SubscriberSearch search,
+      NodeCommits commits,
       ClientConsumers consumers,
       ClientStreams streams,
       ClientIdentity identity,
@@ -90,7 +93,7 @@ final class LocalClient implements GatewayClient {
     this.bindings = bindings;
     this.publisher = publisher;
     this.sessions = sessions;
-    this.search = search;
+    this.commits = commits;
     this.consumers = consumers;
     this.streams = streams;
     this.identity = identity;
@@ -198,7 +201,7 @@ final class LocalClient implements GatewayClient {
             routed ->
                 routed
                     ? completedFuture(true)
-                    : reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
+                    : publisher.reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
   }
 
   @Override
@@ -285,6 +288,20 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
+  public AtomicCommit newCommit() {
+    ClientCommit commit = new ClientCommit(commits, publisher);
+    openCommits.add(commit);
+    var _ =
+        run(commit::ended)
+            .whenComplete(
+                (_, _) -> {
+                  commit.interrupt();
+                  openCommits.remove(commit);
+                });
+    return commit;
+  }
+
+  @Override
   public CompletableFuture<Void> close() {
     CompletableFuture<Void> operations;
     synchronized (this) {
@@ -294,6 +311,7 @@ final class LocalClient implements GatewayClient {
       closing = true;
       operations = Futures.all(pending.values());
     }
+    openCommits.forEach(ClientCommit::interrupt);
     sessions.abandon();
     CompletableFuture<Void> published = publisher.drain();
     var _ =
@@ -308,18 +326,6 @@ final class LocalClient implements GatewayClient {
                   closed.complete(null);
                 });
     return closed;
-  }
-
-  private CompletableFuture<Boolean> reachesSession(Message message, List<String> moreRoutingKeys) {
-    Topic topic = publisher.sessionTopic(message, moreRoutingKeys);
-    if (topic == null) {
-      return completedFuture(false);
-    }
-    return Futures.results(
-            Stream.concat(Stream.of(message.routingKey()), moreRoutingKeys.stream())
-                .map(key -> search.isSubscribed(topic, key))
-                .toList())
-        .thenApply(subscribed -> subscribed.contains(true));
   }
 
   /** Closing waits for the operation, because it may still create a queue or a session. */

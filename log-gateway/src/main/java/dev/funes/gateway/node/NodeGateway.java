@@ -18,6 +18,7 @@ import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.HostAdmission;
+import dev.funes.gateway.commit.NodeCommits;
 import dev.funes.gateway.consume.ClientConsumers;
 import dev.funes.gateway.declare.ClientBindings;
 import dev.funes.gateway.declare.ClientExchanges;
@@ -33,7 +34,6 @@ import dev.funes.gateway.forward.ForwardingService;
 import dev.funes.gateway.forward.SendBackOperations;
 import dev.funes.gateway.publish.MessageDispatcher;
 import dev.funes.gateway.route.RoutingTable;
-import dev.funes.gateway.route.SubscriberSearch;
 import dev.funes.gateway.session.NodeTopicSessions;
 import dev.funes.gateway.stream.ClientStreams;
 import dev.funes.gateway.stream.NodeStreams;
@@ -72,7 +72,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
   private final SubscriberDefinitions subscribers;
   private final NodeStreams streams;
   private final Webhooks webhooks;
-  private final SubscriberSearch search;
+  private final NodeCommits commits;
   private final AtomicLong connected = new AtomicLong();
   private final Set<DeclaredQueue.Owner> clients = ConcurrentHashMap.newKeySet();
 
@@ -101,7 +101,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
     this.deadLetters = new SendBackOperations(background);
     this.sessions = new NodeTopicSessions(background, node.clock());
     this.streams = new NodeStreams(node, own);
-    this.search = new SubscriberSearch(broker);
+    this.commits = new NodeCommits(node, own, this.self, this::ownContext);
     AllowedUrls allowed = AllowedUrls.of(node);
     this.subscribers =
         new SubscriberDefinitions(broker, own, node.clock(), routes, definitions, allowed);
@@ -146,6 +146,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
     sessions.close();
     forwarding.close();
     transientQueues.close();
+    commits.close();
     dispatcher.close();
     own.connection().close();
   }
@@ -173,7 +174,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
         new ClientBindings(caller, routes, definitions, removals, queues),
         publisher,
         sessions.of(caller, publisher),
-        search,
+        commits,
         new ClientConsumers(node.executor()),
         new ClientStreams(streams, caller, routes, queues),
         identity,

@@ -29,6 +29,8 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -73,6 +75,7 @@ public final class ClientPublisher {
   ClientPublisher(
       GatewayCaller caller,
       int number,
+      @Nullable CommitCopies commit,
       MessageDispatcher dispatcher,
       RoutingTable routes,
       BindingRouter router,
@@ -85,17 +88,39 @@ public final class ClientPublisher {
     this.definitions = definitions;
     this.quota = caller.context().connection().quota();
     this.sender =
-        new PublishSource() {
-          @Override
-          public int number() {
-            return number;
-          }
+        commit != null
+            ? commit
+            : new PublishSource() {
+              @Override
+              public int number() {
+                return number;
+              }
 
-          @Override
-          public void pauseUntil(CompletableFuture<Void> until) {
-            room = until;
-          }
-        };
+              @Override
+              public void pauseUntil(CompletableFuture<Void> until) {
+                room = until;
+              }
+            };
+  }
+
+  /**
+   * @param nodeBytes limits the copies that wait in the commits of all clients
+   */
+  public CommitCopies newCopies(
+      CommitCopies.Transaction transaction, Semaphore nodeBytes, Executor executor) {
+    return new CommitCopies(
+        sender,
+        dispatcher.publisher(listener()),
+        caller.broker().limits(),
+        transaction,
+        nodeBytes,
+        executor);
+  }
+
+  /** Returns a publisher of the same client that adds its copies to a commit. */
+  public ClientPublisher into(CommitCopies commit) {
+    return new ClientPublisher(
+        caller, sender.number(), commit, dispatcher, routes, router, definitions);
   }
 
   public CompletableFuture<Boolean> publish(Message message, List<String> moreKeys) {
@@ -203,8 +228,21 @@ public final class ClientPublisher {
             });
   }
 
+  /** True if a connected session subscribes to the message. */
+  public CompletableFuture<Boolean> reachesSession(Message message, List<String> moreRoutingKeys) {
+    Topic topic = sessionTopic(message, moreRoutingKeys);
+    if (topic == null) {
+      return completedFuture(false);
+    }
+    return Futures.results(
+            Stream.concat(Stream.of(message.routingKey()), moreRoutingKeys.stream())
+                .map(key -> dispatcher.subscribers().isSubscribed(topic, key))
+                .toList())
+        .thenApply(subscribed -> subscribed.contains(true));
+  }
+
   /** Returns the topic in which sessions can read a message; null if it is not routed there. */
-  public @Nullable Topic sessionTopic(Message message, List<String> moreKeys) {
+  private @Nullable Topic sessionTopic(Message message, List<String> moreKeys) {
     RouteTargets targets =
         router.route(
             caller.virtualHost(),
@@ -222,12 +260,18 @@ public final class ClientPublisher {
     return queued
         .thenCompose(_ -> room)
         .thenCompose(_ -> caller.context().produceThrottle().whenAllowed(() -> {}))
-        .thenCompose(
-            _ -> {
-              CompletableFuture<Void> free = new CompletableFuture<>();
-              quota.whenCapacity(lastBytes, () -> free.complete(null));
-              return free;
-            });
+        .thenCompose(_ -> whenFree());
+  }
+
+  /** Like {@link #capacity}, without the produce quota. */
+  public CompletableFuture<Void> memory() {
+    return queued.thenCompose(_ -> whenFree());
+  }
+
+  private CompletableFuture<Void> whenFree() {
+    CompletableFuture<Void> free = new CompletableFuture<>();
+    quota.whenCapacity(lastBytes, () -> free.complete(null));
+    return free;
   }
 
   /** Completes when every message has a result. Call it once. */
@@ -337,7 +381,7 @@ public final class ClientPublisher {
         .thenApply(_ -> charge(record, dispatcher.reply(listener(), sender, to, message)));
   }
 
-  private String listener() {
+  public String listener() {
     return caller.context().connection().listener();
   }
 

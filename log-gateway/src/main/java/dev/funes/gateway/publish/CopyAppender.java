@@ -149,8 +149,16 @@ final class CopyAppender implements AutoCloseable {
     List<MessageCopy> copies = checked.accepted();
     boolean isRouted = checked.isRouted();
 
-    List<QueuedPublish> queued = publisher.append(copies, sender);
-    CompletableFuture<Void> all = committed(queued);
+    List<QueuedPublish> queued = List.of();
+    CompletableFuture<Void> all;
+    if (!(sender instanceof CommitCopies commit)) {
+      queued = publisher.append(copies, sender);
+      all = committed(queued);
+    } else if (checked.overflows().isEmpty()) {
+      all = commit.add(copies);
+    } else {
+      throw checked.overflows().getFirst().cause();
+    }
     var _ = all.whenComplete((_, _) -> checked.written().complete(null));
     boolean overflows = !checked.overflows().isEmpty();
     boolean waits = checked.acceptance() == AcceptanceRule.ANY && !isRouted;
@@ -183,7 +191,7 @@ final class CopyAppender implements AutoCloseable {
         queued.isEmpty() ? Optional::empty : queued.getLast()::position);
   }
 
-  private static CompletableFuture<Void> committed(List<QueuedPublish> queued) {
+  static CompletableFuture<Void> committed(List<QueuedPublish> queued) {
     List<CompletableFuture<Void>> appends = new ArrayList<>(queued.size());
     for (QueuedPublish each : queued) {
       // A queue that is deleted meanwhile would have lost the message anyway.

@@ -87,7 +87,7 @@ final class LengthLimits implements AutoCloseable {
     List<Check> checks = new ArrayList<>();
     for (MessageCopy copy : copies.remaining()) {
       List<Queue> queues = limiting(copies, copy);
-      if (queues.isEmpty()) {
+      if (queues.isEmpty() || sender.isAdmittedTo(copy.topic())) {
         continue;
       }
       int partition = copy.partition(sender);

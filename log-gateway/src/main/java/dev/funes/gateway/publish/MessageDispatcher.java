@@ -106,7 +106,7 @@ public final class MessageDispatcher implements AutoCloseable {
 
   /** Opens the publishing side of a client. */
   public ClientPublisher open(GatewayCaller caller, int number) {
-    return new ClientPublisher(caller, number, this, routes, router, definitions);
+    return new ClientPublisher(caller, number, null, this, routes, router, definitions);
   }
 
   /** Returns the targets of a message, for a forwarder. See {@link BindingRouter#route}. */
@@ -226,6 +226,10 @@ public final class MessageDispatcher implements AutoCloseable {
   @Override
   public void close() {
     appender.close();
+  }
+
+  GatewayPublisher publisher(String listener) {
+    return appender.publisher(listener);
   }
 
   PublishRecord record(Message message) {

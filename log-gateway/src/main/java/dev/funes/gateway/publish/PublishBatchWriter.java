@@ -112,7 +112,7 @@ final class PublishBatchWriter implements AutoCloseable {
     return builder.producer(identity.producerId(), identity.epoch(), attempt.sequence()).build();
   }
 
-  private static void append(RecordBatchBuilder batch, PublishRecord record) {
+  static void append(RecordBatchBuilder batch, PublishRecord record) {
     if (!batch.append(record.timestampMillis(), record.key(), record.value(), record.headers())) {
       var _ = batch.build(); // Empties it for the next batch.
       throw new IllegalStateException("a batch is larger than its estimate");

@@ -1,5 +1,6 @@
 package dev.funes.gateway.publish;
 
+import dev.funes.cluster.Topic;
 import java.util.concurrent.CompletableFuture;
 
 /** The source of a sequence of records, such as one client. */
@@ -9,4 +10,9 @@ interface PublishSource {
 
   /** Asks the sender to add no records until the future completes. Must not block. */
   void pauseUntil(CompletableFuture<Void> room);
+
+  /** True if the length limits of the topic's queues no longer apply to this sender. */
+  default boolean isAdmittedTo(Topic topic) {
+    return false;
+  }
 }

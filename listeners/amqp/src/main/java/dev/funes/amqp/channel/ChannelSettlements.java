@@ -2,6 +2,7 @@ package dev.funes.amqp.channel;
 
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayClient;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.gateway.ReceivedMessage;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -44,6 +45,12 @@ public final class ChannelSettlements {
 
   /** Settles messages at once, for a caller that needs the result. */
   public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
+    return settle(gateway, messages, disposition);
+  }
+
+  /** Like the other method, possibly as part of an atomic commit. */
+  public CompletableFuture<Void> settle(
+      MessageOperations target, List<ReceivedMessage> messages, Disposition disposition) {
     switch (disposition) {
       case ACK, COMMIT -> meters.count(AmqpMeters.Event.ACKED, messages.size());
       case REQUEUE, FAIL, ABANDON -> meters.count(AmqpMeters.Event.REQUEUED, messages.size());
@@ -53,7 +60,7 @@ public final class ChannelSettlements {
     if (callsInFlight++ == 0) {
       idle = new CompletableFuture<>();
     }
-    CompletableFuture<Void> result = gateway.settle(messages, disposition);
+    CompletableFuture<Void> result = target.settle(messages, disposition);
     var _ = result.whenCompleteAsync((_, _) -> done(), loop);
     return result;
   }

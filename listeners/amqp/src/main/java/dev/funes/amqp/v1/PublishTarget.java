@@ -58,7 +58,7 @@ final class PublishTarget implements LinkTarget {
     }
     boolean startsNow = prepared.isDone();
     CompletableFuture<Boolean> routed =
-        prepared.thenCompose(_ -> publication.publish(connection, inbound));
+        prepared.thenCompose(_ -> publication.publish(connection, connection.gateway(), inbound));
     ready = startsNow ? ConnectionContext.DONE : Futures.ended(routed);
     return routed.thenApply(this::outcome);
   }

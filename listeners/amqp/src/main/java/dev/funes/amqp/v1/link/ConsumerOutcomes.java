@@ -6,6 +6,7 @@ import dev.funes.amqp.channel.ChannelSettlements;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.HeldMessages;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.gateway.ReceivedMessage;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -79,7 +80,8 @@ final class ConsumerOutcomes {
    * Applies or undoes the outcomes of a transaction. After a rollback, a delivery that the client
    * has settled counts as failed, and it keeps the others.
    */
-  CompletableFuture<Void> discharge(OpenTransaction transaction, boolean commits) {
+  CompletableFuture<Void> discharge(
+      OpenTransaction transaction, MessageOperations target, boolean commits) {
     Map<Disposition, List<ReceivedMessage>> settled = new EnumMap<>(Disposition.class);
     for (Provisional each : requireNonNull(enlisted.remove(transaction))) {
       if (commits || each.delivery().isRemotelySettled()) {
@@ -93,13 +95,15 @@ final class ConsumerOutcomes {
         unsettled.put(each.delivery(), each.message());
       }
     }
-    if (!commits) {
-      link.source().subscription().rewind(settled.getOrDefault(Disposition.FAIL, List.of()));
-    }
+    transaction.onRollBack(
+        () ->
+            link.source()
+                .subscription()
+                .rewind(settled.values().stream().flatMap(List::stream).toList()));
     link.scheduleRefill();
     return Futures.all(
         settled.entrySet().stream()
-            .map(each -> settlements.settle(each.getValue(), each.getKey()))
+            .map(each -> settlements.settle(target, each.getValue(), each.getKey()))
             .toList());
   }
 

@@ -1,11 +1,17 @@
 package dev.funes.amqp.v1.link;
 
 import dev.funes.amqp.v1.message.InboundMessage;
+import dev.funes.broker.Broker;
+import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.quota.TransactionReplay;
 import dev.funes.broker.quota.UncommittedMessages;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.AtomicCommit;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
+import dev.funes.gateway.MessageOperations;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,15 +19,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.qpid.protonj2.types.transactions.TransactionErrors;
 import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has sent and settled in a transaction. Nothing takes effect before the commit,
- * which stores all messages before it settles any, so that a failure can repeat input but not lose
- * it. Only the event loop calls it.
+ * What a client has sent and settled in a transaction. Nothing takes effect before the commit. Only
+ * the event loop calls it.
  */
 public final class OpenTransaction {
   private static final int HEAP_BYTES = 1_024;
@@ -33,7 +39,9 @@ public final class OpenTransaction {
   private final Set<ConsumerOutcomes> consumers = new LinkedHashSet<>();
   private @Nullable Throwable failure;
   private CompletableFuture<Void> accepted = ConnectionContext.DONE;
-  private boolean mayHaveEffects;
+  private final List<Runnable> rollBackActions = new ArrayList<>();
+  private BooleanSupplier mayHaveEffects = () -> false;
+  private boolean isAtomic;
   private long countedBytes;
 
   public OpenTransaction(ConnectionContext connection) {
@@ -76,6 +84,11 @@ public final class OpenTransaction {
     accepted = CompletableFuture.allOf(accepted, outcome);
   }
 
+  /** Adds an action for a rollback, which can also follow the settlements of a commit. */
+  void onRollBack(Runnable action) {
+    rollBackActions.add(action);
+  }
+
   /** Makes the commit fail. */
   void fail(Throwable cause) {
     failure = failure == null ? cause : failure;
@@ -84,11 +97,11 @@ public final class OpenTransaction {
   /** After a failure, the messages that the client has consumed are delivered again. */
   public CompletableFuture<Void> commit() {
     Executor loop = connection.loop();
+    boolean sends = !messages.isEmpty();
     return accepted
         .thenComposeAsync(_ -> checkAddresses(), loop)
-        .thenComposeAsync(
-            _ -> unlessFailed(() -> TransactionReplay.run(messages, loop, this::publish)), loop)
-        .thenComposeAsync(_ -> unlessFailed(() -> end(true)), loop)
+        .thenCompose(_ -> sends ? connection.gateway().capacity() : ConnectionContext.DONE)
+        .thenComposeAsync(_ -> unlessFailed(this::run), loop)
         .exceptionallyComposeAsync(
             cause ->
                 Futures.ended(rollBack())
@@ -97,7 +110,9 @@ public final class OpenTransaction {
   }
 
   public CompletableFuture<Void> rollBack() {
-    return end(false);
+    CompletableFuture<Void> requeued = end(connection.gateway(), false);
+    rollBackActions.forEach(Runnable::run);
+    return requeued;
   }
 
   void countHeap() {
@@ -111,18 +126,35 @@ public final class OpenTransaction {
   }
 
   private CompletableFuture<Void> unlessFailed(Supplier<CompletableFuture<Void>> step) {
-    if (failure != null) {
-      return CompletableFuture.failedFuture(failure);
-    }
-    mayHaveEffects = true;
-    return step.get();
+    return failure == null ? step.get() : CompletableFuture.failedFuture(failure);
   }
 
-  private TransactionReplay.Step publish(UncommittedMessages.Loaded stored) {
+  private CompletableFuture<Void> run() {
+    Broker broker = connection.caller().broker();
+    isAtomic =
+        broker.view().featureLevel() >= FeatureLevel.QUEUE_TRANSACTIONS
+            && !broker.keeps(FormerBehavior.NON_ATOMIC_JMS_COMMITS);
+    if (!isAtomic) {
+      mayHaveEffects = () -> true;
+      return replay(connection.gateway());
+    }
+    AtomicCommit commit = connection.gateway().newCommit();
+    mayHaveEffects = commit::mayHaveEffects;
+    return commit.run(this::replay);
+  }
+
+  /** Messages come first, so that a commit which is not atomic can repeat input but not lose it. */
+  private CompletableFuture<Void> replay(MessageOperations target) {
+    return TransactionReplay.run(messages, connection.loop(), stored -> publish(target, stored))
+        .thenComposeAsync(_ -> unlessFailed(() -> end(target, true)), connection.loop());
+  }
+
+  private TransactionReplay.Step publish(
+      MessageOperations target, UncommittedMessages.Loaded stored) {
     Publication publication = Publication.decode(stored.head());
     CompletableFuture<Void> result =
         publication
-            .publish(connection, InboundMessage.decode(stored.body()))
+            .publish(connection, target, InboundMessage.decode(stored.body()))
             .thenAccept(
                 routed -> {
                   if (!routed) {
@@ -131,16 +163,16 @@ public final class OpenTransaction {
                         "a message to " + publication.to() + " reached no queue");
                   }
                 });
-    return new TransactionReplay.Step(connection.gateway().capacity(), result);
+    return new TransactionReplay.Step(target.capacity(), result);
   }
 
-  private CompletableFuture<Void> end(boolean commits) {
+  private CompletableFuture<Void> end(MessageOperations target, boolean commits) {
     messages.clear();
     count(0);
     List<ConsumerOutcomes> enlisted = List.copyOf(consumers);
     consumers.clear();
     return Futures.all(
-        enlisted.stream().map(consumer -> consumer.discharge(this, commits)).toList());
+        enlisted.stream().map(consumer -> consumer.discharge(this, target, commits)).toList());
   }
 
   /**
@@ -149,10 +181,12 @@ public final class OpenTransaction {
    */
   private Amqp10Exception explain(Throwable cause) {
     Amqp10Exception error = Amqp10Exception.of(cause);
-    return mayHaveEffects
+    return mayHaveEffects.getAsBoolean()
         ? new Amqp10Exception(
             TransactionErrors.TRANSACTION_ROLLBACK,
-            "the commit failed, and some of its messages may have been stored: "
+            (isAtomic
+                    ? "the commit may or may not have taken effect: "
+                    : "the commit failed, and some of its messages may have been stored: ")
                 + error.getMessage())
         : new Amqp10Exception(
             error.toError().getCondition(),

@@ -8,6 +8,7 @@ import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.util.ArrayList;
@@ -59,9 +60,10 @@ public record Publication(NodeAddress to, boolean isTopic, boolean isReply, long
   }
 
   /** The result is false if the message is unroutable. */
-  public CompletableFuture<Boolean> publish(ConnectionContext connection, InboundMessage inbound) {
+  public CompletableFuture<Boolean> publish(
+      ConnectionContext connection, MessageOperations gateway, InboundMessage inbound) {
     Message message = convert(connection, inbound);
-    GatewayClient gateway = connection.gateway();
+
     return (isTopic || isReply
             ? gateway.publish(message, inbound.moreRoutingKeys())
             : gateway.publishMandatory(message, inbound.moreRoutingKeys()))

@@ -1,0 +1,63 @@
+package dev.funes.gateway.commit;
+
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import io.micrometer.core.instrument.Counter;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/** What the atomic commits of a node share. Thread-safe. */
+public final class NodeCommits implements AutoCloseable {
+  private static final int DEFERRED_BYTES_MAX = 16 << 20;
+
+  final ListenerContext context;
+  final RequestContext own;
+  final TransactionalIds ids;
+  final Counter committed;
+  final Counter rolledBack;
+  final Counter inDoubt;
+
+  /** The bytes of the copies that may wait in memory for the rest of their commits. */
+  final Semaphore deferredBytes = new Semaphore(DEFERRED_BYTES_MAX);
+
+  private final Function<String, RequestContext> contexts;
+  private final Map<String, SharedAppender> appenders = new ConcurrentHashMap<>();
+
+  /**
+   * @param contexts opens a connection with the node's authority for a listener
+   */
+  public NodeCommits(
+      ListenerContext context,
+      RequestContext own,
+      int self,
+      Function<String, RequestContext> contexts) {
+    this.context = context;
+    this.own = own;
+    this.contexts = contexts;
+    this.ids = new TransactionalIds(context, own, self);
+    this.committed = counter("committed");
+    this.rolledBack = counter("rolled_back");
+    this.inDoubt = counter("in_doubt");
+  }
+
+  NodeTransaction newTransaction(String listener) {
+    return new NodeTransaction(
+        this,
+        appenders.computeIfAbsent(
+            listener, _ -> new SharedAppender(context, contexts.apply(listener))));
+  }
+
+  @Override
+  public void close() {
+    appenders.values().forEach(SharedAppender::close);
+  }
+
+  private Counter counter(String result) {
+    return Counter.builder("gateway.commits")
+        .description("Atomic commits of JMS, AMQP and STOMP clients")
+        .tag("result", result)
+        .register(context.broker().metrics().registry());
+  }
+}

@@ -1,0 +1,122 @@
+package dev.funes.gateway.commit;
+
+import dev.funes.broker.Broker;
+import dev.funes.broker.InternalNames;
+import dev.funes.broker.ListenerContext;
+import dev.funes.broker.RequestContext;
+import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BrokerCalls;
+import dev.funes.proto.v1.InitTransactionsRequest;
+import dev.funes.proto.v1.ProducerEpoch;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The transactional ids with which a node commits for its clients. Each serves one commit at a
+ * time. Thread-safe.
+ */
+final class TransactionalIds {
+  /** How long the readers of a commit's targets wait after its node has died. */
+  static final int TIMEOUT_MILLIS = 10_000;
+
+  private static final int IDS_MAX = 256;
+
+  /** The coordinator may forget an id that has been idle for longer. */
+  private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  /** An id and the epoch of its next transaction. */
+  record Id(String name, ProducerEpoch producer) {}
+
+  private record Ready(Id id, long sinceNanos) {}
+
+  private final Broker broker;
+  private final RequestContext context;
+  private final Executor executor;
+
+  // Guarded by this.
+  private final Deque<Ready> ready = new ArrayDeque<>();
+  private final Deque<String> uninitialized = new ArrayDeque<>();
+  private final Deque<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+  private int taken;
+
+  TransactionalIds(ListenerContext node, RequestContext context, int self) {
+    this.broker = node.broker();
+    this.context = context;
+    this.executor = node.executor();
+    for (int i = 0; i < IDS_MAX; i++) {
+      uninitialized.add(InternalNames.TRANSACTION_PREFIX + self + "." + i);
+    }
+  }
+
+  /**
+   * Waits while all ids are in use. The caller must {@link #release} or {@link #discard} the id.
+   */
+  CompletableFuture<Id> take() {
+    return awaitTurn()
+        .thenCompose(_ -> BrokerCalls.retryIdempotent(this::next))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                endTurn();
+              }
+            });
+  }
+
+  synchronized void release(Id id) {
+    ready.push(new Ready(id, System.nanoTime()));
+    endTurn();
+  }
+
+  /** The id is used last, because its transaction may still be waiting for a participant. */
+  synchronized void discard(Id id) {
+    uninitialized.addLast(id.name);
+    endTurn();
+  }
+
+  private synchronized CompletableFuture<Void> awaitTurn() {
+    if (taken < IDS_MAX) {
+      taken++;
+      return CompletableFuture.completedFuture(null);
+    }
+    waiting.add(new CompletableFuture<>());
+    return waiting.getLast().thenRunAsync(() -> {}, executor);
+  }
+
+  private synchronized void endTurn() {
+    if (waiting.isEmpty()) {
+      taken--;
+    } else {
+      waiting.remove().complete(null);
+    }
+  }
+
+  private CompletableFuture<Id> next() {
+    String name;
+    synchronized (this) {
+      Ready last = ready.poll();
+      if (last != null && System.nanoTime() - last.sinceNanos < IDLE_NANOS_MAX) {
+        return CompletableFuture.completedFuture(last.id);
+      }
+      name = last == null ? uninitialized.remove() : last.id.name;
+    }
+    var request =
+        InitTransactionsRequest.newBuilder()
+            .setTransactionalId(name)
+            .setTimeoutMillis(
+                Math.min(TIMEOUT_MILLIS, broker.limits().transactionTimeoutMillisMax()))
+            .build();
+    return Futures.call(() -> broker.transactions().init(context, request))
+        .thenApply(response -> new Id(name, response.getProducer()))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                synchronized (this) {
+                  uninitialized.addLast(name);
+                }
+              }
+            });
+  }
+}
