@@ -15,6 +15,7 @@ import dev.funes.gateway.publish.CommitCopies;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link AtomicCommit}. A single copy or acknowledgement is atomic by itself, and needs
@@ -28,7 +29,8 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
   private final CommitSettlements settlements = new CommitSettlements();
   private final CompletableFuture<Void> prepared = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private volatile boolean mayBeSettled;
+  private volatile boolean mayBeStored;
+  private volatile @Nullable Throwable rejection;
 
   public ClientCommit(NodeCommits node, ClientPublisher client) {
     this.node = node;
@@ -68,12 +70,18 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
 
   @Override
   public boolean mayHaveEffects() {
-    return mayBeSettled || copies.hasPlainAppends() || transaction.mayBeCommitted();
+    return mayBeStored || transaction.mayBeCommitted();
   }
 
   @Override
   public CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys) {
-    return Futures.call(() -> publisher.publish(TopicAddress.resolve(message), moreRoutingKeys));
+    return Futures.call(() -> publisher.publish(TopicAddress.resolve(message), moreRoutingKeys))
+        .whenComplete(
+            (_, failure) -> {
+              if (failure != null) {
+                rejection = failure;
+              }
+            });
   }
 
   @Override
@@ -115,14 +123,17 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
   }
 
   private CompletableFuture<Void> commit() {
-    if (copies.isSingle() && settlements.count() == 0) {
+    if (rejection != null) {
+      return CompletableFuture.failedFuture(rejection);
+    } else if (copies.isSingle() && settlements.count() == 0) {
+      mayBeStored = true;
       return copies.appendPlainly();
     } else if (copies.isEmpty() && settlements.isSingleAck()) {
       return settlements
           .acknowledgePlainly()
           .whenComplete(
               (_, failure) ->
-                  mayBeSettled =
+                  mayBeStored =
                       failure != null
                           && GatewayException.from(failure).kind() != GatewayException.Kind.IN_USE);
     }

@@ -53,7 +53,6 @@ public final class CommitCopies implements PublishSource {
   private int deferredBytes;
   private boolean defers = true;
   private boolean discarded;
-  private boolean hasPlainAppends;
 
   CommitCopies(
       PublishSource client,
@@ -94,11 +93,6 @@ public final class CommitCopies implements PublishSource {
     return defers && waiting.size() == 1;
   }
 
-  /** True if a copy has been sent outside the transaction. */
-  public synchronized boolean hasPlainAppends() {
-    return hasPlainAppends;
-  }
-
   /** Completes when the copies no longer count against the client's memory. */
   synchronized CompletableFuture<Void> add(List<MessageCopy> copies) {
     if (discarded) {
@@ -127,7 +121,7 @@ public final class CommitCopies implements PublishSource {
 
   /** Stores the single copy without a transaction. */
   public CompletableFuture<Void> appendPlainly() {
-    return CopyAppender.committed(plain.append(takeRound(true), this))
+    return CopyAppender.committed(plain.append(takeRound(), this))
         .whenComplete((_, _) -> releaseMemory());
   }
 
@@ -138,20 +132,18 @@ public final class CommitCopies implements PublishSource {
   }
 
   private CompletableFuture<Void> writeAll() {
-    List<MessageCopy> round = takeRound(false);
+    List<MessageCopy> round = takeRound();
     if (round.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
-    return (isPlain(round.getFirst())
-            ? CopyAppender.committed(plain.append(round, this))
-            : Futures.all(
-                round.stream().collect(Collectors.groupingBy(this::partition)).values().stream()
-                    .map(this::append)
-                    .toList()))
+    return Futures.all(
+            round.stream().collect(Collectors.groupingBy(this::partition)).values().stream()
+                .map(this::append)
+                .toList())
         .thenComposeAsync(_ -> writeAll(), executor);
   }
 
-  private synchronized List<MessageCopy> takeRound(boolean plainly) {
+  private synchronized List<MessageCopy> takeRound() {
     List<MessageCopy> round = new ArrayList<>();
     Map<PartitionId, Long> batchBytes = new HashMap<>();
     for (long bytes = 0; !waiting.isEmpty() && bytes < ROUND_BYTES_MAX; ) {
@@ -161,10 +153,10 @@ public final class CommitCopies implements PublishSource {
           inBatch == next.bytes()
               || RecordBatch.HEADER_BYTES + inBatch
                   <= Math.min(BATCH_BYTES_MAX, next.batchBytesMax(limits));
-      if (!fits || (!round.isEmpty() && isPlain(next) != isPlain(round.getFirst()))) {
+      if (!fits) {
         break;
       }
-      hasPlainAppends |= plainly || isPlain(next);
+
       bytes += next.bytes();
       round.add(waiting.remove());
     }
@@ -177,11 +169,6 @@ public final class CommitCopies implements PublishSource {
     MessageCopy first = ofPartition.getFirst();
     return transaction.append(
         first.topic(), first.partition(this), RecordBatch.at(batch.build(), 0));
-  }
-
-  /** A transaction cannot deduplicate. The id makes the repetition of a failed commit harmless. */
-  private static boolean isPlain(MessageCopy copy) {
-    return copy.record().deduplicationId() != null;
   }
 
   private PartitionId partition(MessageCopy copy) {

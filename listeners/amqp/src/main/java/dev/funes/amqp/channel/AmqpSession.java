@@ -32,6 +32,7 @@ public record AmqpSession(
     AmqpMeters meters,
     InstantSource clock,
     boolean ignoresDelay,
+    boolean commitsAtomically,
     HoldingLimits holding,
     ClientIdentity identity) {
   static final CompletableFuture<Void> DONE = completedFuture(null);

@@ -7,8 +7,11 @@ import dev.funes.amqp.wire.WireReader;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.broker.quota.TransactionReplay;
 import dev.funes.broker.quota.UncommittedMessages;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Disposition;
+import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.HeldMessages;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.proto.v1.ChannelSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,10 +210,15 @@ final class ChannelMethods {
   /** Gives new credit only after the result, so that no later message overtakes a requeued one. */
   private CompletableFuture<Void> settleFirst(
       List<UnackedDeliveries.Entry> entries, Disposition disposition) {
-    entries.forEach(entry -> held.remove(entry.message()));
-    return settlements
-        .settle(entries.stream().map(UnackedDeliveries.Entry::message).toList(), disposition)
+    return settleNow(session.gateway(), entries, disposition)
         .whenCompleteAsync((_, _) -> entries.forEach(consumers::settled), session.loop());
+  }
+
+  private CompletableFuture<Void> settleNow(
+      MessageOperations target, List<UnackedDeliveries.Entry> entries, Disposition disposition) {
+    entries.forEach(entry -> held.remove(entry.message()));
+    return settlements.settle(
+        target, entries.stream().map(UnackedDeliveries.Entry::message).toList(), disposition);
   }
 
   private CompletableFuture<Void> recover(WireReader in) {
@@ -254,37 +262,59 @@ final class ChannelMethods {
     return transaction;
   }
 
-  /**
-   * Acknowledges only after the publishes are committed, so a crash repeats work but loses none.
-   */
+  /** Gives new credit only after the result, so that no later message overtakes a requeued one. */
   private CompletableFuture<Void> commit(ChannelTransaction open) {
-    CompletableFuture<Void> sent =
-        after(
-            session.gateway().capacity(),
-            () -> TransactionReplay.run(open.publishes, session.loop(), this::send));
-    return sent.thenComposeAsync(
-        _ -> failed ? AmqpSession.DONE : commitSettlements(open), session.loop());
-  }
-
-  private CompletableFuture<Void> commitSettlements(ChannelTransaction open) {
-    return whenIdle(
+    GatewayClient gateway = session.gateway();
+    List<UnackedDeliveries.Entry> entries =
+        open.acknowledged.values().stream().flatMap(List::stream).toList();
+    return after(
+        gateway.capacity(),
         () -> {
-          List<CompletableFuture<Void>> settled = new ArrayList<>();
-          open.acknowledged.forEach(
-              (disposition, entries) -> settled.add(settleFirst(entries, disposition)));
-          open.clear();
-          var all = CompletableFuture.allOf(settled.toArray(CompletableFuture[]::new));
-          return responder.ok(all, false, AmqpMethod.TX_COMMIT_OK);
+          CompletableFuture<Void> committed =
+              session.commitsAtomically()
+                  ? gateway.newCommit().run(target -> replay(open, target))
+                  : replay(open, gateway);
+          return committed
+              .handleAsync(
+                  (_, failure) -> {
+                    if (failed) {
+                      return AmqpSession.DONE; // The cause has closed the channel.
+                    } else if (failure != null) {
+                      return committed;
+                    }
+                    entries.forEach(consumers::settled);
+                    return responder.ok(AmqpMethod.TX_COMMIT_OK);
+                  },
+                  session.loop())
+              .thenCompose(result -> result);
         });
   }
 
+  /** Acknowledges after the publishes, so that a commit which is not atomic loses no work. */
+  private CompletableFuture<Void> replay(ChannelTransaction open, MessageOperations target) {
+    return TransactionReplay.run(open.publishes, session.loop(), stored -> send(target, stored))
+        .thenComposeAsync(
+            _ -> {
+              if (failed) {
+                throw ReplyCode.CHANNEL_ERROR.error("the channel is closing");
+              }
+              List<CompletableFuture<Void>> settled = new ArrayList<>();
+              open.acknowledged.forEach(
+                  (disposition, entries) -> settled.add(settleNow(target, entries, disposition)));
+              open.clear();
+              return Futures.all(settled);
+            },
+            session.loop());
+  }
+
   /** A publish that fails closes the channel, so the step itself never fails. */
-  private TransactionReplay.Step send(UncommittedMessages.Loaded stored) {
+  private TransactionReplay.Step send(MessageOperations target, UncommittedMessages.Loaded stored) {
     CompletableFuture<Void> sent =
         failed
             ? AmqpSession.DONE
-            : publishes.send(BasicPublish.of(ChannelTransaction.command(stored), session, null));
-    return new TransactionReplay.Step(after(sent, session.gateway()::capacity), publishes.idle());
+            : publishes.send(
+                target, BasicPublish.of(ChannelTransaction.command(stored), session, null));
+    return new TransactionReplay.Step(after(sent, target::capacity), publishes.idle());
   }
 
   private CompletableFuture<Void> rollBack(ChannelTransaction open) {

@@ -7,6 +7,7 @@ import dev.funes.amqp.wire.ReplyCode;
 import dev.funes.amqp.wire.WireWriter;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageOperations;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
@@ -70,10 +71,15 @@ final class ChannelPublishes {
 
   /** Returns a future that completes when the channel may go on. */
   CompletableFuture<Void> send(BasicPublish publish) {
+    return send(session.gateway(), publish);
+  }
+
+  /** Like the other method, possibly as part of an atomic commit. */
+  CompletableFuture<Void> send(MessageOperations target, BasicPublish publish) {
     Pending next =
         new Pending(
             usesConfirms() ? nextSequence++ : 0,
-            store(publish),
+            store(target, publish),
             publish.returnable() == null ? null : publish);
     pending.add(next);
     heapBytes += next.heapBytes();
@@ -95,14 +101,14 @@ final class ChannelPublishes {
     return heapBytes;
   }
 
-  private CompletableFuture<Boolean> store(BasicPublish publish) {
+  private CompletableFuture<Boolean> store(MessageOperations target, BasicPublish publish) {
     InboundAmqpMessage published = publish.published();
     if (publish.importQueue() != null) {
       return session.gateway().importMessage(publish.importQueue(), published.message());
     }
     return publish.returnable() == null
-        ? session.gateway().publish(published.message(), published.moreRoutingKeys())
-        : session.gateway().publishMandatory(published.message(), published.moreRoutingKeys());
+        ? target.publish(published.message(), published.moreRoutingKeys())
+        : target.publishMandatory(published.message(), published.moreRoutingKeys());
   }
 
   private void watch(Pending first) {

@@ -214,6 +214,7 @@ final class AmqpHandshake {
                     server.meters(),
                     server.clock(),
                     server.ignoresDelay(),
+                    server.commitsAtomically(),
                     server.holding(),
                     client.connection().identity()));
   }

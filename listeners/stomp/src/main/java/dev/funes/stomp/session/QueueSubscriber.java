@@ -9,6 +9,7 @@ import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.proto.v1.ConsumerSummary;
@@ -117,9 +118,10 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
   }
 
   @Override
-  CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
+  CompletableFuture<Void> settle(
+      MessageOperations target, List<ReceivedMessage> messages, Disposition disposition) {
     messages.forEach(deliveries.held::remove);
-    CompletableFuture<Void> settled = gateway.settle(messages, disposition);
+    CompletableFuture<Void> settled = target.settle(messages, disposition);
     int count = messages.size();
     if (disposition == Disposition.REQUEUE) {
       // Earlier credit would let a later message overtake the requeued ones.
@@ -181,7 +183,8 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
     expected -= received.size();
     unsettled += sent.size();
     if (options.mode() == AckMode.AUTO) {
-      var _ = settle(sent, Disposition.ACK); // If this fails, the queue delivers them again.
+      var _ =
+          settle(gateway, sent, Disposition.ACK); // If this fails, the queue delivers them again.
     } else {
 
       refill();

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /** Sends the MESSAGE frames of a connection, and applies its ACK and NACK frames. */
 final class StompDeliveries {
@@ -78,7 +77,7 @@ final class StompDeliveries {
   }
 
   /** Validates an ACK or NACK frame, and returns the action that applies it. */
-  Supplier<FrameProgress> prepareSettlement(ClientFrame frame) {
+  FrameAction prepareSettlement(ClientFrame frame) {
     String id = frame.required(context.version() == StompVersion.V1_2 ? "id" : "message-id");
     long delivery = number(id);
     if (delivery < 1 || delivery > last) {
@@ -86,11 +85,11 @@ final class StompDeliveries {
           "this connection has not received a message " + StompRejections.quoted(id));
     }
     if (frame.command() == StompCommand.ACK) {
-      return () -> settle(delivery, Disposition.ACK, StompMeters.Event.ACKED);
+      return settlement(delivery, Disposition.ACK, StompMeters.Event.ACKED);
     }
     return frame.flag("requeue", true)
-        ? () -> settle(delivery, Disposition.REQUEUE, StompMeters.Event.REQUEUED)
-        : () -> settle(delivery, Disposition.REJECT, StompMeters.Event.REJECTED);
+        ? settlement(delivery, Disposition.REQUEUE, StompMeters.Event.REQUEUED)
+        : settlement(delivery, Disposition.REJECT, StompMeters.Event.REJECTED);
   }
 
   /** Call it when the connection ends. */
@@ -106,21 +105,27 @@ final class StompDeliveries {
   /**
    * Ignores a settled message: a cumulative ACK from another thread may have overtaken this one.
    */
-  private FrameProgress settle(long delivery, Disposition disposition, StompMeters.Event event) {
-    StompSubscriber<?> subscriber = unacked.get(delivery);
-    if (subscriber == null) {
-      return FrameProgress.DONE;
-    }
-    List<CompletableFuture<Void>> settled = new ArrayList<>(1);
-    for (StompSubscriber<?> source : subscriber.sources) {
-      List<Long> covered = source.coveredBy(delivery);
-      if (!covered.isEmpty()) {
-        covered.forEach(unacked::remove);
-        context.meters().count(event, covered.size());
-        settled.add(source.release(covered, disposition));
+  private FrameAction settlement(long delivery, Disposition disposition, StompMeters.Event event) {
+    return (target, later) -> {
+      StompSubscriber<?> subscriber = unacked.get(delivery);
+      if (subscriber == null) {
+        return FrameProgress.DONE;
       }
-    }
-    return FrameProgress.pipelined(Futures.all(settled));
+      List<CompletableFuture<Void>> settled = new ArrayList<>(1);
+      for (StompSubscriber<?> source : subscriber.sources) {
+        List<Long> covered = source.coveredBy(delivery);
+        if (!covered.isEmpty()) {
+          covered.forEach(unacked::remove);
+          context.meters().count(event, covered.size());
+          var release = source.release(covered, disposition);
+          settled.add(
+              source instanceof QueueSubscriber && disposition.removes()
+                  ? release.apply(target)
+                  : later.apply(() -> release.apply(context.gateway())));
+        }
+      }
+      return FrameProgress.pipelined(Futures.all(settled));
+    };
   }
 
   private long number(String id) {

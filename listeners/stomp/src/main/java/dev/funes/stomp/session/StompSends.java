@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.TopicSession;
@@ -36,10 +37,10 @@ final class StompSends {
   }
 
   /** Validates the frame, and returns the action that sends it. */
-  Supplier<FrameProgress> prepare(ClientFrame frame) {
-    Supplier<FrameProgress> send = prepareSend(frame);
+  FrameAction prepare(ClientFrame frame) {
+    FrameAction send = prepareSend(frame);
     boolean wantsResult = frame.header("receipt") != null || frame.header("transaction") != null;
-    return wantsResult ? send : () -> ignoringFullQueues(send.get());
+    return wantsResult ? send : (target, later) -> ignoringFullQueues(send.run(target, later));
   }
 
   /** An error would end the connection, and with it the messages for other queues. */
@@ -54,7 +55,7 @@ final class StompSends {
                         : CompletableFuture.failedFuture(failure)));
   }
 
-  private Supplier<FrameProgress> prepareSend(ClientFrame frame) {
+  private FrameAction prepareSend(ClientFrame frame) {
     StompDestination to = StompDestination.parse(frame.required("destination"));
     if (to.type() == StompDestination.Type.TEMP_QUEUE) {
       throw StompRejections.invalid(
@@ -71,15 +72,19 @@ final class StompSends {
             .flatMap(StompDestination::find)
             .filter(replyTo -> replyTo.type() == StompDestination.Type.TEMP_QUEUE);
     if (temporary.isEmpty()) {
-      return () -> send(current.get(), to, queue);
+      return (target, _) -> send(target, current.get(), to, queue);
     }
-    return () -> {
+    return (target, _) -> {
       CompletableFuture<FrameProgress> step =
           subscriptions
               .replyAddress(temporary.get())
               .thenApplyAsync(
                   address ->
-                      send(HeaderMapping.withReplyAddress(current.get(), address), to, queue),
+                      send(
+                          target,
+                          HeaderMapping.withReplyAddress(current.get(), address),
+                          to,
+                          queue),
                   context.loop());
       return new FrameProgress(
           step.thenCompose(FrameProgress::next), step.thenCompose(FrameProgress::result));
@@ -92,10 +97,11 @@ final class StompSends {
     return MessageTimes.start(message, delays, context.clock().millis());
   }
 
-  private FrameProgress send(Message message, StompDestination to, @Nullable QueueSpec queue) {
+  private FrameProgress send(
+      MessageOperations target, Message message, StompDestination to, @Nullable QueueSpec queue) {
     boolean isFirst = queue != null && !known.contains(queue);
     CompletableFuture<Void> stored =
-        (queue == null ? publish(message) : publishToQueue(message, queue, isFirst))
+        (queue == null ? publish(target, message) : publishToQueue(target, message, queue, isFirst))
             .thenAccept(routed -> requireQueue(routed, to))
             .whenComplete(
                 (_, failure) ->
@@ -107,17 +113,17 @@ final class StompSends {
                                 : StompMeters.Event.FAILED,
                             1));
     if (queue == null || !isFirst) {
-      return new FrameProgress(context.gateway().capacity(), stored);
+      return new FrameProgress(target.capacity(), stored);
     }
-    return new FrameProgress(context.then(stored, _ -> remember(queue)), stored);
+    return new FrameProgress(context.then(stored, _ -> remember(target, queue)), stored);
   }
 
-  private CompletableFuture<Void> remember(QueueSpec queue) {
+  private CompletableFuture<Void> remember(MessageOperations target, QueueSpec queue) {
     if (known.size() == KNOWN_QUEUES_MAX) {
       known.clear();
     }
     known.add(queue);
-    return context.gateway().capacity();
+    return target.capacity();
   }
 
   /**
@@ -125,20 +131,25 @@ final class StompSends {
    * that was deleted after the first message is declared again.
    */
   private CompletableFuture<Boolean> publishToQueue(
-      Message message, QueueSpec queue, boolean isFirst) {
-    return (!isFirst || QueueHeaders.isDefault(queue) ? publish(message) : completedFuture(false))
+      MessageOperations target, Message message, QueueSpec queue, boolean isFirst) {
+    return (!isFirst || QueueHeaders.isDefault(queue)
+            ? publish(target, message)
+            : completedFuture(false))
         .thenCompose(
             routed ->
                 routed
                     ? completedFuture(true)
-                    : context.gateway().declareQueue(queue).thenCompose(_ -> publish(message)));
+                    : context
+                        .gateway()
+                        .declareQueue(queue)
+                        .thenCompose(_ -> publish(target, message)));
   }
 
-  private CompletableFuture<Boolean> publish(Message message) {
+  private CompletableFuture<Boolean> publish(MessageOperations target, Message message) {
     // As in MQTT, one bound queue must not keep a message from the subscribers of a topic.
     return message.exchange().equals(TopicSession.EXCHANGE)
-        ? context.gateway().publishToEach(message)
-        : context.gateway().publish(message, List.of());
+        ? target.publishToEach(message)
+        : target.publish(message, List.of());
   }
 
   /** A receipt for a queue means that it has the message. A requester, though, may have left. */

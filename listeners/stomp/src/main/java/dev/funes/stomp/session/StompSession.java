@@ -6,7 +6,6 @@ import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Executes the frames of a connected client. Only the event loop calls it. */
@@ -40,7 +39,7 @@ public final class StompSession {
     };
   }
 
-  private Supplier<FrameProgress> prepare(ClientFrame frame) {
+  private FrameAction prepare(ClientFrame frame) {
     return frame.command() == StompCommand.SEND
         ? sends.prepare(frame)
         : deliveries.prepareSettlement(frame);
@@ -70,7 +69,9 @@ public final class StompSession {
     context.output().stopDeliveries();
     CompletableFuture<Void> ended = subscriptions.close();
     transactions.clear();
+    // First, so that a commit is rolled back instead of missing its acknowledgements.
+    CompletableFuture<Void> closed = context.gateway().close();
     deliveries.clear();
-    return context.gateway().close().thenCompose(_ -> ended);
+    return closed.thenCompose(_ -> ended);
   }
 }

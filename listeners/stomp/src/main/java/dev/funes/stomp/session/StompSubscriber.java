@@ -2,6 +2,7 @@ package dev.funes.stomp.session;
 
 import dev.funes.gateway.ConsumerOptions;
 import dev.funes.gateway.Disposition;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.gateway.StreamOptions;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.message.QueueHeaders;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** The source of one subscription's messages. Only the event loop calls these methods. */
 abstract class StompSubscriber<T> {
@@ -85,7 +87,8 @@ abstract class StompSubscriber<T> {
   /** Ends deliveries. Unacknowledged messages can still be settled. Never fails. */
   abstract CompletableFuture<Void> cancel();
 
-  abstract CompletableFuture<Void> settle(List<T> messages, Disposition disposition);
+  abstract CompletableFuture<Void> settle(
+      MessageOperations target, List<T> messages, Disposition disposition);
 
   final void hold(long delivery, T message) {
     unacked.put(delivery, message);
@@ -101,9 +104,11 @@ abstract class StompSubscriber<T> {
         : unacked.containsKey(delivery) ? List.of(delivery) : List.of();
   }
 
-  final CompletableFuture<Void> release(List<Long> deliveries, Disposition disposition) {
-    return settle(
-        deliveries.stream().map(each -> Objects.requireNonNull(unacked.remove(each))).toList(),
-        disposition);
+  /** Removes the deliveries, and returns the action that settles them. */
+  final Function<MessageOperations, CompletableFuture<Void>> release(
+      List<Long> deliveries, Disposition disposition) {
+    List<T> messages =
+        deliveries.stream().map(each -> Objects.requireNonNull(unacked.remove(each))).toList();
+    return target -> settle(target, messages, disposition);
   }
 }

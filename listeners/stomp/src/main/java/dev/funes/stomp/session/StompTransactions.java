@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.funes.broker.quota.SpoolAccount;
 import dev.funes.broker.quota.TransactionReplay;
 import dev.funes.broker.quota.UncommittedMessages;
+import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.stomp.frame.ClientFrame;
@@ -13,8 +14,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.stomp.StompCommand;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -33,14 +36,16 @@ final class StompTransactions {
   }
 
   private final SessionContext context;
-  private final Function<ClientFrame, Supplier<FrameProgress>> prepare;
+  private final Function<ClientFrame, FrameAction> prepare;
   private final Map<String, Transaction> open = new HashMap<>();
+
+  /** The frames outside transactions, which an atomic commit must not overtake. */
+  private CompletableFuture<Void> earlier = SessionContext.DONE;
 
   /**
    * @param prepare validates a frame, and returns the action that executes it
    */
-  StompTransactions(
-      SessionContext context, Function<ClientFrame, Supplier<FrameProgress>> prepare) {
+  StompTransactions(SessionContext context, Function<ClientFrame, FrameAction> prepare) {
     this.context = context;
     this.prepare = prepare;
   }
@@ -59,9 +64,9 @@ final class StompTransactions {
 
   /** Executes a frame now, or when the transaction that it names is committed. */
   FrameProgress runOrAdd(ClientFrame frame) {
-    Supplier<FrameProgress> action = prepare.apply(frame);
+    FrameAction action = prepare.apply(frame);
     if (frame.header(HEADER) == null) {
-      return action.get();
+      return runNow(action);
     }
     Transaction transaction = find(frame);
     (frame.command() == StompCommand.SEND ? transaction.sends : transaction.settlements)
@@ -73,15 +78,13 @@ final class StompTransactions {
     return FrameProgress.DONE;
   }
 
-  /**
-   * Stores all messages before it settles any, so that a failure can repeat input but not lose it.
-   */
   FrameProgress commit(ClientFrame frame) {
     Transaction transaction = find(frame);
     open.remove(frame.required(HEADER));
     return FrameProgress.blocking(
-        context
-            .then(replay(transaction.sends), _ -> replay(transaction.settlements))
+        (context.commitsAtomically()
+                ? commitAtomically(transaction)
+                : replay(transaction, action -> action.run(context.gateway(), Supplier::get)))
             .whenCompleteAsync((_, _) -> transaction.clear(), context.loop()));
   }
 
@@ -141,12 +144,46 @@ final class StompTransactions {
         command, headers, stored.body(), stored.head().length + stored.body().length);
   }
 
-  private CompletableFuture<Void> replay(UncommittedMessages frames) {
+  private FrameProgress runNow(FrameAction action) {
+    FrameProgress progress = action.run(context.gateway(), Supplier::get);
+    if (context.commitsAtomically()) {
+      earlier = CompletableFuture.allOf(earlier, progress.result());
+    }
+    return progress;
+  }
+
+  private CompletableFuture<Void> commitAtomically(Transaction transaction) {
+    List<Supplier<CompletableFuture<Void>>> later = new ArrayList<>();
+    Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> defer =
+        settlement -> {
+          later.add(settlement);
+          return SessionContext.DONE;
+        };
+    CompletableFuture<Void> committed =
+        context.then(
+            earlier.thenCompose(_ -> context.gateway().capacity()),
+            _ ->
+                context
+                    .gateway()
+                    .newCommit()
+                    .run(target -> replay(transaction, action -> action.run(target, defer))));
+    return context.then(
+        committed, _ -> Futures.allEnded(later.stream().map(Supplier::get).toList()));
+  }
+
+  /** Messages come first, so that a commit which is not atomic can repeat input but not lose it. */
+  private CompletableFuture<Void> replay(
+      Transaction transaction, Function<FrameAction, FrameProgress> run) {
+    return context.then(replay(transaction.sends, run), _ -> replay(transaction.settlements, run));
+  }
+
+  private CompletableFuture<Void> replay(
+      UncommittedMessages frames, Function<FrameAction, FrameProgress> run) {
     return TransactionReplay.run(
         frames,
         context.loop(),
         stored -> {
-          FrameProgress progress = prepare.apply(decode(stored)).get();
+          FrameProgress progress = run.apply(prepare.apply(decode(stored)));
           return new TransactionReplay.Step(progress.next(), progress.result());
         });
   }

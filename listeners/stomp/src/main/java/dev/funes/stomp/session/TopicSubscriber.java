@@ -2,6 +2,7 @@ package dev.funes.stomp.session;
 
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.MessageOperations;
 import dev.funes.gateway.SessionSpec;
 import dev.funes.gateway.TopicDelivery;
 import dev.funes.gateway.TopicSession;
@@ -85,7 +86,8 @@ final class TopicSubscriber extends StompSubscriber<Integer> implements TopicSin
   }
 
   @Override
-  CompletableFuture<Void> settle(List<Integer> ids, Disposition disposition) {
+  CompletableFuture<Void> settle(
+      MessageOperations target, List<Integer> ids, Disposition disposition) {
     if (session != null && !cancelled) {
       ids.forEach(disposition == Disposition.REQUEUE ? session::redeliver : session::acknowledge);
     }

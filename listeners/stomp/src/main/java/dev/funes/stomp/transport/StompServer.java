@@ -4,6 +4,7 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
+import dev.funes.gateway.AtomicCommit;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.HoldingLimits;
 import dev.funes.gateway.MessageTimes;
@@ -24,6 +25,7 @@ public record StompServer(
     HostSelector hosts,
     StompMeters meters,
     boolean ignoresDelay,
+    boolean commitsAtomically,
     HoldingLimits holding) {
   /**
    * Listens on every bind address.
@@ -44,6 +46,7 @@ public record StompServer(
                 address.hasOption(OlderVirtualHosts.OPTION)),
             meters,
             address.hasOption(MessageTimes.IGNORE_DELAY_OPTION),
+            address.hasOption(AtomicCommit.OPTION),
             HoldingLimits.of(address, node.broker().sharedHeap()));
     var webSockets =
         new WebSockets(
