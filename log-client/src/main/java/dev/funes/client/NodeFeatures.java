@@ -11,15 +11,25 @@ final class NodeFeatures {
   private NodeFeatures() {}
 
   static void require(UnaryCalls calls, int level, String feature) {
-    DescribeClusterResponse cluster =
-        calls.call(
-            ClusterServiceGrpc.getDescribeClusterMethod(),
-            DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
+    DescribeClusterResponse cluster = describe(calls);
     if (cluster.getNodesList().stream()
         .filter(node -> node.getAddress().getNodeId() == cluster.getNodeId())
         .anyMatch(node -> node.getSupportedFeatureLevel() < level)) {
       throw unsupported("node " + cluster.getNodeId() + " runs a release without " + feature);
     }
+  }
+
+  /** For a stream that may move to any node. */
+  static void requireOfCluster(UnaryCalls calls, int level, String feature) {
+    if (describe(calls).getFeatureLevel() < level) {
+      throw unsupported(feature + " require feature level " + level);
+    }
+  }
+
+  private static DescribeClusterResponse describe(UnaryCalls calls) {
+    return calls.call(
+        ClusterServiceGrpc.getDescribeClusterMethod(),
+        DescribeClusterRequest.newBuilder().setAddressesOnly(true).build());
   }
 
   static FunesException unsupported(String problem) {

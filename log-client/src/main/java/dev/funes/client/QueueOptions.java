@@ -9,7 +9,7 @@ public final class QueueOptions {
   public static final int PREFETCH_MAX = 150_000;
 
   /** A prefetch of 16, the queue's lease, no automatic extension and no exclusive use. */
-  public static final QueueOptions DEFAULTS = new QueueOptions(16, null, false, false, 0);
+  public static final QueueOptions DEFAULTS = new QueueOptions(16, null, false, false, 0, "");
 
   private static final Duration LEASE_MIN = Duration.ofMillis(100);
   private static final Duration LEASE_MAX = Duration.ofDays(365);
@@ -19,9 +19,16 @@ public final class QueueOptions {
   private final boolean autoExtend;
   private final boolean exclusive;
   private final int priority;
+  private final String selector;
 
   private QueueOptions(
-      int prefetch, @Nullable Duration lease, boolean autoExtend, boolean exclusive, int priority) {
+      int prefetch,
+      @Nullable Duration lease,
+      boolean autoExtend,
+      boolean exclusive,
+      int priority,
+      String selector) {
+    this.selector = selector;
     this.prefetch = prefetch;
     this.lease = lease;
     this.autoExtend = autoExtend;
@@ -70,7 +77,7 @@ public final class QueueOptions {
       throw new IllegalArgumentException(
           "prefetch: " + records + " is not between 1 and " + PREFETCH_MAX);
     }
-    return new QueueOptions(records, lease, autoExtend, exclusive, priority);
+    return new QueueOptions(records, lease, autoExtend, exclusive, priority, selector);
   }
 
   /**
@@ -79,22 +86,39 @@ public final class QueueOptions {
    * @throws IllegalArgumentException unless it is 100 ms to 365 days
    */
   public QueueOptions withLease(Duration duration) {
-    return new QueueOptions(prefetch, checkedLease(duration), autoExtend, exclusive, priority);
+    return new QueueOptions(
+        prefetch, checkedLease(duration), autoExtend, exclusive, priority, selector);
   }
 
   /** Returns a copy with the given {@link #autoExtend}. */
   public QueueOptions withAutoExtend(boolean enabled) {
-    return new QueueOptions(prefetch, lease, enabled, exclusive, priority);
+    return new QueueOptions(prefetch, lease, enabled, exclusive, priority, selector);
   }
 
   /** Returns a copy with the given {@link #exclusive}. */
   public QueueOptions withExclusive(boolean enabled) {
-    return new QueueOptions(prefetch, lease, autoExtend, enabled, priority);
+    return new QueueOptions(prefetch, lease, autoExtend, enabled, priority, selector);
   }
 
   /** Returns a copy with the given {@link #priority}. */
   public QueueOptions withPriority(int value) {
-    return new QueueOptions(prefetch, lease, autoExtend, exclusive, value);
+    return new QueueOptions(prefetch, lease, autoExtend, exclusive, value, selector);
+  }
+
+  /**
+   * Returns the JMS selector, or an empty string. Records that it does not match stay in the queue
+   * for other consumers.
+   */
+  public String selector() {
+    return selector;
+  }
+
+  /**
+   * Returns a copy with the given {@link #selector}, such as {@code region = 'eu'}. Requires
+   * feature level 16.
+   */
+  public QueueOptions withSelector(String condition) {
+    return new QueueOptions(prefetch, lease, autoExtend, exclusive, priority, condition.strip());
   }
 
   static Duration checkedLease(Duration lease) {

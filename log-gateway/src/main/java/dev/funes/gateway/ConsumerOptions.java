@@ -10,21 +10,31 @@ import java.util.UUID;
  * @param priority it gets messages only while the consumers with a higher one have no room
  * @param keepsLeases true if the listener enforces the timeout, with {@link HeldMessages}.
  *     Otherwise the queue delivers a message again when its lease ends
+ * @param selector a JMS selector that replaces the stream's for a competing consumer; or empty
  * @param id distinguishes it from all other consumers. The gateway sets it
  */
 public record ConsumerOptions(
-    boolean exclusive, int priority, boolean keepsLeases, StreamOptions stream, String id) {
+    boolean exclusive,
+    int priority,
+    boolean keepsLeases,
+    StreamOptions stream,
+    String selector,
+    String id) {
   public ConsumerOptions(boolean exclusive, int priority, boolean keepsLeases) {
-    this(exclusive, priority, keepsLeases, StreamOptions.NONE, "");
+    this(exclusive, priority, keepsLeases, StreamOptions.NONE, "", "");
   }
 
   public ConsumerOptions withStream(StreamOptions changed) {
-    return new ConsumerOptions(exclusive, priority, keepsLeases, changed, id);
+    return new ConsumerOptions(exclusive, priority, keepsLeases, changed, selector, id);
+  }
+
+  public ConsumerOptions withSelector(String changed) {
+    return new ConsumerOptions(exclusive, priority, keepsLeases, stream, changed, id);
   }
 
   public ConsumerOptions withNewId() {
     return new ConsumerOptions(
-        exclusive, priority, keepsLeases, stream, UUID.randomUUID().toString());
+        exclusive, priority, keepsLeases, stream, selector, UUID.randomUUID().toString());
   }
 
   /** Returns the consumer's entry in the list of its connection. */

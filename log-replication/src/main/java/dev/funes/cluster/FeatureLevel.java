@@ -180,6 +180,9 @@ public final class FeatureLevel {
   /** Adds settlements in transactions, and the extension of a transaction's timeout. */
   public static final int QUEUE_TRANSACTIONS = 16;
 
+  /** Adds consumers of queues that have a selector. */
+  public static final int QUEUE_SELECTORS = 16;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = QUEUE_TRANSACTIONS;
 

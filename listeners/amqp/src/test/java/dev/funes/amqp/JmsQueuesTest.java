@@ -281,10 +281,6 @@ class JmsQueuesTest {
   void whatIsLeftOutIsRefusedByName() throws Exception {
     TestBroker.onlyFunes();
     send(session, queue, "kept");
-    assertThatThrownBy(() -> session.createConsumer(queue, "text = 'x'"))
-        .hasMessageContaining("selector");
-    assertThatThrownBy(() -> browse(session, queue, "JMSXDeliveryCount > 1"))
-        .hasMessageContaining("the field JMSXDeliveryCount");
     assertThatThrownBy(() -> browse(session, session.createTemporaryQueue(), null))
         .hasMessageContaining("browsing");
     expect(session.createConsumer(queue), "kept");

@@ -143,6 +143,7 @@ final class AuthorizedCluster implements ClusterApi {
     DescribeClusterResponse.Builder response =
         DescribeClusterResponse.newBuilder()
             .setClusterId(described.getClusterId())
+            .setFeatureLevel(described.getFeatureLevel())
             .setNodeId(described.getNodeId());
     for (Node node : described.getNodesList()) {
       Node.Builder shown = response.addNodesBuilder().setAddress(node.getAddress());

@@ -52,6 +52,7 @@ final class QueueFindings {
     if (!summary.getQueue().getSettings().hasStream()) {
       reportConsumers();
       reportBlockingKeys();
+      reportHiddenRecords();
       reportBacklog();
     }
     reportDeadLetters();
@@ -132,6 +133,21 @@ final class QueueFindings {
           .advice(
               "'funes queue describe %s' shows the key. Settle its oldest record, or use more distinct keys."
                   .formatted(argument));
+    }
+  }
+
+  private void reportHiddenRecords() {
+    if (figures.getHiddenFromSelectors() > 0) {
+      findings
+          .problem(
+              "selector-window-full",
+              "Records that a selector cannot take fill the window of %s, so it does not reach %s."
+                  .formatted(
+                      names(partitions(each -> each.getFigures().getHiddenFromSelectors() > 0)),
+                      FindingPhrases.count(figures.getHiddenFromSelectors(), "later record")))
+          .advice(
+              "'funes queue peek %s' shows them. Consume them, or let them expire with 'funes queue alter %s --ttl DURATION'."
+                  .formatted(argument, argument));
     }
   }
 

@@ -193,6 +193,7 @@ final class LeaderLink {
         .setParts(parts)
         .setHolder(holder.open().getHolder())
         .setEpoch(epoch)
+        .setSelector(holder.open().getSelector().strip())
         .setPriority(holder.open().getPriority())
         .build();
   }

@@ -192,6 +192,7 @@ final class QueueDescriptions {
         .setDeadTotal(a.getDeadTotal() + b.getDeadTotal())
         .setLostTotal(a.getLostTotal() + b.getLostTotal())
         .putAllDroppedTotal(dropped)
+        .setHiddenFromSelectors(a.getHiddenFromSelectors() + b.getHiddenFromSelectors())
         .setBehindTransaction(a.getBehindTransaction() + b.getBehindTransaction())
         .setRetainedBytes(a.getRetainedBytes() + b.getRetainedBytes())
         .build();

@@ -147,6 +147,11 @@ final class QueueOperations implements QueueApi {
               if (sink.leases()) {
                 requireNoStream(layout);
               }
+              if (!open.getSelector().isBlank()) {
+                node.routing
+                    .features()
+                    .requireApplied(FeatureLevel.QUEUE_SELECTORS, "a selector on a queue");
+              }
               if (subscribe) {
                 HeapAdmission.requireConsumer(node.routing.replica());
               }

@@ -7,6 +7,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
+import dev.funes.broker.SelectorLanguage;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -76,6 +77,9 @@ final class QueueRequests {
     range("attempt", open.getAttempt(), 0, Integer.MAX_VALUE);
     lease("lease_millis", open.getLeaseMillis());
     count("received", open.getReceivedCount(), PARTITIONS_MAX);
+    if (!open.getSelector().isBlank()) {
+      var _ = SelectorLanguage.installed().compile(open.getSelector());
+    }
   }
 
   static void check(ReceiveRequest request) {

@@ -105,6 +105,13 @@ final class QueueConsumeCommand implements Callable<Integer> {
   private int priority;
 
   @Option(
+      names = "--selector",
+      paramLabel = "CONDITION",
+      description =
+          "Take only the records whose headers match this JMS selector, such as \"region = 'eu'\". The others stay in the queue.")
+  private String selector = "";
+
+  @Option(
       names = "--lease",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
@@ -173,7 +180,8 @@ final class QueueConsumeCommand implements Callable<Integer> {
             .withPrefetch(records)
             .withAutoExtend(true)
             .withExclusive(exclusive)
-            .withPriority(priority);
+            .withPriority(priority)
+            .withSelector(selector);
     return lease == null ? options : options.withLease(lease);
   }
 

@@ -101,7 +101,10 @@ final class StoredQueue implements QueueHandle {
   public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
     // A repeated attempt is the same holder, so it cannot be locked out by its own first attempt.
     OpenConsumer.Builder open =
-        newHolder(options).setExclusive(options.exclusive()).setPriority(options.priority());
+        newHolder(options)
+            .setExclusive(options.exclusive())
+            .setPriority(options.priority())
+            .setSelector(options.selector());
     return idempotent(
         () ->
             queues

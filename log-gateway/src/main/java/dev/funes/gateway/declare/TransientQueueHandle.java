@@ -38,7 +38,8 @@ record TransientQueueHandle(
 
   @Override
   public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
-    return revocable(() -> queue.consume(sink, options.exclusive(), options.priority()));
+    return revocable(
+        () -> queue.consume(sink, options.exclusive(), options.priority(), options.selector()));
   }
 
   @Override

@@ -72,10 +72,10 @@ public final class ClientStreams {
               if (queue.stored().filter(DeclaredQueue::isStream).isPresent()) {
                 return source(queue, stream).thenCompose(source -> read(source, options, sink));
               }
-              if (stream.selector() != null) {
+              if (stream.selector() != null && options.selector().isEmpty()) {
                 throw new GatewayException(
                     Kind.INVALID,
-                    "%s is no stream, so a selector or '%s' needs an offset"
+                    "%s is no stream, so a filter such as '%s' needs an offset"
                         .formatted(caller.queue(name), StreamOptions.FILTER));
               }
               return competing.apply(queue);

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.SelectorLanguage;
 import dev.funes.gateway.transientqueue.TransientQueueMeters.Drop;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Queue;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +79,13 @@ final class LiveTransientQueue {
   }
 
   long missingOffset() {
-    return messages.missingOffset();
+    return Stream.concat(
+            gets.stream().map(Get::holder),
+            consumers.stream().filter(TransientQueueSession::wantsMore))
+        .mapToLong(session -> messages.missingOffset(session.search()))
+        .filter(offset -> offset != TransientQueueMessages.NONE)
+        .min()
+        .orElse(TransientQueueMessages.NONE);
   }
 
   void reread(long fromOffset, List<TransientQueueRecord> records, long nextOffset) {
@@ -90,11 +98,19 @@ final class LiveTransientQueue {
     sessions.add(session);
   }
 
-  void subscribe(TransientQueueSession session) {
+  void subscribe(TransientQueueSession session, String selector) {
     if (consumers.stream().anyMatch(other -> other.isExclusive() || session.isExclusive())) {
       throw new BrokerException(
           BrokerErrors.of(
               ErrorCode.QUEUE_IN_USE, "queue " + queue.getName() + " is in exclusive use"));
+    }
+    if (!selector.isEmpty()) {
+      SelectorLanguage language = SelectorLanguage.installed();
+      SelectorLanguage.Selector compiled = language.compile(selector);
+      session.setSearch(
+          messages.beginSearch(
+              (record, deliveries) ->
+                  compiled.matches(language.decode(record.record(), deliveries))));
     }
     join(session);
     consumers.add(session);
@@ -107,6 +123,7 @@ final class LiveTransientQueue {
   void leave(TransientQueueSession session) {
     consumers.remove(session);
     sessions.remove(session);
+    messages.endSearch(session.search());
     gets.removeIf(get -> get.holder.equals(session) && get.result.complete(List.of()));
     messages.requeueAll(session);
     dispatch();
@@ -165,9 +182,9 @@ final class LiveTransientQueue {
     messages.endRound();
     expire();
     messages.trim();
-    boolean isWanted =
-        !gets.isEmpty() || consumers.stream().anyMatch(TransientQueueSession::wantsMore);
-    if (isWanted && messages.canLease() && missingOffset() != TransientQueueMessages.NONE) {
+    if (messages.readyCount() > 0
+        && messages.canLease()
+        && missingOffset() != TransientQueueMessages.NONE) {
       node.rereads().request(this);
     }
   }
@@ -213,7 +230,7 @@ final class LiveTransientQueue {
           deliveries.size() < get.recordsMax && (next = lease(get.holder)) != null; ) {
         deliveries.add(next);
       }
-      if (!deliveries.isEmpty() || messages.readyCount() == 0) {
+      if (!deliveries.isEmpty() || !messages.mayHaveMessage(get.holder.search())) {
         gets.remove().result.complete(deliveries);
       } else if (!messages.canLease()) {
         String message =
@@ -243,7 +260,9 @@ final class LiveTransientQueue {
   private @Nullable TransientQueueSession nextConsumer() {
     TransientQueueSession next = null;
     for (TransientQueueSession each : consumers) {
-      if ((next == null || each.priority() > next.priority()) && each.wantsMore()) {
+      if ((next == null || each.priority() > next.priority())
+          && each.wantsMore()
+          && (each.search() == null || messages.mayHaveMessage(each.search()))) {
         next = each;
       }
     }
@@ -271,7 +290,7 @@ final class LiveTransientQueue {
   }
 
   private @Nullable Delivery lease(TransientQueueSession holder) {
-    TransientQueueMessages.Lease lease = messages.lease(holder);
+    TransientQueueMessages.Lease lease = messages.lease(holder, holder.search());
     if (lease == null) {
       return null;
     }

@@ -44,11 +44,17 @@ public final class TransientQueue {
 
   /** Adds a consumer without credit. Fails with QUEUE_IN_USE if it conflicts with another. */
   public CompletableFuture<QueueSession> consume(QueueSink sink, boolean exclusive, int priority) {
+    return consume(sink, exclusive, priority, "");
+  }
+
+  /** Like the other method, with a JMS selector unless that is empty. */
+  public CompletableFuture<QueueSession> consume(
+      QueueSink sink, boolean exclusive, int priority, String selector) {
     return call(
         () -> {
           TransientQueueSession session =
               new TransientQueueSession(node, live, sink, exclusive, priority);
-          live.subscribe(session);
+          live.subscribe(session, selector);
           return session;
         });
   }

@@ -1,11 +1,13 @@
 package dev.funes.gateway.transientqueue;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class TransientQueueMessages {
   static final int LEASES_MAX = 200_000;
   static final long NONE = -1;
+
+  /** How many ready messages may have entries before a search stops. */
+  static final int SEARCHED_MAX = 10_000;
 
   /** One delivery of a message. */
   record Lease(TransientQueueRecord record, long leaseId, int deliveryCount) {}
@@ -49,6 +54,23 @@ final class TransientQueueMessages {
       return record == null ? 0 : record.sizeBytes();
     }
   }
+
+  /** The search of a consumer with a selector. No ready entry before its offset matches. */
+  static final class Search {
+    private final BiPredicate<TransientQueueRecord, Integer> selector;
+    private long offset;
+
+    private Search(BiPredicate<TransientQueueRecord, Integer> selector) {
+      this.selector = selector;
+    }
+  }
+
+  private final List<Search> searches = new ArrayList<>(0);
+
+  /** No message up to this offset returns to the backlog, because a search has reached it. */
+  private long searchedOffset = NONE;
+
+  private boolean isWindowFull;
 
   private final TransientQueueMemory memory;
   private final TreeMap<Long, Entry> ready = new TreeMap<>();
@@ -116,10 +138,15 @@ final class TransientQueueMessages {
 
   /** The offset from which the inbox must be read before the next lease, or {@link #NONE}. */
   long missingOffset() {
-    if (ready.isEmpty()) {
-      return backlogCount > 0 ? backlogOffset : NONE;
+    return missingOffset(null);
+  }
+
+  /** Like the other method, for a consumer that may have a selector. */
+  long missingOffset(@Nullable Search search) {
+    Entry head = first(search);
+    if (head == null) {
+      return backlogCount > 0 && ready.size() < SEARCHED_MAX ? backlogOffset : NONE;
     }
-    Entry head = ready.firstEntry().getValue();
     return head.record == null ? head.offset : NONE;
   }
 
@@ -144,23 +171,74 @@ final class TransientQueueMessages {
     }
   }
 
-  /** Removes the expired messages at the head, and returns their number. */
+  /** Removes the expired messages that consumers would get next, and returns their number. */
   int expire(long nowMillis) {
     int count = 0;
     while (!ready.isEmpty() && isExpired(ready.firstEntry().getValue(), nowMillis)) {
       chargeReady(-ready.pollFirstEntry().getValue().sizeBytes());
       count++;
     }
+    for (Search search : searches) {
+      for (Entry match = first(search);
+          match != null && isExpired(match, nowMillis);
+          match = first(search)) {
+        ready.remove(match.offset);
+        chargeReady(-match.sizeBytes());
+        count++;
+      }
+    }
     return count;
+  }
+
+  /** The selector gets each message with the number of its earlier deliveries. */
+  Search beginSearch(BiPredicate<TransientQueueRecord, Integer> selector) {
+    searches.add(new Search(selector));
+    return searches.getLast();
+  }
+
+  void endSearch(@Nullable Search search) {
+    searches.remove(search);
+  }
+
+  /** False if the consumer would get no message even after the inbox has been read. */
+  boolean mayHaveMessage(@Nullable Search search) {
+    return first(search) != null || missingOffset(search) != NONE;
+  }
+
+  /** Returns the first entry that matches, or has no record to tell. */
+  private @Nullable Entry first(@Nullable Search search) {
+    if (search == null) {
+      return ready.isEmpty() ? null : ready.firstEntry().getValue();
+    }
+    for (Entry entry : ready.tailMap(search.offset).values()) {
+      if (entry.offset > searchedOffset && entry.dueMillis == 0) {
+        // An entry without its record is not charged, so their number needs a limit.
+        if (isWindowFull && readyBytes > memory.allowanceBytes()) {
+          return null;
+        }
+        searchedOffset = entry.offset;
+      }
+      if (entry.record == null || search.selector.test(entry.record, entry.deliveryCount)) {
+        return entry;
+      }
+      search.offset = entry.offset + 1;
+    }
+    return null;
   }
 
   /** Leases the first message; returns null if it is not in memory or no lease is free. */
   @Nullable Lease lease(Object holder) {
-    TransientQueueRecord record = ready.isEmpty() ? null : ready.firstEntry().getValue().record;
-    if (record == null || !canLease()) {
+    return lease(holder, null);
+  }
+
+  /** Like the other method, for a consumer that may have a selector. */
+  @Nullable Lease lease(Object holder, @Nullable Search search) {
+    Entry entry = first(search);
+    TransientQueueRecord record = entry == null ? null : entry.record;
+    if (entry == null || record == null || !canLease()) {
       return null;
     }
-    Entry entry = ready.pollFirstEntry().getValue();
+    ready.remove(entry.offset);
     chargeReady(-record.sizeBytes());
     if (leasedBytes + record.sizeBytes() > memory.allowanceBytes()) {
       entry.record = null;
@@ -201,13 +279,14 @@ final class TransientQueueMessages {
       Entry entry = each.next();
       chargeReady(-entry.sizeBytes());
       entry.record = null;
-      // Leases go in order, so no message after one that was never leased has been leased.
-      if (entry.leaseId == 0 && entry.dueMillis == 0) {
+      // The backlog must follow every message that has been leased.
+      if (entry.leaseId == 0 && entry.dueMillis == 0 && entry.offset > searchedOffset) {
         each.remove();
         backlogOffset = entry.offset;
         backlogCount++;
       }
     }
+    isWindowFull = ready.size() >= SEARCHED_MAX;
   }
 
   /** Removes the ready and delayed messages and returns their number. */
@@ -251,6 +330,7 @@ final class TransientQueueMessages {
   }
 
   private void putReady(Entry entry) {
+    searches.forEach(search -> search.offset = Math.min(search.offset, entry.offset));
     ready.put(entry.offset, entry);
     chargeReady(entry.sizeBytes());
   }

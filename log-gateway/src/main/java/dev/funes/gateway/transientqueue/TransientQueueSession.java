@@ -8,6 +8,7 @@ import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A holder of a transient queue's messages. The public methods are thread-safe; the others belong
@@ -24,6 +25,7 @@ final class TransientQueueSession implements QueueSession {
   private List<Delivery> batch = new ArrayList<>();
   private int batchBytes;
   private int credit;
+  private TransientQueueMessages.@Nullable Search search;
   private boolean unsubscribed;
 
   TransientQueueSession(
@@ -95,6 +97,15 @@ final class TransientQueueSession implements QueueSession {
   @Override
   public void detach() {
     var _ = leave();
+  }
+
+  /** Null without a selector. */
+  TransientQueueMessages.@Nullable Search search() {
+    return search;
+  }
+
+  void setSearch(TransientQueueMessages.Search begun) {
+    search = begun;
   }
 
   boolean isExclusive() {

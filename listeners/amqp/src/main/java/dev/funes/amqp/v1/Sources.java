@@ -93,13 +93,17 @@ final class Sources {
 
   private CompletableFuture<LinkSource> queue(
       Source source, JmsDestination from, int priority, MessageSink sink) {
-    StreamOptions stream = new SourceFilters(source.getFilter(), connection.clock()).ofQueue();
+    SourceFilters filters = new SourceFilters(source.getFilter(), connection.clock());
+    StreamOptions stream = filters.ofQueue();
     boolean isJms = DestinationKind.of(source.getCapabilities()) != DestinationKind.UNSPECIFIED;
     if (isJms) {
       // JMS cannot give an offset when it attaches again, so any later start could skip messages.
       stream = stream.withDefaultOffset(StreamOffset.Named.FIRST);
     }
-    ConsumerOptions options = new ConsumerOptions(false, priority, true).withStream(stream);
+    ConsumerOptions options =
+        new ConsumerOptions(false, priority, true)
+            .withStream(stream)
+            .withSelector(filters.soleSelector());
     boolean browses = COPY.equals(source.getDistributionMode()) && stream.offset() == null;
     // RabbitMQ's clients release a message that has failed, and rely on the delivery limit.
     Disposition released =

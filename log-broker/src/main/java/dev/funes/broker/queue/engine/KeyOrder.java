@@ -87,6 +87,19 @@ final class KeyOrder {
     return isFree && first.state() == UnsettledRange.State.READY ? first : null;
   }
 
+  /**
+   * In a message group, a selector may pass the earlier records that it does not match. Otherwise
+   * one abandoned reply would block its group.
+   */
+  boolean maySelect(UnsettledRange range, String holder) {
+    if (!hasGroups) {
+      return range.equals(eligible(range.key()));
+    }
+    UnsettledRange last = value(requireNonNull(byKey.get(range.key())).leased.lastEntry());
+    return range.state() == UnsettledRange.State.READY
+        && (last == null || (last.from() < range.from() && last.holder().equals(holder)));
+  }
+
   boolean hasGroups() {
     return hasGroups;
   }

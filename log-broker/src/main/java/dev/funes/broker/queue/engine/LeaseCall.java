@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -19,6 +20,7 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   private final Set<Integer> partitions;
   private long arrivedMillis;
   private boolean waited;
+  private @Nullable ActiveSelector selector;
 
   LeaseCall(LeaseRecordsRequest request) {
     super(Phase.ORDERED);
@@ -29,6 +31,12 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   @Override
   boolean run(QueueStateMachine machine, QueueStep step) {
     arrivedMillis = step.elapsedMillis();
+    try {
+      selector = isSelective() ? machine.selectors().use(step, request.getSelector()) : null;
+    } catch (BrokerException e) {
+      fail(e.error(), false);
+      return true;
+    }
     if (machine.holders().isCurrent(holder(), epoch())) {
       machine.holders().use(step, holder(), epoch());
       machine.waiters().add(this);
@@ -36,6 +44,23 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
       failAsReplaced();
     }
     return true;
+  }
+
+  /** The credit of such a call promises nothing, because it may not match the next record. */
+  boolean isSelective() {
+    return !request.getSelector().isEmpty();
+  }
+
+  boolean hasMatch(QueueStep step, QueuePartitionState state) {
+    return selector != null && reads(state) && state.cursor().hasMatch(step, selector, holder());
+  }
+
+  void lease(QueueStep step, QueuePartitionState state, LeaseGrant grant) {
+    if (selector == null) {
+      state.cursor().lease(step, grant);
+    } else {
+      state.cursor().leaseMatches(step, selector, grant);
+    }
   }
 
   String holder() {
@@ -50,9 +75,9 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     return request.getRecordsMax();
   }
 
-  /** How many records the caller would take, in this call and in the following ones. */
+  /** How many records of any kind the caller would take, in this call and in the following ones. */
   long credit() {
-    return (long) recordsMax() + request.getFurtherCredit();
+    return isSelective() ? 0 : (long) recordsMax() + request.getFurtherCredit();
   }
 
   int priority() {

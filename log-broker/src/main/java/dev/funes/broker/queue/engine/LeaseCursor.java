@@ -27,6 +27,10 @@ final class LeaseCursor {
   /** The levels above 0. */
   private final Map<Integer, LevelCursor> cursors = new HashMap<>();
 
+  /** Null unless the queue has had a selector lately. */
+  private @Nullable SelectorCandidates candidates;
+
+  private boolean hidesRecords;
   private @Nullable String problem;
   private long retryMillis;
   private long surveyRetryMillis = Long.MIN_VALUE;
@@ -72,6 +76,14 @@ final class LeaseCursor {
     backlog.reset();
   }
 
+  /** The times to live may have changed. */
+  void settingsChanged() {
+    reset();
+    if (candidates != null) {
+      candidates.reset();
+    }
+  }
+
   /**
    * Removes the records that must not be leased, whether or not the partition has consumers.
    *
@@ -83,6 +95,9 @@ final class LeaseCursor {
             step,
             () -> {
               noticeLosses();
+              if (candidates != null) {
+                candidates.removeExpired(step);
+              }
               if (step.rules().hasPriorities()) {
                 survey(step, scan::proceed);
               }
@@ -104,6 +119,10 @@ final class LeaseCursor {
    */
   boolean awaitsAppend(QueueStep step) {
     leasedInStep = false;
+    if (candidates != null) {
+      candidates.endStep(step);
+      hidesRecords &= state.window().roomAhead(step) <= 0;
+    }
     return step.rules().hasLengthLimit()
         || (step.rules().hasPriorities() ? scan.awaitsAppend(step) : base.unread().head() == null);
   }
@@ -151,6 +170,65 @@ final class LeaseCursor {
       keyed(step).unread().setDemand(grant.hasCapacity() && !hasFollower(step, grant.holder()));
     }
     grant.endPartition();
+  }
+
+  /** True if a selector has found no match in a full window. */
+  boolean hidesRecords() {
+    return hidesRecords;
+  }
+
+  boolean hasMatch(QueueStep step, ActiveSelector selector, String holder) {
+    return guarded(
+        step, () -> !scan.delaysLeases(step) && search(selector).hasRecord(step, holder));
+  }
+
+  /** Like {@link #lease}, for a consumer with a selector. */
+  void leaseMatches(QueueStep step, ActiveSelector selector, LeaseGrant grant) {
+    var _ =
+        guarded(
+            step,
+            () -> {
+              if (!scan.delaysLeases(step)) {
+                search(selector).lease(step, grant);
+              }
+              return true;
+            });
+    grant.endPartition();
+  }
+
+  /**
+   * Moves a record into the window that may precede a selector's best match. Returns false if there
+   * is none, or no room.
+   */
+  boolean readAhead(QueueStep step, @Nullable UnsettledRange best) {
+    if (state.window().roomAhead(step) <= 0) {
+      hidesRecords |= best == null;
+      return false;
+    }
+    int lowest = best == null ? 0 : best.traits().level();
+    for (int level = levelBelow(step, RecordTraits.LEVELS);
+        level >= lowest;
+        level = levelBelow(step, level)) {
+      if (cursor(level)
+          .readAhead(step, best == null || level > lowest ? LevelCursor.NONE : best.place())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void endSelection() {
+    candidates = null;
+    hidesRecords = false;
+    state.window().setListener(null);
+  }
+
+  private SelectorSearch search(ActiveSelector selector) {
+    if (candidates == null) {
+      candidates = new SelectorCandidates(state);
+      state.window().setListener(candidates);
+    }
+    return selector.searchIn(state, candidates);
   }
 
   /** Runs work that reads the log. An unreadable batch is retried later, never skipped. */

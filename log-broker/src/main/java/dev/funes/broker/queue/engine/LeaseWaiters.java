@@ -127,7 +127,9 @@ final class LeaseWaiters {
           || declinedBytes > 0
           || over
           || isAbandoned(call)
-          || (available && call.recordsMax() == 0 && (hasFollower || unannounced-- > 0))) {
+          || (available
+              && call.recordsMax() == 0
+              && (hasFollower || call.isSelective() || unannounced-- > 0))) {
         if (mayLease(step, call)) {
           spare.keep(step, call, deliveries.size());
         }
@@ -158,7 +160,8 @@ final class LeaseWaiters {
   private Map<LeaseCall, LeaseGrant> lease(QueueStep step) {
     List<QueuePartitionState> withRecords = withRecords(step);
     Map<LeaseCall, LeaseGrant> served = new HashMap<>();
-    if (withRecords.isEmpty()) {
+    boolean isDrained = withRecords.isEmpty();
+    if (isDrained && !machine.selectors().isActive()) {
       return served;
     }
     List<LeaseCall> takers = new ArrayList<>();
@@ -173,20 +176,21 @@ final class LeaseWaiters {
     int priorityEnd = 0;
     for (int i = 0; i < takers.size(); i++) {
       LeaseCall call = takers.get(i);
-      if (isOutranked(call)) {
+      if (isOutranked(call) || (isDrained && !call.isSelective())) {
         continue;
       }
       while (priorityEnd < takers.size() && takers.get(priorityEnd).priority() >= call.priority()) {
         priorityEnd++;
       }
-      LeaseGrant grant = call.newGrant(step, Math.max(1, Math.ceilDiv(ready, priorityEnd - i)));
-      fill(step, call, grant, withRecords);
+      List<QueuePartitionState> sources =
+          call.isSelective() ? List.copyOf(machine.partitions()) : withRecords;
+      long share = Math.ceilDiv(call.isSelective() ? ready(sources) : ready, priorityEnd - i);
+      LeaseGrant grant = call.newGrant(step, Math.max(1, share));
+      fill(step, call, grant, sources);
       served.put(call, grant);
       ready -= grant.deliveries().size();
       noteCredit(call, grant.deliveries().size());
-      if (grant.hasCapacity() && call.readsAll()) {
-        break; // Nothing is left for the others.
-      }
+      isDrained |= grant.hasCapacity() && call.readsAll() && !call.isSelective();
     }
     return served;
   }
@@ -211,7 +215,9 @@ final class LeaseWaiters {
   }
 
   private List<QueuePartitionState> withFollowers(QueueStep step, LeaseCall call) {
-    return QueueAttributes.hasMessageGroups(step.rules().queue()) && mayLease(step, call)
+    return QueueAttributes.hasMessageGroups(step.rules().queue())
+            && !call.isSelective()
+            && mayLease(step, call)
         ? machine.partitions().stream()
             .filter(state -> call.reads(state) && state.cursor().hasFollower(step, call.holder()))
             .toList()
@@ -240,14 +246,15 @@ final class LeaseWaiters {
     }
     for (int i = 0; i < partitions.size() && grant.hasCapacity(); i++) {
       QueuePartitionState state = partitions.get((first + i) % partitions.size());
-      state.cursor().lease(step, grant);
+      call.lease(step, state, grant);
       rotation = state.partition() + 1;
     }
   }
 
   private List<QueuePartitionState> withRecords(QueueStep step) {
     List<QueuePartitionState> withRecords = new ArrayList<>();
-    boolean searches = calls.stream().anyMatch(call -> withFollowers(step, call).isEmpty());
+    boolean searches =
+        calls.stream().anyMatch(call -> !call.isSelective() && withFollowers(step, call).isEmpty());
     for (QueuePartitionState state : machine.partitions()) {
       if (state.cursor().hasRecord(step, searches)) {
         withRecords.add(state);
@@ -271,6 +278,10 @@ final class LeaseWaiters {
 
   private boolean isAvailable(
       QueueStep step, LeaseCall call, List<QueuePartitionState> withRecords) {
+    if (call.isSelective()) {
+      return mayLease(step, call)
+          && machine.partitions().stream().anyMatch(state -> call.hasMatch(step, state));
+    }
     return !withRecords.isEmpty()
         && mayLease(step, call)
         && (call.readsAll() || withRecords.stream().anyMatch(call::reads));

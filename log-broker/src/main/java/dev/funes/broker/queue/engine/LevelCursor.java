@@ -130,6 +130,30 @@ final class LevelCursor {
         : unread.pass(step);
   }
 
+  /**
+   * Moves a record into the window, which must have room. An unread one must precede the offset.
+   * Returns false if there is none.
+   */
+  boolean readAhead(QueueStep step, long before) {
+    boolean isDue = state.waiting().hasDue(level);
+    if (!isDue
+        && !(hasKeys(step)
+            && state.blocked().count() > 0
+            && state.blocked().lowestOffset() < before)) {
+      return unread.position(step) < before && unread.readAhead(step) >= 0;
+    } else if (!step.hasBudget()) {
+      return false;
+    }
+    step.countWindowRecord();
+    state
+        .window()
+        .add(
+            isDue
+                ? state.waiting().takeDue(level, 1).getFirst().ready()
+                : state.blocked().take(state.blocked().lowestOffset()));
+    return true;
+  }
+
   private boolean hasKeys(QueueStep step) {
     return step.rules().ordersKeys() && level == step.rules().keyedLevel();
   }

@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.SelectorLanguage;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -49,6 +50,7 @@ final class LoadedQueueState {
         new QueueStateMachine(
             queue,
             context.decoder(),
+            SelectorLanguage::installed,
             rows,
             context.clock().millis(),
             context.elapsedMillis().getAsLong());
@@ -94,7 +96,9 @@ final class LoadedQueueState {
     machine.alter(queue);
     addPartitions(queue, elapsedMillis);
     logs.forEach(log -> log.open(staged.get(log.id())));
-    int weight = QueueAttributes.ordersKeys(queue) ? NodeMemory.ORDERED_WEIGHT : 1;
+    int weight =
+        (QueueAttributes.ordersKeys(queue) ? NodeMemory.ORDERED_WEIGHT : 1)
+            + (machine.selectors().isActive() ? 1 : 0);
     QueueStateMachine.Result result =
         machine.step(
             new QueueStep.Inputs(

@@ -47,6 +47,7 @@ final class QueueParticipant implements EntryParticipant {
   void stepped(QueueStateMachine machine, QueueStep step) {
     boolean isShort =
         step.rules().settings().getFilter().isEmpty()
+            && !machine.selectors().isActive()
             && !step.isUnfinished()
             && step.deliveryBytes() < EntryParticipants.ENTRY_BYTES_MAX
             && machine.queuedCalls() == 0

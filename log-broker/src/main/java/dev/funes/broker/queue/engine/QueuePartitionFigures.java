@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param startOffset the lowest offset that is not settled
  * @param heldOffset the lowest offset that the stored state needs
  * @param purgedAhead the unread records that have been purged
+ * @param selectable the most ready records that selectors reach
  * @param problem why the log cannot be read
  */
 record QueuePartitionFigures(
@@ -29,6 +30,7 @@ record QueuePartitionFigures(
     long startOffset,
     long heldOffset,
     long purgedAhead,
+    long selectable,
     @Nullable String problem,
     String forwardingProblem) {
   static QueuePartitionFigures of(
@@ -58,6 +60,7 @@ record QueuePartitionFigures(
         unsettled,
         Math.min(Math.min(unsettled, state.dead().lowestOffset()), storedFirstUnread),
         state.purged().tail().remaining(),
+        state.cursor().hidesRecords() ? window.ready() : Long.MAX_VALUE,
         state.cursor().problem(),
         state.dead().forwardingProblem());
   }

@@ -45,6 +45,7 @@ final class QueueRunner {
   private volatile Queue queue;
   private volatile @Nullable Published published;
   private volatile int queuedCalls;
+  private volatile boolean hasSelectors;
   private volatile long movedElapsedMillis = Long.MIN_VALUE / 2;
 
   // Used only during a turn.
@@ -244,6 +245,7 @@ final class QueueRunner {
                 ? 0
                 : state.machine().holders().subscribers().size()));
     queuedCalls = state.machine().queuedCalls();
+    hasSelectors = state.machine().selectors().isActive();
     failing = false;
     for (QueueCall<?> call : state.machine().takeResponding()) {
       if (call instanceof LeaseCall lease) {
@@ -358,7 +360,9 @@ final class QueueRunner {
 
   private void execute(Runnable task) {
     try {
-      (queue.getSettings().getFilter().isEmpty() ? context.fetches() : context.filters())
+      (queue.getSettings().getFilter().isEmpty() && !hasSelectors
+              ? context.fetches()
+              : context.filters())
           .execute(task);
     } catch (RejectedExecutionException e) {
       leadership.end(); // The node is shutting down. The task only fails the remaining calls.

@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.SelectorLanguage;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ final class QueueStateMachine {
 
   private final RowDraft rows;
   private final LeaseHolders holders;
+  private final QueueSelectors selectors;
   private final CreditHistory credits = new CreditHistory();
   private final LeaseWaiters waiters = new LeaseWaiters(this);
   private final NavigableMap<Integer, QueuePartitionState> partitions = new TreeMap<>();
@@ -41,10 +44,12 @@ final class QueueStateMachine {
   QueueStateMachine(
       Queue queue,
       Function<Queue, ValueDecoder> decoder,
+      Supplier<SelectorLanguage> language,
       StoredRows stored,
       long nowMillis,
       long elapsedMillis) {
     this.rules = new RecordRules(queue, decoder);
+    this.selectors = new QueueSelectors(language);
     this.rows = new RowDraft(stored);
     this.holders =
         new LeaseHolders(
@@ -62,6 +67,10 @@ final class QueueStateMachine {
 
   LeaseHolders holders() {
     return holders;
+  }
+
+  QueueSelectors selectors() {
+    return selectors;
   }
 
   CreditHistory credits() {
@@ -105,7 +114,7 @@ final class QueueStateMachine {
   void alter(Queue queue) {
     if (!queue.equals(rules.queue())) {
       rules = rules.with(queue);
-      partitions().forEach(state -> state.cursor().reset());
+      partitions().forEach(state -> state.cursor().settingsChanged());
     }
   }
 
@@ -188,6 +197,7 @@ final class QueueStateMachine {
         state -> state.countDropped(DropReason.DEAD_LETTER_LIMIT, state.dead().trim(step)));
     var _ = runCalls(step, QueueCall.Phase.READ);
 
+    selectors.endStep(this, step);
     holders.flush(step);
     partitions().forEach(state -> state.flush(step));
     // Not earlier, or the waiting calls would miss a record that is appended during the step.

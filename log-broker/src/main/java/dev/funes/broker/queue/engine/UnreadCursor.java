@@ -150,13 +150,11 @@ final class UnreadCursor {
     return false;
   }
 
-  /** Where records can wait on disk, they leave room in the window for the leases of other keys. */
   private boolean mayWaitInWindow(QueueStep step, long key) {
-    int spared = step.hasFeature(FeatureLevel.QUEUE_POLICIES) ? UnsettledWindow.RECORDS_MIN / 2 : 0;
+
     return !state.waiting().hasDue(level)
         && !state.blocked().hasKey(key)
-        && state.window().ready() < UnsettledWindow.SMALL_RECORDS_MAX
-        && state.window().capacity(step) > spared;
+        && state.window().roomAhead(step) > 0;
   }
 
   /**

@@ -37,6 +37,13 @@ final class UnsettledWindow {
           .thenComparingLong(UnsettledRange::leaseId)
           .thenComparingLong(UnsettledRange::to);
 
+  /** Follows the records that enter or leave the window, or change their state. */
+  interface Listener {
+    void added(UnsettledRange range);
+
+    void removed(UnsettledRange range);
+  }
+
   private final RowDraft rows;
   private final int partition;
   private final LongConsumer onKeyRemoved;
@@ -60,6 +67,7 @@ final class UnsettledWindow {
   /** The rows that this step has changed, and whether each existed before it. */
   private final Map<Long, Boolean> changed = new TreeMap<>();
 
+  private @Nullable Listener listener;
   private int size;
   private int ready;
   private int leased;
@@ -76,6 +84,10 @@ final class UnsettledWindow {
             RowKeys.end(partition, RowKeys.RANGE),
             Integer.MAX_VALUE)
         .forEach(row -> index(RowValues.range(row), 1));
+  }
+
+  void setListener(@Nullable Listener changed) {
+    listener = changed;
   }
 
   int size() {
@@ -100,6 +112,12 @@ final class UnsettledWindow {
               capacity, Math.min(RECORDS_MAX - size, step.windowCapacity(NODE_RESERVE_RECORDS)));
     }
     return (int) Math.max(0, capacity);
+  }
+
+  /** How many more ready records may be read ahead. They leave room for the leases of others. */
+  int roomAhead(QueueStep step) {
+    int spared = step.hasFeature(FeatureLevel.QUEUE_POLICIES) ? RECORDS_MIN / 2 : 0;
+    return Math.min(SMALL_RECORDS_MAX - ready, capacity(step) - spared);
   }
 
   int leased() {
@@ -170,6 +188,13 @@ final class UnsettledWindow {
   }
 
   void add(UnsettledRange range) {
+    put(range);
+    if (listener != null) {
+      listener.added(range);
+    }
+  }
+
+  private void put(UnsettledRange range) {
     note(range, false);
     index(range, 1);
   }
@@ -182,6 +207,10 @@ final class UnsettledWindow {
   }
 
   void remove(UnsettledRange range) {
+    var _ = extract(range, range.from(), range.to());
+  }
+
+  private void delete(UnsettledRange range) {
     note(range, true);
     index(range, -1);
     if (range.key() != 0) {
@@ -191,14 +220,18 @@ final class UnsettledWindow {
 
   /** Removes some offsets of a range, and returns them as a range. */
   UnsettledRange extract(UnsettledRange range, long from, long to) {
-    remove(range);
+    delete(range);
     if (range.from() < from) {
-      add(range.slice(range.from(), from));
+      put(range.slice(range.from(), from));
     }
     if (to < range.to()) {
-      add(range.slice(to, range.to()));
+      put(range.slice(to, range.to()));
     }
-    return range.slice(from, to);
+    UnsettledRange extracted = range.slice(from, to);
+    if (listener != null) {
+      listener.removed(extracted);
+    }
+    return extracted;
   }
 
   /** Removes the first records of a range, and returns them as a range. */

@@ -24,6 +24,8 @@
  *   <li><b>Choosing the next record:</b> {@code LeaseCursor}, {@code LevelCursor}, {@code
  *       UnreadCursor}, {@code KeyOrder}, {@code KeyBatches}, {@code RequeueOrder}, {@code
  *       PriorityScan}, {@code PriorityBacklog}, {@code LevelSpans}.
+ *   <li><b>Selectors:</b> {@code QueueSelectors}, {@code ActiveSelector}, {@code SelectorSearch},
+ *       {@code SelectorCandidates}.
  *   <li><b>Rules and limits:</b> {@code RecordRules}, {@code RecordTraits}, {@code RecordExpiry},
  *       {@code QueueFilterCheck}, {@code BacklogCounter}, {@code UnreadDelays}, {@code
  *       RequeueCause}, {@code DropReason}.

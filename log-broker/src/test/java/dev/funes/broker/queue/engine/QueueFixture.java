@@ -36,6 +36,7 @@ final class QueueFixture implements StoredRows {
 
   final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
   final List<MemoryLog> logs = new ArrayList<>();
+  final HeaderSelectors language = new HeaderSelectors();
   Queue queue;
   QueueStateMachine machine;
   long now = 1_000_000;
@@ -80,7 +81,8 @@ final class QueueFixture implements StoredRows {
 
   /** Returns what a new leader would load. */
   QueueStateMachine load() {
-    QueueStateMachine loaded = new QueueStateMachine(queue, _ -> ValueDecoder.NONE, this, now, now);
+    QueueStateMachine loaded =
+        new QueueStateMachine(queue, _ -> ValueDecoder.NONE, () -> language, this, now, now);
     for (int partition = 0; partition < logs.size(); partition++) {
       loaded.addPartition(partition, logs.get(partition), now);
     }

@@ -25,13 +25,17 @@ enum SelectorDialect {
     return field == null ? null : message -> SelectorValues.of(field.evaluate(message));
   }
 
-  private static @Nullable Expression ofJms(String name) {
+  static @Nullable String correlationId(OutboundMessage message) {
+    return jmsId(message.field(PropertyField.CORRELATION_ID), "");
+  }
+
+  private static Expression ofJms(String name) {
     return switch (name) {
       case "JMSDeliveryMode" -> message -> message.isDurable() ? "PERSISTENT" : "NON_PERSISTENT";
       case "JMSPriority" -> message -> Math.min(message.priority(), JMS_PRIORITY_MAX);
       case "JMSMessageID" ->
           message -> jmsId(message.field(PropertyField.MESSAGE_ID), "ID:AMQP_NO_PREFIX:");
-      case "JMSCorrelationID" -> message -> jmsId(message.field(PropertyField.CORRELATION_ID), "");
+      case "JMSCorrelationID" -> SelectorDialect::correlationId;
       case "JMSTimestamp" -> time(PropertyField.CREATION_TIME);
       case "JMSExpiration" -> time(PropertyField.ABSOLUTE_EXPIRY_TIME);
       case "JMSType" -> field(PropertyField.SUBJECT);
@@ -42,12 +46,15 @@ enum SelectorDialect {
               message.field(PropertyField.USER_ID) instanceof Binary user
                   ? new String(user.asByteArray(), UTF_8)
                   : null;
-      case "JMSDestination",
-          "JMSReplyTo",
-          "JMSRedelivered",
-          "JMSDeliveryTime",
-          "JMSXDeliveryCount" ->
-          null;
+      case "JMSDestination" -> field(PropertyField.TO);
+      case "JMSReplyTo" -> field(PropertyField.REPLY_TO);
+      case "JMSRedelivered" -> message -> message.deliveries() > 0;
+      case "JMSXDeliveryCount" -> message -> message.deliveries() + 1;
+      case "JMSDeliveryTime" ->
+          message ->
+              message.annotation("x-opt-delivery-time") instanceof Long due
+                  ? due
+                  : time(PropertyField.CREATION_TIME).evaluate(message);
       default -> message -> message.applicationProperty(name);
     };
   }

@@ -8,6 +8,7 @@ import dev.funes.gateway.GatewayLimits;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -37,6 +38,11 @@ final class SelectorParser {
   /** Returns a thread-safe predicate. Throws INVALID or LIMIT. */
   static Predicate<OutboundMessage> parse(
       String text, SelectorDialect dialect, InstantSource clock) {
+    Optional<CorrelationIds> ids =
+        dialect == SelectorDialect.JMS ? CorrelationIds.parse(text) : Optional.empty();
+    if (ids.isPresent()) {
+      return ids.get();
+    }
     GatewayLimits.require("the bytes of a selector", text.getBytes(UTF_8).length, BYTES_MAX);
     SelectorParser parser = new SelectorParser(text, dialect, clock);
     Expression condition = parser.condition();

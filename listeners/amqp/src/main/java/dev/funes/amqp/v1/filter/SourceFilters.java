@@ -85,6 +85,11 @@ public final class SourceFilters {
     return selector;
   }
 
+  /** The selector for a competing consumer; empty if another filter selects messages too. */
+  public String soleSelector() {
+    return conditions.size() == 1 && values == null ? selector : "";
+  }
+
   public boolean isNoLocal() {
     return names.contains(NO_LOCAL);
   }

@@ -26,6 +26,7 @@ public final class OutboundMessage {
   private static final long TTL_MILLIS_MAX = 0xffff_ffffL;
 
   private final Message message;
+  private final int deliveries;
   private final ExactValues exact;
   private final Map<AmqpProperty, FieldValue> properties;
   private final Map<String, FieldValue> table;
@@ -33,7 +34,8 @@ public final class OutboundMessage {
   private final Map<String, EncodedValue> annotations = new LinkedHashMap<>();
   private final Map<String, EncodedValue> application = new LinkedHashMap<>();
 
-  private OutboundMessage(Message message, long now) {
+  private OutboundMessage(Message message, int deliveries, long now) {
+    this.deliveries = deliveries;
     OutboundAmqpMessage basic = OutboundAmqpMessage.of(message, now);
     this.message = message;
     exact = ExactValues.of(message.headers());
@@ -47,19 +49,28 @@ public final class OutboundMessage {
 
   /** Returns the fields of a message, for a filter. */
   public static OutboundMessage of(Message message) {
-    return new OutboundMessage(message, 0);
+    return of(message, 0);
+  }
+
+  /** Like the other method, for a message that may have been delivered before. */
+  public static OutboundMessage of(Message message, int deliveries) {
+    return new OutboundMessage(message, deliveries, 0);
   }
 
   /** Returns the payload of a transfer. */
   public static ProtonBuffer encode(
       Message message, EarlierDeliveries earlier, Map<String, Object> moreAnnotations, long now) {
-    OutboundMessage outbound = new OutboundMessage(message, now);
+    OutboundMessage outbound = new OutboundMessage(message, earlier.all(), now);
     DeathAnnotations.add(DeathHistory.of(message.headers()), outbound.annotations);
     outbound.annotations.put(AnnotationNames.EXCHANGE, EncodedValue.of(message.exchange()));
     outbound.annotations.put(AnnotationNames.ROUTING_KEY, EncodedValue.of(message.routingKey()));
     moreAnnotations.forEach(
         (name, value) -> outbound.annotations.put(name, EncodedValue.of(value)));
     return outbound.write(earlier);
+  }
+
+  public int deliveries() {
+    return deliveries;
   }
 
   public boolean isDurable() {

@@ -1,0 +1,48 @@
+package dev.funes.amqp.v1.filter;
+
+import dev.funes.amqp.v1.message.OutboundMessage;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.SelectorLanguage;
+import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.Message;
+import dev.funes.proto.v1.Record;
+import java.time.InstantSource;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link SelectorLanguage}. */
+public final class JmsSelectors implements SelectorLanguage {
+  private record Decoded(OutboundMessage message) implements Fields {
+    @Override
+    public @Nullable String correlationId() {
+      return SelectorDialect.correlationId(message);
+    }
+  }
+
+  private record Compiled(Predicate<OutboundMessage> condition, Set<String> correlationIds)
+      implements Selector {
+    @Override
+    public boolean matches(Fields fields) {
+      return condition.test(((Decoded) fields).message);
+    }
+  }
+
+  @Override
+  public Selector compile(String selector) {
+    try {
+      Predicate<OutboundMessage> condition =
+          SelectorParser.parse(selector, SelectorDialect.JMS, InstantSource.system());
+      return new Compiled(
+          condition, condition instanceof CorrelationIds list ? list.ids() : Set.of());
+    } catch (GatewayException e) {
+      throw new BrokerException(BrokerErrors.invalid("selector", e.getMessage()));
+    }
+  }
+
+  @Override
+  public Fields decode(Record record, int deliveries) {
+    return new Decoded(OutboundMessage.of(Message.of(record, ""), deliveries));
+  }
+}
