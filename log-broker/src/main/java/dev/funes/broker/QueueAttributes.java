@@ -16,6 +16,9 @@ public final class QueueAttributes {
   /** See {@link #hasMessageGroups}. From feature level 14 on. */
   public static final String MESSAGE_GROUPS = "gateway.message-groups";
 
+  /** A value of {@link #MESSAGE_GROUPS}: a group stays with its consumer between messages too. */
+  public static final String STICKY = "sticky";
+
   /** The attribute with the Kafka share group that the queue was created for. */
   public static final String SHARE_GROUP = "kafka.share-group";
 
@@ -49,6 +52,10 @@ public final class QueueAttributes {
    */
   public static boolean hasMessageGroups(Queue queue) {
     return queue.containsAttributes(MESSAGE_GROUPS);
+  }
+
+  public static boolean hasStickyGroups(Queue queue) {
+    return queue.getAttributesOrDefault(MESSAGE_GROUPS, "").equals(STICKY);
   }
 
   public static boolean ordersKeys(Queue queue) {

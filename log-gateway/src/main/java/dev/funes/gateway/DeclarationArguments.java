@@ -32,6 +32,7 @@ public final class DeclarationArguments {
   public static final String MAX_LENGTH_BYTES = "x-max-length-bytes";
   public static final String MAX_PRIORITY = "x-max-priority";
   public static final String JMS_GROUPS = "x-jms-groups";
+  public static final String JMS_STICKY_GROUPS = "x-jms-sticky-groups";
   public static final String JMS_DEAD_LETTERS = "x-jms-dead-letters";
   public static final String OVERFLOW = "x-overflow";
   public static final String QUEUE_TYPE = "x-queue-type";

@@ -16,6 +16,7 @@ import dev.funes.proto.v1.QueueSettings;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
@@ -86,7 +87,10 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
       request.putAttributes(RETRIES, "true");
     }
     if (featureLevel >= FeatureLevel.MESSAGE_GROUPS && arguments.keepsGroups()) {
-      request.putAttributes(QueueAttributes.MESSAGE_GROUPS, "true");
+      Object sticky = arguments.table().values().get(DeclarationArguments.JMS_STICKY_GROUPS);
+      request.putAttributes(
+          QueueAttributes.MESSAGE_GROUPS,
+          Objects.equals(sticky, true) ? QueueAttributes.STICKY : "true");
     }
     if (spec.exclusive()) {
       request.putAttributes(OWNER, owner.node() + "/" + owner.incarnation() + "/" + owner.client());

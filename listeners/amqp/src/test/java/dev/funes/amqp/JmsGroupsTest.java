@@ -15,9 +15,12 @@ import jakarta.jms.MessageProducer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
 import jakarta.jms.Topic;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,6 +46,22 @@ class JmsGroupsTest {
   @Test
   void aGroupStaysWithTheConsumerThatHasNotAcknowledgedIt() throws Exception {
     expectGroups(queue, pulling().createConsumer(queue), pulling().createConsumer(queue));
+  }
+
+  @Test
+  void aGroupStaysWithItsListenerBetweenMessages() throws Exception {
+    var listeners = new LinkedBlockingQueue<String>();
+    for (String name : List.of("first", "second")) {
+      jms.session().createConsumer(queue).setMessageListener(_ -> listeners.add(name));
+    }
+    Set<String> used = new HashSet<>();
+    for (int i = 0; i < 6; i++) {
+      sendGrouped(session, session.createProducer(queue), "a" + i);
+      used.add(listeners.poll(Amqp.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      Thread.sleep(50); // Lets the acknowledgement arrive first.
+    }
+
+    assertThat(used).hasSize(1).doesNotContainNull();
   }
 
   @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With message groups, a key that has leases belongs to their holder, which alone may lease the
  * key's <i>follower</i>: the record after them. Once the holder has given back an earlier record,
- * the key has no follower until the later leases have ended too.
+ * the key has no follower until the later leases have ended too. A key without leases may still
+ * have an {@linkplain GroupOwners owner}, whose follower its first record is.
  */
 final class KeyOrder {
   private static final long FNV_BASIS = 0xcbf29ce484222325L;
@@ -26,6 +28,7 @@ final class KeyOrder {
 
   /** The records of one key, by offset. */
   private static final class KeyRecords {
+    @Nullable String owner;
     final NavigableMap<Long, UnsettledRange> leased = new TreeMap<>();
     final NavigableMap<Long, UnsettledRange> unleased = new TreeMap<>();
 
@@ -79,7 +82,7 @@ final class KeyOrder {
   /** Returns the record of the key that any consumer may lease now. */
   @Nullable UnsettledRange eligible(long key) {
     KeyRecords records = byKey.get(key);
-    if (records == null) {
+    if (records == null || records.owner != null) {
       return null;
     }
     UnsettledRange first = requireNonNull(records.after(-1));
@@ -122,22 +125,27 @@ final class KeyOrder {
   }
 
   void add(UnsettledRange range) {
-    if (byKey.isEmpty()) {
-      byKey = new HashMap<>(); // A HashMap never shrinks.
-    }
-    KeyRecords records = byKey.computeIfAbsent(range.key(), _ -> new KeyRecords());
-    indexFollower(records, false);
-    records.like(range).put(range.from(), range);
-    indexFollower(records, true);
+    change(range.key(), records -> records.like(range).put(range.from(), range));
   }
 
   void remove(UnsettledRange range) {
-    KeyRecords records = requireNonNull(byKey.get(range.key()));
+    change(range.key(), records -> records.like(range).remove(range.from()));
+  }
+
+  void setOwner(long key, @Nullable String holder) {
+    change(key, records -> records.owner = holder);
+  }
+
+  private void change(long key, Consumer<KeyRecords> change) {
+    if (byKey.isEmpty()) {
+      byKey = new HashMap<>(); // A HashMap never shrinks.
+    }
+    KeyRecords records = byKey.computeIfAbsent(key, _ -> new KeyRecords());
     indexFollower(records, false);
-    records.like(range).remove(range.from());
+    change.accept(records);
     indexFollower(records, true);
-    if (records.size() == 0) {
-      byKey.remove(range.key());
+    if (records.size() == 0 && records.owner == null) {
+      byKey.remove(key);
     }
     if (byKey.isEmpty()) {
       byKey = Map.of();
@@ -154,19 +162,20 @@ final class KeyOrder {
   }
 
   private void indexFollower(KeyRecords records, boolean adds) {
-    if (!hasGroups || records.leased.isEmpty() || records.unleased.isEmpty()) {
+    if (!hasGroups || records.unleased.isEmpty()) {
       return;
     }
-    UnsettledRange last = records.leased.lastEntry().getValue();
+    UnsettledRange last = value(records.leased.lastEntry());
+    String holder = last == null ? records.owner : last.holder();
     UnsettledRange next = records.unleased.firstEntry().getValue();
-    if (next.from() > last.from()
+    if (holder != null
+        && (last == null || next.from() > last.from())
         && next.state() == UnsettledRange.State.READY
-        && SettleCall.isConsumer(last.holder())) {
-      Map<Long, UnsettledRange> ofHolder =
-          followers.computeIfAbsent(last.holder(), _ -> new TreeMap<>());
+        && SettleCall.isConsumer(holder)) {
+      Map<Long, UnsettledRange> ofHolder = followers.computeIfAbsent(holder, _ -> new TreeMap<>());
       var _ = adds ? ofHolder.put(next.from(), next) : ofHolder.remove(next.from());
       if (ofHolder.isEmpty()) {
-        followers.remove(last.holder());
+        followers.remove(holder);
       }
     }
   }

@@ -34,6 +34,7 @@ final class LeaseGrant {
   private long bytes;
   private int declinedBytes;
   private boolean full;
+  private boolean ownsGroups;
 
   /** The partition that is being read, and its leased records that are not in its window yet. */
   private @Nullable QueuePartitionState state;
@@ -66,6 +67,11 @@ final class LeaseGrant {
       size += HEADER_OVERHEAD_BYTES + header.name().length() + length(header.value());
     }
     return size;
+  }
+
+  /** Makes the holder the owner of each group that it leases. */
+  void ownGroups() {
+    ownsGroups = true;
   }
 
   String holder() {
@@ -131,6 +137,9 @@ final class LeaseGrant {
     }
     if (batchesKeys && taken.key() != 0) {
       batchedKeys.put(taken.key(), taken.from());
+    }
+    if (ownsGroups && taken.key() != 0) {
+      from.owners().claim(step, taken.key(), holder);
     }
     from.countDelivered();
     int size = sizeBytes(record);

@@ -240,6 +240,11 @@ final class LeaseWaiters {
       QueueStep step, LeaseCall call, LeaseGrant grant, List<QueuePartitionState> withRecords) {
     List<QueuePartitionState> partitions =
         call.readsAll() ? withRecords : withRecords.stream().filter(call::reads).toList();
+    if (QueueAttributes.hasStickyGroups(step.rules().queue())
+        && !call.isSelective()
+        && machine.holders().isSubscribed(grant.holder())) {
+      grant.ownGroups();
+    }
     int first = 0;
     while (first < partitions.size() && partitions.get(first).partition() < rotation) {
       first++;

@@ -112,7 +112,10 @@ final class LoadedQueueState {
     cache.endStep(result.step());
     deliveries.set(result.step().deliveryBytes());
     window.set(
-        weight * machine.partitions().stream().mapToLong(state -> state.window().size()).sum());
+        weight
+            * machine.partitions().stream()
+                .mapToLong(state -> state.window().size() + state.owners().size())
+                .sum());
     return result;
   }
 

@@ -51,6 +51,7 @@ final class QueuePartitionState {
   private final BlockedRows blocked;
   private final PriorityBacklog priorities;
   private final PurgedRow purged;
+  private final GroupOwners owners;
   private final StagedSettlements staged;
   private final LeaseCursor cursor = new LeaseCursor(this);
   private final QueuePartitionRewind rewind;
@@ -79,6 +80,7 @@ final class QueuePartitionState {
     this.dead = new DeadRows(rows, partition, stored);
     this.purged = new PurgedRow(rows, partition);
     this.rewind = new QueuePartitionRewind(this, stored.clearing());
+    this.owners = new GroupOwners(window);
     this.staged = new StagedSettlements(this, rows);
     this.next = stored.next();
     this.leaseId = stored.leaseId();
@@ -123,6 +125,10 @@ final class QueuePartitionState {
 
   StagedSettlements staged() {
     return staged;
+  }
+
+  GroupOwners owners() {
+    return owners;
   }
 
   LeaseCursor cursor() {

@@ -173,6 +173,7 @@ final class QueueStateMachine {
         var _ = state.staged().proceed(step);
         state.advanceTime(step);
         state.cursor().removeIneligible(step, credit);
+        state.owners().releaseUnused(this, step);
       }
     }
 

@@ -148,6 +148,11 @@ final class QueueStep {
     return capacity;
   }
 
+  /** True while the windows of the node have well over their reserve left. */
+  boolean hasSpareMemory() {
+    return inputs.windowCapacity() - windowRecords > 2L * UnsettledWindow.NODE_RESERVE_RECORDS;
+  }
+
   void countWindowRecord() {
     windowRecords++;
   }

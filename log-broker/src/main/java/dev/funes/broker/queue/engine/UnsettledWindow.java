@@ -128,6 +128,13 @@ final class UnsettledWindow {
     return leasedByHolder;
   }
 
+  /** See {@link GroupOwners}. */
+  void setOwner(long key, @Nullable String holder) {
+    updateEligible(keys.eligible(key), -1);
+    keys.setOwner(key, holder);
+    updateEligible(keys.eligible(key), 1);
+  }
+
   KeyOrder keys() {
     return keys;
   }

@@ -22,8 +22,8 @@
  *       UnsettledWindow}, {@code UnsettledRange}, {@code PurgedTail}, {@code StagedSettlements},
  *       {@code QueuePartitionRewind}.
  *   <li><b>Choosing the next record:</b> {@code LeaseCursor}, {@code LevelCursor}, {@code
- *       UnreadCursor}, {@code KeyOrder}, {@code KeyBatches}, {@code RequeueOrder}, {@code
- *       PriorityScan}, {@code PriorityBacklog}, {@code LevelSpans}.
+ *       UnreadCursor}, {@code KeyOrder}, {@code GroupOwners}, {@code KeyBatches}, {@code
+ *       RequeueOrder}, {@code PriorityScan}, {@code PriorityBacklog}, {@code LevelSpans}.
  *   <li><b>Selectors:</b> {@code QueueSelectors}, {@code ActiveSelector}, {@code SelectorSearch},
  *       {@code SelectorCandidates}.
  *   <li><b>Rules and limits:</b> {@code RecordRules}, {@code RecordTraits}, {@code RecordExpiry},

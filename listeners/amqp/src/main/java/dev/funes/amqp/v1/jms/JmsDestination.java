@@ -93,6 +93,7 @@ public record JmsDestination(
     Map<String, Object> all = new LinkedHashMap<>(arguments);
     all.put(DeclarationArguments.MAX_PRIORITY, PRIORITY_MAX);
     all.put(DeclarationArguments.JMS_GROUPS, true);
+    all.put(DeclarationArguments.JMS_STICKY_GROUPS, true);
     all.put(DeclarationArguments.JMS_DEAD_LETTERS, true);
     return new QueueSpec(
         name, durable, false, !durable, new DeclarationArguments(all, "a JMS queue").ofQueue());
