@@ -7,6 +7,7 @@ import dev.funes.proto.v1.RecallRowsRequest;
 import dev.funes.proto.v1.RecallRowsResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Reaches the connections that hold sessions, on any node: to end one whose session is taken over
@@ -33,4 +34,7 @@ public interface HolderApi {
   /** Sets how this node searches its subscriptions. */
   void onFindSubscribers(
       Function<FindSubscribersRequest, CompletableFuture<FindSubscribersResponse>> search);
+
+  /** Sets how this node tells whether one of its transient queues is open. */
+  void onFindTransientQueue(Predicate<String> isOpen);
 }

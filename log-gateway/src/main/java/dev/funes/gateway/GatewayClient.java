@@ -31,9 +31,12 @@ public interface GatewayClient extends MessageOperations {
 
   /**
    * Takes an advisory lock on the name of a queue until this client closes, or fails with LOCKED.
-   * It needs the permission to consume from the queue, and counts as an exclusive queue.
+   * It needs the permission to consume from the queue, and counts as an exclusive queue. A holder
+   * whose node does not respond loses it.
+   *
+   * @return false if the client already had the lock
    */
-  CompletableFuture<Void> lockQueue(String name);
+  CompletableFuture<Boolean> lockQueue(String name);
 
   /** Does nothing unless this client has the lock. */
   CompletableFuture<Void> unlockQueue(String name);

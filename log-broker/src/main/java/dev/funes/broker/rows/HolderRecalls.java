@@ -14,6 +14,7 @@ import dev.funes.proto.v1.RecallRowsResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Delivers recalls and questions to the nodes of holders. Thread-safe. */
 public final class HolderRecalls implements HolderApi {
@@ -28,6 +29,8 @@ public final class HolderRecalls implements HolderApi {
           _ ->
               CompletableFuture.failedFuture(
                   new BrokerException(BrokerErrors.unavailable("this node is starting")));
+
+  private volatile Predicate<String> isOpen = _ -> false;
 
   public HolderRecalls(NodeId self, PeerClient peers) {
     this.self = self;
@@ -75,12 +78,22 @@ public final class HolderRecalls implements HolderApi {
   @Override
   public CompletableFuture<FindSubscribersResponse> findSubscribersHere(
       FindSubscribersRequest request) {
-    return search.apply(request);
+    return request.getTransientQueueId().isEmpty()
+        ? search.apply(request)
+        : completedFuture(
+            FindSubscribersResponse.newBuilder()
+                .addSubscribed(isOpen.test(request.getTransientQueueId()))
+                .build());
   }
 
   @Override
   public void onFindSubscribers(
       Function<FindSubscribersRequest, CompletableFuture<FindSubscribersResponse>> search) {
     this.search = search;
+  }
+
+  @Override
+  public void onFindTransientQueue(Predicate<String> isOpen) {
+    this.isOpen = isOpen;
   }
 }

@@ -97,8 +97,12 @@ public final class ClientQueues {
 
   public CompletableFuture<QueueStatus> check(String name) {
     // Servers ask this before they reply. Only the requester's node knows the answer.
-    return TransientQueueAddress.ofReplyName(name) != null
-        ? completedFuture(new QueueStatus(name, 0, 1))
+    TransientQueueAddress requester = TransientQueueAddress.ofReplyName(name);
+    return requester != null
+        ? requester
+            .isOpen(caller.broker())
+            .exceptionally(_ -> true)
+            .thenApply(isOpen -> new QueueStatus(name, 0, isOpen ? 1 : 0))
         : open(name).thenCompose(ClientQueues::use);
   }
 

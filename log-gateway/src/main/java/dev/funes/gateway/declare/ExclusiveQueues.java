@@ -21,6 +21,7 @@ import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.transientqueue.TransientQueue;
+import dev.funes.gateway.transientqueue.TransientQueueAddress;
 import dev.funes.gateway.transientqueue.TransientQueues;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
@@ -87,7 +88,7 @@ public final class ExclusiveQueues {
   }
 
   /** See {@link dev.funes.gateway.GatewayClient#lockQueue}. The lock is a transient queue. */
-  public CompletableFuture<Void> lock(String queue) {
+  public CompletableFuture<Boolean> lock(String queue) {
     GatewayLimits.requireName("the name of a queue's lock", queue + LOCK_SUFFIX);
     return caller
         .naming(queue)
@@ -95,19 +96,15 @@ public final class ExclusiveQueues {
         // The previous holder may have just closed its connection to another node.
         .thenCompose(_ -> BrokerCalls.retryIdempotent(routes::sync))
         .thenCompose(
-            _ ->
-                heldLock(queue) != null
-                    ? completedFuture(true)
-                    : openTransientQueue(
-                        new QueueSpec(
-                            queue + LOCK_SUFFIX, false, true, false, QueueArguments.NONE)))
-        .thenAccept(
+            _ -> heldLock(queue) != null ? completedFuture(false) : takeLock(queue + LOCK_SUFFIX))
+        .thenApply(
             taken -> {
               if (!taken && heldLock(queue) == null) {
                 throw new GatewayException(
                     GatewayException.Kind.LOCKED,
                     "another connection has locked " + caller.queue(queue));
               }
+              return taken;
             });
   }
 
@@ -157,6 +154,21 @@ public final class ExclusiveQueues {
         .require(Operation.READ, Resource.group(resource))
         .thenCompose(_ -> declarer.require(Operation.READ, Resource.topic(resource)))
         .thenCompose(_ -> openTransientQueue(spec));
+  }
+
+  /** A lock holds no message, so it need not wait until the sweeper gives up on its node. */
+  private CompletableFuture<Boolean> takeLock(String name) {
+    StoredTap held = routes.transientQueue(caller.queueResource(name));
+    CompletableFuture<Void> freed =
+        held == null
+            ? completedFuture(null)
+            : new TransientQueueAddress(held.getNodeId(), held.getTapId())
+                .isOpen(caller.broker())
+                .exceptionally(_ -> false)
+                .thenCompose(
+                    isOpen -> isOpen ? completedFuture(null) : removals.deleteTransientQueue(held));
+    return freed.thenCompose(
+        _ -> openTransientQueue(new QueueSpec(name, false, true, false, QueueArguments.NONE)));
   }
 
   private @Nullable TransientQueueHandle heldLock(String queue) {

@@ -136,7 +136,7 @@ final class LocalClient implements GatewayClient {
   }
 
   @Override
-  public CompletableFuture<Void> lockQueue(String name) {
+  public CompletableFuture<Boolean> lockQueue(String name) {
     return run(() -> exclusive.lock(name));
   }
 

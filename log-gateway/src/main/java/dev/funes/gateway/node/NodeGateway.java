@@ -86,6 +86,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
     this.removals = new DefinitionRemover(broker, own, routes, definitions);
     this.dispatcher = new MessageDispatcher(node, this::ownContext, routes, definitions);
     this.transientQueues = new TransientQueues(broker, own, this.self, node.clock());
+    broker.holders().onFindTransientQueue(transientQueues::isOpen);
     var background =
         new ForwardContext(
             broker,

@@ -1,7 +1,12 @@
 package dev.funes.gateway.transientqueue;
 
+import dev.funes.broker.Broker;
+import dev.funes.cluster.NodeId;
+import dev.funes.concurrent.Futures;
+import dev.funes.proto.v1.FindSubscribersRequest;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +35,13 @@ public record TransientQueueAddress(int node, String id) {
   /** The routing key that reaches the queue from any node, without a catalog entry. */
   public String replyName() {
     return REPLY_PREFIX + node + "." + id;
+  }
+
+  /** Asks the queue's node. Fails if that does not respond. */
+  public CompletableFuture<Boolean> isOpen(Broker broker) {
+    var request = FindSubscribersRequest.newBuilder().setTransientQueueId(id).build();
+    return Futures.call(() -> broker.holders().findSubscribers(new NodeId(node), request))
+        .thenApply(response -> !response.getSubscribedList().contains(false));
   }
 
   static String randomId() {

@@ -3,6 +3,7 @@ package dev.funes.amqp.v1.jms;
 import dev.funes.amqp.v1.link.Amqp10Exception;
 import dev.funes.amqp.v1.link.ConnectionContext;
 import dev.funes.amqp.v1.link.NodeAddress;
+import dev.funes.broker.Retry;
 import dev.funes.broker.host.HostIntent;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
@@ -33,6 +34,12 @@ import org.apache.qpid.protonj2.types.transport.AmqpError;
 record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lifetime) {
   private static final String PREFIX = "jms-subscription-";
   private static final int ATTEMPTS_MAX = 3;
+
+  /** The consumer of a node that has crashed counts for 10 s more. */
+  private static final Retry AWAIT_PREDECESSOR =
+      Retry.forMillis(15_000)
+          .alsoAfter(
+              failure -> GatewayException.from(failure).kind() == GatewayException.Kind.IN_USE);
 
   /** When a subscription ends. */
   enum Lifetime {
@@ -74,10 +81,14 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
   CompletableFuture<ConsumerSubscription> open(
       SubscriptionDefinition wanted, int priority, MessageSink sink) {
     var options = new ConsumerOptions(!wanted.shared(), priority, true);
+    Supplier<CompletableFuture<ConsumerSubscription>> subscribe =
+        () -> connection.gateway().subscribe(name, options, sink);
     Supplier<CompletableFuture<ConsumerSubscription>> attempt =
         () ->
             prepare(wanted)
-                .thenCompose(_ -> connection.gateway().subscribe(name, options, sink))
+                .thenCompose(
+                    hasNewLock ->
+                        hasNewLock ? AWAIT_PREDECESSOR.nonIdempotent(subscribe) : subscribe.get())
                 .thenCompose(consumer -> bind(wanted, consumer));
     return requireTopic(wanted.topic()).thenCompose(_ -> repeat(attempt, ATTEMPTS_MAX));
   }
@@ -96,7 +107,7 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
    * Reserves the subscription until the connection ends. Connections with one client id that open a
    * consumer for each message could otherwise take turns.
    */
-  private CompletableFuture<?> lock() {
+  private CompletableFuture<Boolean> lock() {
     return connection
         .gateway()
         .lockQueue(name)
@@ -139,11 +150,13 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
                     : CompletableFuture.failedFuture(failure));
   }
 
-  private CompletableFuture<?> prepare(SubscriptionDefinition wanted) {
+  /** Returns true if the connection has just taken the lock. */
+  private CompletableFuture<Boolean> prepare(SubscriptionDefinition wanted) {
     if (lifetime == Lifetime.CONSUMER) {
       return connection
           .gateway()
-          .declareQueue(new QueueSpec(name, false, true, true, QueueArguments.NONE));
+          .declareQueue(new QueueSpec(name, false, true, true, QueueArguments.NONE))
+          .thenApply(_ -> false);
     }
     int level = wanted.shared() ? FeatureLevel.MESSAGE_GROUPS : FeatureLevel.DECLARED_ARGUMENTS;
     if (connection.caller().broker().view().featureLevel() < level) {
@@ -153,7 +166,9 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
     QueueSpec spec =
         JmsDestination.storedQueue(name, lifetime == Lifetime.UNSUBSCRIBE, wanted.arguments());
     spec.arguments().table().requireStorable();
-    return (wanted.shared() ? ConnectionContext.DONE : lock())
+    CompletableFuture<Boolean> locked =
+        wanted.shared() ? CompletableFuture.completedFuture(false) : lock();
+    return locked
         .thenCompose(_ -> find())
         .thenCompose(
             found -> {
@@ -165,7 +180,8 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
               return (found.isPresent() ? delete() : ConnectionContext.DONE)
                   .thenCompose(_ -> connection.gateway().declareQueue(spec))
                   .thenRun(() -> {});
-            });
+            })
+        .thenCompose(_ -> locked);
   }
 
   /**
