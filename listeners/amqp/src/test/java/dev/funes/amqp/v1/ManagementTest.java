@@ -230,7 +230,7 @@ class ManagementTest {
                 "PUT",
                 queue,
                 Map.of("arguments", Map.of("x-expires", 0)),
-                "400 invalid arg 'x-expires'"),
+                "409 invalid arg 'x-expires'"),
             new Call("PUT", "/queues/", null, "400 Funes does not support"),
             new Call("GET", "/queues/%", null, "400 '%'"),
             new Call(null, null, null, "400 Funes does not support"),

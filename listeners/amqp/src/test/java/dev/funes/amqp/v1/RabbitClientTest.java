@@ -20,10 +20,12 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.TraceQuery;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +108,60 @@ class RabbitClientTest {
     Message reply = requester.publish(requester.message(new byte[1])).join();
 
     assertThat(reply.body()).asString(UTF_8).startsWith("/queues/amq.rabbitmq.reply-to.");
+  }
+
+  @Test
+  void aResponderLearnsThatItsRequesterHasLeft() throws Exception {
+    BlockingQueue<BooleanSupplier> checks = new LinkedBlockingQueue<>();
+    clients
+        .connect()
+        .responderBuilder()
+        .requestQueue(queue)
+        .handler(
+            (context, request) -> {
+              checks.add(() -> context.isRequesterAlive(request));
+              return context.message(new byte[1]);
+            })
+        .build();
+    Requester requester =
+        connection.requesterBuilder().requestAddress().queue(queue).requester().build();
+    requester.publish(requester.message(new byte[1])).join();
+    BooleanSupplier isAlive = next(checks);
+    assertThat(isAlive.getAsBoolean()).isTrue();
+
+    requester.close();
+    Amqp.eventually().until(() -> !isAlive.getAsBoolean());
+  }
+
+  @Test
+  void aRequeuedMessageHasItsDeliveryCount() throws Exception {
+    queue = Amqp.queue(BROKER.channel(), Map.of("x-queue-type", "quorum", "x-delivery-limit", 2));
+    Amqp.send(BROKER.channel(), queue, "a");
+    consumer()
+        .messageHandler(
+            (context, message) -> {
+              received.add(message);
+              context.requeue();
+            })
+        .build();
+
+    assertThat(next(received).annotation("x-delivery-count")).isNull();
+    assertThat(next(received).annotation("x-delivery-count")).isEqualTo(1L);
+  }
+
+  @Test
+  void anInvalidArgumentIsAConflict() {
+    Map.of("x-max-age", "1h", "x-expires", "soon")
+        .forEach(
+            (name, value) ->
+                assertThatThrownBy(
+                        () ->
+                            connection
+                                .management()
+                                .queue(Amqp.name())
+                                .argument(name, value)
+                                .declare())
+                    .hasMessageContainingAll("409", name));
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageSink;
 import dev.funes.gateway.ReceivedMessage;
 import dev.funes.proto.v1.ConsumerSummary;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -298,14 +299,14 @@ public final class ConsumerLink extends SendingLink {
       if (!source().selects(message)) {
         return new Encoded(received, new byte[0]);
       }
+      Map<String, Object> annotations = new HashMap<>(received.streamHeaders());
+      if (received.deliveryCount() > 1 && source().whenReleased() == Disposition.REQUEUE) {
+        annotations.put("x-delivery-count", received.deliveryCount() - 1L);
+      }
       return new Encoded(
           received,
           ProtonBufferUtils.toByteArray(
-              OutboundMessage.encode(
-                  message,
-                  received.earlierDeliveries(),
-                  Map.copyOf(received.streamHeaders()),
-                  now)));
+              OutboundMessage.encode(message, received.earlierDeliveries(), annotations, now)));
     }
 
     @Override

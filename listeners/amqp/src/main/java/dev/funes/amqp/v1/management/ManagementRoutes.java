@@ -11,6 +11,7 @@ import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.ExchangeSpec;
 import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueDeclaration;
 import dev.funes.gateway.QueueSpec;
 import dev.funes.gateway.QueueStatus;
@@ -52,7 +53,14 @@ final class ManagementRoutes {
     }
     String name = NodeAddress.decode(segment);
     return switch (method + " " + String.join("/", path)) {
-      case "GET /queues/*" -> gateway.checkQueue(name).thenCompose(queue -> describe(200, queue));
+      case "GET /queues/*" ->
+          gateway
+              .checkQueue(name)
+              .thenCompose(
+                  queue ->
+                      isDepartedRequester(queue)
+                          ? CompletableFuture.failedFuture(connection.caller().noQueue(name))
+                          : describe(200, queue));
       case "PUT /queues/*" -> declareQueue(name, request);
       case "DELETE /queues/*" -> counted(gateway.deleteQueue(name, false, false));
       case "DELETE /queues/*/messages" -> counted(gateway.purge(name));
@@ -72,13 +80,20 @@ final class ManagementRoutes {
     RequestFields body =
         RequestFields.of(request, "durable", "exclusive", "auto_delete", "arguments");
     String subject = GatewayException.subject("queue", connection.virtualHost(), name);
+    var given = AmqpDeclarations.arguments(body.arguments(), subject);
+    QueueArguments arguments;
+    try {
+      arguments = given.ofQueue();
+    } catch (GatewayException e) {
+      return CompletableFuture.completedFuture(new ManagementResponse(409, e.getMessage()));
+    }
     QueueSpec spec =
         new QueueSpec(
             name,
             body.flag("durable", true),
             body.flag("exclusive", false),
             body.flag("auto_delete", false),
-            AmqpDeclarations.arguments(body.arguments(), subject).ofQueue());
+            arguments);
     return gateway
         .queueDeclaration(name)
         .handle((_, missing) -> missing == null ? 200 : 201)
@@ -101,6 +116,10 @@ final class ManagementRoutes {
                 body.flag("auto_delete", false),
                 body.flag("internal", false));
     return explained(gateway.declareExchange(spec), subject);
+  }
+
+  private static boolean isDepartedRequester(QueueStatus queue) {
+    return queue.consumers() == 0 && queue.name().startsWith("amq.rabbitmq.reply-to.");
   }
 
   private CompletableFuture<?> renewLogin(MessageSections request) {
