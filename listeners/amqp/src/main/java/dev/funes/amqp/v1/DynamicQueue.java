@@ -1,6 +1,5 @@
 package dev.funes.amqp.v1;
 
-import dev.funes.amqp.v1.link.Amqp10Exception;
 import dev.funes.amqp.v1.link.ConnectionContext;
 import dev.funes.amqp.v1.link.NodeAddress;
 import dev.funes.concurrent.Futures;
@@ -13,21 +12,23 @@ import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.DeleteOnClose;
 import org.jspecify.annotations.Nullable;
 
-/** An exclusive queue that the server names, and deletes with the link that asked for it. */
-record DynamicQueue(GatewayClient gateway, String name) {
+/**
+ * An exclusive queue that the server names, and deletes with the link that asked for it. With
+ * another lifetime policy, it stays until the connection ends if it then has consumers or messages.
+ */
+record DynamicQueue(GatewayClient gateway, String name, boolean endsWithLink) {
   private static final Symbol LIFETIME_POLICY = Symbol.valueOf("lifetime-policy");
 
   /** Completes on the event loop. */
   static CompletableFuture<DynamicQueue> create(
       ConnectionContext connection, @Nullable Map<Symbol, Object> properties) {
     Object policy = properties == null ? null : properties.get(LIFETIME_POLICY);
-    if (policy != null && !(policy instanceof DeleteOnClose)) {
-      throw Amqp10Exception.unsupported("a lifetime-policy other than delete-on-close");
-    }
+    boolean endsWithLink = policy == null || policy instanceof DeleteOnClose;
     GatewayClient gateway = connection.gateway();
     return gateway
         .declareQueue(new QueueSpec("", false, true, false, QueueArguments.NONE))
-        .thenApplyAsync(queue -> new DynamicQueue(gateway, queue.name()), connection.loop());
+        .thenApplyAsync(
+            queue -> new DynamicQueue(gateway, queue.name(), endsWithLink), connection.loop());
   }
 
   NodeAddress address() {
@@ -36,6 +37,6 @@ record DynamicQueue(GatewayClient gateway, String name) {
 
   /** Never fails, because the end of the connection also deletes the queue. */
   CompletableFuture<?> delete() {
-    return Futures.ended(gateway.deleteQueue(name, false, false));
+    return Futures.ended(gateway.deleteQueue(name, !endsWithLink, !endsWithLink));
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.amqp.v1;
 import dev.funes.amqp.channel.AmqpMeters;
 import dev.funes.amqp.v1.jms.DestinationKind;
 import dev.funes.amqp.v1.jms.JmsDestination;
+import dev.funes.amqp.v1.jms.OlderAddresses;
 import dev.funes.amqp.v1.link.Amqp10Exception;
 import dev.funes.amqp.v1.link.ConnectionContext;
 import dev.funes.amqp.v1.link.LinkTarget;
@@ -10,6 +11,7 @@ import dev.funes.amqp.v1.link.OpenTransactions;
 import dev.funes.amqp.v1.message.InboundMessage;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
@@ -24,6 +26,7 @@ final class PublishTarget implements LinkTarget {
   private final ConnectionContext connection;
   private final @Nullable JmsDestination address;
   private final Supplier<CompletableFuture<?>> onClose;
+  private boolean routesBySubject;
   private CompletableFuture<?> ready = ConnectionContext.DONE;
 
   PublishTarget(
@@ -35,12 +38,20 @@ final class PublishTarget implements LinkTarget {
     this.onClose = onClose;
   }
 
+  PublishTarget routingBySubject() {
+    routesBySubject = true;
+    return this;
+  }
+
   @Override
   public CompletableFuture<DeliveryState> accept(byte[] payload, @Nullable DeliveryState sent) {
 
     InboundMessage inbound = InboundMessage.decode(payload);
     checkUser(inbound.userId());
     JmsDestination to = address == null ? addressOf(inbound) : address;
+    if (routesBySubject) {
+      to = to.withKey(Objects.requireNonNullElse(inbound.subject(), ""));
+    }
     var publication = to.publication(connection.clock().millis());
     CompletableFuture<Void> prepared =
         address == null && to.isCreatedOnUse()
@@ -71,7 +82,7 @@ final class PublishTarget implements LinkTarget {
 
   @Override
   public CompletableFuture<?> check() {
-    return address == null
+    return address == null || routesBySubject
         ? ConnectionContext.DONE
         : connection.gateway().checkPublish(address.node().exchange(), address.node().routingKey());
   }
@@ -97,7 +108,10 @@ final class PublishTarget implements LinkTarget {
           AmqpError.PRECONDITION_FAILED,
           "a message needs the property 'to' if its link has no target address");
     }
-    return JmsDestination.of(connection, to, DestinationKind.of(message));
+    JmsDestination named = JmsDestination.of(connection, to, DestinationKind.of(message));
+    return OlderAddresses.routesBySubject(to)
+        ? named.withKey(Objects.requireNonNullElse(message.subject(), ""))
+        : named;
   }
 
   private void checkUser(@Nullable String claimed) {

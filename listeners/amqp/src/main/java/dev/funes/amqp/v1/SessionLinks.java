@@ -232,9 +232,8 @@ final class SessionLinks {
   }
 
   private CompletableFuture<AttachedLink> resolve(Attach attach, Link<?> link) {
-    if (attach.getUnsettled() != null && !attach.getUnsettled().isEmpty()) {
-      throw Amqp10Exception.unsupported("resuming a link with unsettled deliveries");
-    }
+    // The response lists no unsettled delivery, so a client that resumes a link starts anew.
+
     link.setSenderSettleMode(attach.getSenderSettleMode());
     link.setReceiverSettleMode(attach.getReceiverSettleMode());
     if (ManagementLinks.isAddressed(link)) {

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import dev.funes.amqp.v1.filter.SourceFilters;
 import dev.funes.amqp.v1.jms.DestinationKind;
 import dev.funes.amqp.v1.jms.JmsDestination;
+import dev.funes.amqp.v1.jms.OlderAddresses;
 import dev.funes.amqp.v1.jms.TopicSource;
 import dev.funes.amqp.v1.link.Amqp10Exception;
 import dev.funes.amqp.v1.link.AttachedLink;
@@ -68,20 +69,28 @@ final class Sources {
     sender.setSource(source);
     int priority = priority(sender);
     if (source.isDynamic()) {
-      if (COPY.equals(source.getDistributionMode())
-          || (source.getFilter() != null && !source.getFilter().isEmpty())) {
-        throw Amqp10Exception.unsupported(
-            "a selector, another filter or the distribution-mode 'copy' on a dynamic source");
-      }
+      SourceFilters filters = new SourceFilters(source.getFilter(), connection.clock());
       Symbol[] capabilities = source.getCapabilities();
-      return capabilities != null && Arrays.asList(capabilities).contains(DIRECT_REPLIES)
+      boolean isDirect =
+          capabilities != null && Arrays.asList(capabilities).contains(DIRECT_REPLIES);
+      if (COPY.equals(source.getDistributionMode())
+          || (isDirect && !filters.ofQueue().equals(StreamOptions.NONE))) {
+        throw Amqp10Exception.unsupported(
+            "a filter on direct replies, or the distribution-mode 'copy' on a dynamic source");
+      }
+      return isDirect
           ? directReplies(sender, sink)
-          : dynamic(source, new ConsumerOptions(false, priority, true), sink);
+          : dynamic(
+              source,
+              new ConsumerOptions(false, priority, true)
+                  .withStream(filters.ofQueue())
+                  .withSelector(filters.soleSelector()),
+              sink);
     }
     String address = Objects.toString(source.getAddress(), "");
     JmsDestination from =
         JmsDestination.of(connection, address, DestinationKind.of(source.getCapabilities()));
-    if (from.isTopic()) {
+    if (from.isTopic() || (OlderAddresses.isSubscription(address) && !from.node().isQueue())) {
       return TopicSource.open(connection, sender, from.node(), priority, sink);
     }
     if (!from.node().isQueue()) {

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.amqp.v1.jms.DestinationKind;
 import dev.funes.amqp.v1.jms.JmsDestination;
+import dev.funes.amqp.v1.jms.OlderAddresses;
 import dev.funes.amqp.v1.jms.TransactionCoordinator;
 import dev.funes.amqp.v1.link.AttachedLink;
 import dev.funes.amqp.v1.link.ConnectionContext;
@@ -32,8 +33,8 @@ final class Targets {
 
   private CompletableFuture<LinkTarget> resolve(Receiver receiver) {
     Terminus requested = receiver.getRemoteTarget();
-    if (requested instanceof Coordinator coordinator) {
-      return completedFuture(new TransactionCoordinator(connection, receiver, coordinator));
+    if (requested instanceof Coordinator) {
+      return completedFuture(new TransactionCoordinator(connection, receiver));
     }
     Target target = requested == null ? new Target() : ((Target) requested).copy();
     receiver.setTarget(target);
@@ -55,7 +56,10 @@ final class Targets {
         target.getAddress() == null
             ? null
             : JmsDestination.of(connection, target.getAddress(), kind);
-    LinkTarget publisher = new PublishTarget(connection, to, () -> ConnectionContext.DONE);
+    var publisher = new PublishTarget(connection, to, () -> ConnectionContext.DONE);
+    if (to != null && OlderAddresses.routesBySubject(target.getAddress())) {
+      return completedFuture(publisher.routingBySubject());
+    }
     return to == null
         ? completedFuture(publisher)
         : to.preparePublish(connection.gateway()).thenApply(_ -> publisher);

@@ -20,7 +20,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.apache.qpid.protonj2.types.Binary;
 import org.apache.qpid.protonj2.types.Symbol;
 import org.apache.qpid.protonj2.types.messaging.Accepted;
 import org.apache.qpid.protonj2.types.messaging.Modified;
@@ -141,16 +140,6 @@ class Amqp10FramesTest {
           .contains("decode-error")
           .containsPattern("more elements|nested|must be an AMQP primitive");
     }
-  }
-
-  @Test
-  void resumingALinkIsRefused() throws Exception {
-    FrameClient client = clients.session();
-
-    client.request(
-        receiver(address).setUnsettled(Map.of(new Binary(new byte[1]), Accepted.getInstance())));
-
-    assertThat(client.error()).startsWith("link amqp:not-implemented").contains("resuming");
   }
 
   @Test

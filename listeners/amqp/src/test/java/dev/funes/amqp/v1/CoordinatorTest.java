@@ -89,13 +89,6 @@ class CoordinatorTest {
 
   @Test
   void whatIsLeftOutIsRefusedByName() throws Exception {
-    client.request(
-        FrameClient.sender(null)
-            .setTarget(
-                new Coordinator()
-                    .setCapabilities(Symbol.valueOf("amqp:distributed-transactions"))));
-    assertThat(client.error())
-        .contains("link amqp:not-implemented", "amqp:distributed-transactions");
     client.send(client.flow().setProperties(Map.of(Symbol.valueOf("txn-id"), id)));
     assertThat(client.error()).contains("transactional acquisition");
     assertRolledBack();

@@ -36,7 +36,7 @@ public record JmsDestination(
   }
 
   static JmsDestination of(String address, DestinationKind kind, boolean rejectsMissingQueues) {
-    NodeAddress node = NodeAddress.parse(address);
+    NodeAddress node = OlderAddresses.parse(address).orElseGet(() -> NodeAddress.parse(address));
     boolean isBare = !address.startsWith("/");
     // A client takes a reply address of another protocol for a topic if the request came from one.
     if ((kind == DestinationKind.TOPIC || kind == DestinationKind.TEMPORARY_TOPIC)
@@ -52,7 +52,15 @@ public record JmsDestination(
             && (kind == DestinationKind.TEMPORARY_QUEUE
                 || node.routingKey().startsWith(GENERATED_PREFIX));
     return new JmsDestination(
-        node, false, isBare && !isTemporary, isTemporary && kind != DestinationKind.UNSPECIFIED);
+        node,
+        false,
+        (isBare || OlderAddresses.createsQueue(address)) && !isTemporary,
+        isTemporary && kind != DestinationKind.UNSPECIFIED);
+  }
+
+  public JmsDestination withKey(String routingKey) {
+    return new JmsDestination(
+        new NodeAddress(node.exchange(), routingKey), isTopic, isCreatedOnUse, isReply);
   }
 
   /** Describes a message that is sent here at this time. */

@@ -11,7 +11,6 @@ import dev.funes.amqp.v1.message.MessageSections;
 import dev.funes.concurrent.Futures;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -37,15 +36,8 @@ public final class TransactionCoordinator implements LinkTarget {
   private final Set<Binary> declared = new HashSet<>();
   private CompletableFuture<?> discharging = ConnectionContext.DONE;
 
-  /** Sets the link's target. Throws if the client asks for distributed transactions. */
-  public TransactionCoordinator(
-      ConnectionContext connection, Receiver link, Coordinator requested) {
-    for (Symbol capability :
-        Objects.requireNonNullElse(requested.getCapabilities(), new Symbol[0])) {
-      if (!CAPABILITIES.contains(capability)) {
-        throw Amqp10Exception.unsupported("the capability " + capability + " of a coordinator");
-      }
-    }
+  /** Sets the link's target, which offers only local transactions. */
+  public TransactionCoordinator(ConnectionContext connection, Receiver link) {
     this.connection = connection;
     link.setTarget(new Coordinator().setCapabilities(CAPABILITIES.toArray(Symbol[]::new)));
   }
