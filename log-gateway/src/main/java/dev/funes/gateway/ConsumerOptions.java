@@ -32,6 +32,11 @@ public record ConsumerOptions(
     return new ConsumerOptions(exclusive, priority, keepsLeases, stream, changed, id);
   }
 
+  /** True if the consumer reads from an offset, and takes no message from its queue. */
+  public boolean browses() {
+    return stream.offset() != null;
+  }
+
   public ConsumerOptions withNewId() {
     return new ConsumerOptions(
         exclusive, priority, keepsLeases, stream, selector, UUID.randomUUID().toString());

@@ -5,7 +5,6 @@ import static dev.funes.amqp.JmsClients.expect;
 import static dev.funes.amqp.JmsClients.next;
 import static dev.funes.amqp.JmsClients.send;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
@@ -278,11 +277,12 @@ class JmsQueuesTest {
   }
 
   @Test
-  void whatIsLeftOutIsRefusedByName() throws Exception {
-    TestBroker.onlyFunes();
-    send(session, queue, "kept");
-    assertThatThrownBy(() -> browse(session, session.createTemporaryQueue(), null))
-        .hasMessageContaining("browsing");
-    expect(session.createConsumer(queue), "kept");
+  void aTemporaryQueueCanBeBrowsed() throws Exception {
+    queue = session.createTemporaryQueue();
+    send(session, queue, "a", "b");
+
+    assertThat(browse(session, queue, null)).containsExactly("a", "b");
+    assertThat(browse(session, queue, "text = 'b'")).containsExactly("b");
+    expect(session.createConsumer(queue), "a", "b");
   }
 }

@@ -236,7 +236,9 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
                 stopped = true;
               }
               release(0);
-              return sink == null ? completedFuture(null) : queue.consumerLeft();
+              return sink == null || options.browses()
+                  ? completedFuture(null)
+                  : queue.consumerLeft();
             });
   }
 

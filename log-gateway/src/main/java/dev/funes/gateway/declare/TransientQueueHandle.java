@@ -11,6 +11,7 @@ import dev.funes.gateway.transientqueue.TransientQueue;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -38,6 +39,12 @@ record TransientQueueHandle(
 
   @Override
   public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
+    if (options.browses()) {
+      return revocable(
+          () ->
+              queue.browse(
+                  sink, Objects.requireNonNullElse(options.stream().selector(), _ -> true)));
+    }
     return revocable(
         () -> queue.consume(sink, options.exclusive(), options.priority(), options.selector()));
   }

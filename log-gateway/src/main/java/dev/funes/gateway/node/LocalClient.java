@@ -258,7 +258,10 @@ final class LocalClient implements GatewayClient {
   @Override
   public CompletableFuture<ConsumerSubscription> browse(
       String queue, ConsumerOptions options, MessageSink sink) {
-    return run(() -> streams.browse(queue, options, sink));
+    return run(
+        () ->
+            streams.browse(
+                queue, options, sink, (opened, all) -> consumers.subscribe(opened, all, sink)));
   }
 
   @Override

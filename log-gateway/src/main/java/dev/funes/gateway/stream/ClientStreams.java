@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -82,28 +83,32 @@ public final class ClientStreams {
             });
   }
 
-  /** Adds a reader of the messages that wait in a queue, or of all that a stream has. */
+  /**
+   * Adds a reader of the messages that wait in a queue, or of all that a stream has.
+   *
+   * @param ofTransient adds the reader of a transient queue
+   */
   public CompletableFuture<ConsumerSubscription> browse(
-      String name, ConsumerOptions options, MessageSink sink) {
+      String name,
+      ConsumerOptions options,
+      MessageSink sink,
+      BiFunction<QueueHandle, ConsumerOptions, CompletableFuture<ConsumerSubscription>>
+          ofTransient) {
     StreamOptions all =
         new StreamOptions(
             StreamOffset.Named.FIRST, options.stream().partition(), options.stream().selector());
     return queues
         .open(name)
         .thenCompose(
-            queue -> {
-              if (queue.stored().isEmpty()) {
-                throw new GatewayException(
-                    Kind.UNSUPPORTED,
-                    "Funes does not support browsing the temporary " + caller.queue(name));
-              }
-              return source(queue, all);
-            })
-        .thenCompose(
-            source ->
-                source.isDeclaredStream()
-                    ? read(source, options.withStream(all), sink)
-                    : completedFuture(addBrowser(source, options, sink)));
+            queue ->
+                queue.stored().isEmpty()
+                    ? ofTransient.apply(queue, options.withStream(all))
+                    : source(queue, all)
+                        .thenCompose(
+                            source ->
+                                source.isDeclaredStream()
+                                    ? read(source, options.withStream(all), sink)
+                                    : completedFuture(addBrowser(source, options, sink))));
   }
 
   /** Never fails. */

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.SelectorLanguage;
+import dev.funes.gateway.Message;
 import dev.funes.gateway.transientqueue.TransientQueueMeters.Drop;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Queue;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -110,9 +112,19 @@ final class LiveTransientQueue {
       session.setSearch(
           messages.beginSearch(
               (record, deliveries) ->
-                  compiled.matches(language.decode(record.record(), deliveries))));
+                  compiled.matches(language.decode(record.record(), deliveries)),
+              false));
     }
     join(session);
+    consumers.add(session);
+  }
+
+  /** Adds a session that gets copies. Settling them has no effect. */
+  void browse(TransientQueueSession session, Predicate<Message> selector) {
+    join(session);
+    session.setSearch(
+        messages.beginSearch(
+            (record, _) -> selector.test(Message.of(record.record(), queue.getName())), true));
     consumers.add(session);
   }
 

@@ -5,10 +5,12 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueSession;
 import dev.funes.broker.QueueSink;
+import dev.funes.gateway.Message;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -55,6 +57,16 @@ public final class TransientQueue {
           TransientQueueSession session =
               new TransientQueueSession(node, live, sink, exclusive, priority);
           live.subscribe(session, selector);
+          return session;
+        });
+  }
+
+  /** Adds a consumer of copies of the waiting messages. */
+  public CompletableFuture<QueueSession> browse(QueueSink sink, Predicate<Message> selector) {
+    return call(
+        () -> {
+          var session = new TransientQueueSession(node, live, sink, false, Integer.MIN_VALUE);
+          live.browse(session, selector);
           return session;
         });
   }

@@ -58,9 +58,14 @@ final class TransientQueueMessages {
   /** The search of a consumer with a selector. No ready entry before its offset matches. */
   static final class Search {
     private final BiPredicate<TransientQueueRecord, Integer> selector;
+
+    /** A browser takes copies, and never goes back. */
+    private final boolean browses;
+
     private long offset;
 
-    private Search(BiPredicate<TransientQueueRecord, Integer> selector) {
+    private Search(BiPredicate<TransientQueueRecord, Integer> selector, boolean browses) {
+      this.browses = browses;
       this.selector = selector;
     }
   }
@@ -191,8 +196,8 @@ final class TransientQueueMessages {
   }
 
   /** The selector gets each message with the number of its earlier deliveries. */
-  Search beginSearch(BiPredicate<TransientQueueRecord, Integer> selector) {
-    searches.add(new Search(selector));
+  Search beginSearch(BiPredicate<TransientQueueRecord, Integer> selector, boolean browses) {
+    searches.add(new Search(selector, browses));
     return searches.getLast();
   }
 
@@ -237,6 +242,10 @@ final class TransientQueueMessages {
     TransientQueueRecord record = entry == null ? null : entry.record;
     if (entry == null || record == null || !canLease()) {
       return null;
+    }
+    if (search != null && search.browses) {
+      search.offset = entry.offset + 1;
+      return new Lease(record, 0, entry.deliveryCount + 1);
     }
     ready.remove(entry.offset);
     chargeReady(-record.sizeBytes());
@@ -330,7 +339,9 @@ final class TransientQueueMessages {
   }
 
   private void putReady(Entry entry) {
-    searches.forEach(search -> search.offset = Math.min(search.offset, entry.offset));
+    for (Search search : searches) {
+      search.offset = search.browses ? search.offset : Math.min(search.offset, entry.offset);
+    }
     ready.put(entry.offset, entry);
     chargeReady(entry.sizeBytes());
   }
