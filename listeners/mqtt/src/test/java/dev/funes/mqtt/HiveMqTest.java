@@ -11,10 +11,12 @@ import com.hivemq.client.mqtt.mqtt5.Mqtt5BlockingClient.Mqtt5Publishes;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5PayloadFormatIndicator;
 import com.hivemq.client.mqtt.mqtt5.message.publish.Mqtt5Publish;
+import dev.funes.client.Admin;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QueueConsumer;
 import dev.funes.client.QueueRecord;
+import dev.funes.client.QueueSettings;
 import dev.funes.client.Requester;
 import dev.funes.record.Header;
 import java.net.URI;
@@ -74,6 +76,26 @@ class HiveMqTest {
     for (int i = 0; i < 2; i++) {
       client.publish(sent);
       assertThat(next()).isEqualTo(sent);
+    }
+  }
+
+  @Test
+  void aSlowSubscriberKeepsWhatItHasPrefetched() throws Exception {
+    try (Admin admin = Admin.open(node.nativeConfig());
+        var slow = client.publishes(MqttGlobalPublishFilter.ALL, true)) {
+      client.subscribeWith().topicFilter("$queue/" + name).send();
+      admin.queues().alter(name, QueueSettings.DEFAULTS.withLeaseMillis(4_000));
+      for (int i = 0; i < 30; i++) {
+        client.publishWith().topic("$queue/" + name).qos(MqttQos.AT_LEAST_ONCE).send();
+      }
+
+      for (int i = 0; i < 30; i++) {
+        next();
+        slow.receive().acknowledge();
+        Thread.sleep(200);
+      }
+
+      assertThat(admin.queues().describe(name).summary().figures().deliveredTotal()).isEqualTo(30);
     }
   }
 

@@ -43,6 +43,7 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
   private final ConsumerOptions options;
   private final @Nullable MessageSink sink;
   private final LeaseSettler settler;
+  private final @Nullable PrefetchedLeases prefetched;
   private final Consumer<ConsumerHolder> onEnd;
   private final CompletableFuture<QueueSession> session = new CompletableFuture<>();
   private final CompletableFuture<Void> unlisted = new CompletableFuture<>();
@@ -70,6 +71,10 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     this.settler =
         new LeaseSettler(queue::settle, BrokerCalls::retryIdempotent, executor, this::release);
     this.onEnd = onEnd;
+    this.prefetched =
+        sink == null || options.keepsLeases() || queue.stored().isEmpty()
+            ? null
+            : new PrefetchedLeases(queue);
   }
 
   CompletableFuture<Void> open() {
@@ -157,6 +162,11 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
 
   @Override
   public void deliver(List<Delivery> deliveries) {
+    if (prefetched != null) {
+      for (Delivery each : deliveries) {
+        prefetched.delivered(each.getReceipt());
+      }
+    }
     Objects.requireNonNull(sink).deliver(leases(deliveries));
   }
 
@@ -199,6 +209,9 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
   }
 
   CompletableFuture<Void> settle(Settlement settlement, boolean needsLease) {
+    if (prefetched != null) {
+      prefetched.settled(settlement.getReceipt());
+    }
     return needsLease ? settler.addRequiringLease(settlement) : settler.add(settlement);
   }
 
