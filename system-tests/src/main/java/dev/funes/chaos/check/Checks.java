@@ -40,7 +40,8 @@ public record Checks(List<Check> checks) {
             new MqttDelivery(),
             new SqsDelivery(),
             new TierKept(),
-            new BackupsRestore()));
+            new BackupsRestore(),
+            new TransferredOnce()));
   }
 
   /** Runs the applicable checks in sequence. */

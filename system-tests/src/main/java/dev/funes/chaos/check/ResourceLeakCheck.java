@@ -6,6 +6,7 @@ import dev.funes.chaos.history.MessageOp;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.RunInfo;
+import dev.funes.chaos.history.TransferOp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -102,6 +103,7 @@ final class ResourceLeakCheck implements Check {
     long sent =
         (long) history.all(KeyedOp.Send.class).size()
             + history.all(QueueOp.Send.class).size()
+            + (long) TransferOp.QUEUES.size() * history.all(TransferOp.Offered.class).size()
             + history.all(MessageOp.Sent.class).size();
     long limit = EXTRA_SLACK_BYTES + sent * EXTRA_BYTES_PER_RECORD;
     for (List<Op.Sample> samples : nodes) {

@@ -24,7 +24,9 @@ public final class EventLog<T extends Op> implements Closeable {
           MessageOp.class,
           "messages",
           StoreOp.class,
-          "store");
+          "store",
+          TransferOp.class,
+          "transfers");
 
   private final Path file;
   private final ObjectMapper json;

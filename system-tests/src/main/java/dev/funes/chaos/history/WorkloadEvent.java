@@ -4,7 +4,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 
 /** An event of an extra workload, which an {@link EventLog} stores. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "op")
-public sealed interface WorkloadEvent extends Op permits KeyedOp, QueueOp, MessageOp, StoreOp {
+public sealed interface WorkloadEvent extends Op
+    permits KeyedOp, QueueOp, MessageOp, StoreOp, TransferOp {
   /** When the event was recorded. */
   long nanos();
 

@@ -89,7 +89,18 @@ public enum KnownBad {
               "log-replication-",
               "dev/funes/identity/IdentityRules",
               "decide",
-              new ReturnsNew("dev.funes.identity.Verdict$Run"))));
+              new ReturnsNew("dev.funes.identity.Verdict$Run")))),
+
+  /** Commits as {@code non-atomic-jms-commits} does. */
+  NO_ATOMIC_COMMIT(
+      "a JMS commit stores its messages and acknowledgements separately",
+      "C28",
+      List.of(
+          new ClassPatch(
+              "listener-amqp-",
+              "dev/funes/amqp/v1/link/OpenTransaction",
+              "run",
+              KnownBad::keepFormerBehavior)));
 
   private static final long FSYNC_DELAY_MILLIS = 400;
 
@@ -176,6 +187,14 @@ public enum KnownBad {
           .dup()
           .getstatic(role, "SEALED", role)
           .ifThen(Opcode.IF_ACMPEQ, block -> block.pop().getstatic(role, "OPEN", role));
+    }
+  }
+
+  /** Each call of keeps() returns true. */
+  private static void keepFormerBehavior(CodeBuilder builder, CodeElement element) {
+    builder.with(element);
+    if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("keeps")) {
+      builder.pop().iconst_1();
     }
   }
 

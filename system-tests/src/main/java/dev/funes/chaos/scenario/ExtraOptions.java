@@ -24,6 +24,11 @@ final class ExtraOptions {
   private boolean queues;
 
   @Option(
+      names = "--transfers",
+      description = "Also move messages between queues in transactions. Not with --secure.")
+  private boolean transfers;
+
+  @Option(
       names = "--mqtt",
       description = "Also run MQTT clients with QoS 1 and 2. Not with --secure.")
   private boolean mqtt;
@@ -60,6 +65,7 @@ final class ExtraOptions {
       case COMPACTION -> compaction;
       case TRANSACTIONS -> transactions;
       case QUEUES -> queues;
+      case TRANSFERS -> transfers;
       case MQTT -> mqtt;
       case SQS -> sqs;
       case TIERING -> tiering || failingStore;

@@ -13,6 +13,7 @@ import dev.funes.chaos.workload.MoveWorkload;
 import dev.funes.chaos.workload.OptionalWorkload;
 import dev.funes.chaos.workload.QueueWorkload;
 import dev.funes.chaos.workload.StoreWorkload;
+import dev.funes.chaos.workload.TransferWorkload;
 import dev.funes.chaos.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class ExtraWorkloads implements AutoCloseable {
       options =
           switch (extra) {
             case COMPACTION, TRANSACTIONS -> options;
-            case QUEUES -> options.with(ClusterOptions.Feature.AMQP);
+            case QUEUES, TRANSFERS -> options.with(ClusterOptions.Feature.AMQP);
             case MQTT -> options.with(ClusterOptions.Feature.MQTT);
             case SQS -> options.with(ClusterOptions.Feature.AWS);
             case TIERING, BACKUPS, FAILING_STORE -> {
@@ -66,6 +67,11 @@ final class ExtraWorkloads implements AutoCloseable {
     if (chosen.contains(OptionalWorkload.QUEUES)) {
       started.add(
           QueueWorkload.start(
+              load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
+    }
+    if (chosen.contains(OptionalWorkload.TRANSFERS)) {
+      started.add(
+          TransferWorkload.start(
               load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
     }
     if (chosen.contains(OptionalWorkload.MQTT) || chosen.contains(OptionalWorkload.SQS)) {

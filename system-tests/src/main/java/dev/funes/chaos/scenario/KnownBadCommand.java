@@ -3,6 +3,7 @@ package dev.funes.chaos.scenario;
 import dev.funes.chaos.check.CheckReport;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.knownbad.TermLoss;
+import dev.funes.chaos.workload.OptionalWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Make deliberately broken builds and require the checks to catch them.",
       "Builds: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync, no-seal,"
-          + " no-identity."
+          + " no-identity, no-atomic-commit."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit codes: 0 every build was caught, 1 a build was not caught."})
@@ -105,7 +106,7 @@ public final class KnownBadCommand implements Callable<Integer> {
           ScenarioRun.run(
               new RunPlan(
                   scenario,
-                  Set.of(),
+                  bad == KnownBad.NO_ATOMIC_COMMIT ? Set.of(OptionalWorkload.TRANSFERS) : Set.of(),
                   OptionalInt.empty(),
                   seed + i,
                   scenario.faultCount(),

@@ -328,7 +328,8 @@ final class Scenarios {
     return switch (bad) {
       case UNSAFE_FLUSH, NO_DIRECTORY_FORCE, NO_DIRECT_FSYNC ->
           knownBad(bad, List.of(POWER_ALL, POWER_ALL));
-      case NO_DEDUPLICATION -> knownBad(bad, List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL));
+      case NO_DEDUPLICATION, NO_ATOMIC_COMMIT ->
+          knownBad(bad, List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL));
       case NO_SEAL -> MoveScenarios.withoutSeal();
       case NO_IDENTITY -> WrongDiskScenarios.withoutIdentity();
     };

@@ -39,7 +39,7 @@ final class WorkloadTurns {
   private static int turnOf(OptionalWorkload workload) {
     return switch (workload) {
       case COMPACTION, TRANSACTIONS -> 1;
-      case QUEUES -> 2;
+      case QUEUES, TRANSFERS -> 2;
       case MQTT, SQS -> 3;
       case TIERING, BACKUPS, FAILING_STORE -> 4;
     };

@@ -7,6 +7,7 @@ public enum OptionalWorkload {
   COMPACTION,
   TRANSACTIONS,
   QUEUES,
+  TRANSFERS,
   MQTT,
   SQS,
   TIERING,
@@ -20,6 +21,6 @@ public enum OptionalWorkload {
 
   /** False if its clients cannot log in. */
   public boolean supportsSecurity() {
-    return this != QUEUES && this != MQTT && this != SQS;
+    return this != QUEUES && this != TRANSFERS && this != MQTT && this != SQS;
   }
 }

@@ -16,13 +16,16 @@ import dev.funes.chaos.history.QueueOp.Plan;
 import dev.funes.chaos.history.QueueOp.Queue;
 import dev.funes.chaos.history.QueueOp.Send;
 import dev.funes.chaos.history.QueueOp.Settling;
+import dev.funes.chaos.history.TransferOp;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The checks of the queue workload, on a correct history and on faulty variants of it. */
@@ -114,6 +117,33 @@ final class QueueChecksTest {
     assertThat(loaded.ops()).isEqualTo(GOOD);
     assertThat(report.verdicts()).hasSize(3);
     assertThat(report.red()).as(report.text()).isEmpty();
+  }
+
+  /** Each character is a delivery, at the offset that it names. */
+  @ParameterizedTest
+  @CsvSource({
+    "true, 0, 00, true",
+    "false, '', '', true",
+    "true, '', '', false",
+    "true, 01, 01, false",
+    "true, 0, 01, false",
+    "false, 0, '', false"
+  })
+  void aTransferredMessageHasOneCopyInBothQueues(
+      boolean confirmed, String copies, String results, boolean passes) {
+    List<Op> ops =
+        new ArrayList<>(
+            List.of(new TransferOp.Offered(1, 7), new TransferOp.Stored(2, confirmed ? 7 : 8)));
+    copies
+        .chars()
+        .forEach(offset -> ops.add(new TransferOp.Arrived(3, TransferOp.COPIES, 7, 0, offset)));
+    results
+        .chars()
+        .forEach(offset -> ops.add(new TransferOp.Arrived(3, TransferOp.RESULTS, 7, 0, offset)));
+    TransferOp.QUEUES.forEach(queue -> ops.add(new TransferOp.Emptied(4, queue)));
+
+    assertThat(new TransferredOnce().run(history(List.of()).with(ops)).findingCount() == 0)
+        .isEqualTo(passes);
   }
 
   @Test
