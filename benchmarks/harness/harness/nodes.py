@@ -62,13 +62,13 @@ def await_logged(node: Node, text: str) -> None:
 
 
 @contextmanager
-def funes_nodes(places: Places, heap: str, listener: str) -> Iterator[Nodes]:
+def funes_nodes(places: Places, heap: str, listener: str, settings: str = "") -> Iterator[Nodes]:
     funes, home, base = places.funes, places.work / "funes", places.port_base
     env = {"JAVA_HOME": str(places.java_home), "FUNES_JAVA_OPTS": f"-Xmx{heap}"}
     with Processes(home) as running:
         config = home / "cluster.yaml"
         config.write_text(
-            f"cluster: bench\ndata: {home}/data/node-{{id}}\n"
+            f"cluster: bench\ndata: {home}/data/node-{{id}}\n{settings}"
             "limits: {connections-max: 12000}\nnodes:\n"
             + "".join(
                 f"  - {{id: {i}, host: 127.0.0.1, port: {base + i}, raft-port: {base + 10 + i},"

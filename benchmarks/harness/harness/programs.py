@@ -65,6 +65,11 @@ def amqp10_program(jdk: Path, name: str) -> Program:
     return _with_libraries(jdk, name, "amqp-client-1", "credentials", "netty", "slf4j-api")
 
 
+def jms_program(jdk: Path, name: str) -> Program:
+    """The same with Qpid JMS."""
+    return _with_libraries(jdk, name, "qpid-jms", "proton-j", "jakarta.jms", "netty", "slf4j-api")
+
+
 def _with_libraries(jdk: Path, name: str, *prefixes: str) -> Program:
     libs = ROOT / "system-tests" / "target"
     jars = [jar for each in prefixes for jar in libs.glob(f"*/lib/{each}*")]
