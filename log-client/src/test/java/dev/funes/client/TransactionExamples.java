@@ -62,4 +62,17 @@ final class TransactionExamples {
     byte[] value = Objects.requireNonNullElse(order.record().value(), new byte[0]);
     return new String(value, UTF_8).toUpperCase(Locale.ROOT).getBytes(UTF_8);
   }
+
+  static void queue(ClientConfig config) {
+
+    try (TransactionalProducer producer = TransactionalProducer.open(config, "pricing-1");
+        QueueConsumer orders = QueueConsumer.open(config, "orders");
+        Transaction transaction = producer.begin()) {
+      for (QueueRecord order : orders.poll(Duration.ofSeconds(1))) {
+        transaction.send(ProducerRecord.of("prices", order.key(), order.value()));
+        transaction.ack(order);
+      }
+      transaction.commit();
+    }
+  }
 }
