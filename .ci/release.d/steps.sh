@@ -20,6 +20,7 @@ define rabbitmq "$tests|listeners/(amqp|http)/" against-rabbitmq
 define mosquitto "$tests|listeners/mqtt/" against-mosquitto
 define kafka "$tests|listeners/kafka/" against-kafka
 define kafka-ecosystem "$tests|system-tests/" kafka-ecosystem
+define jms-frameworks "$product|system-tests/src/test/jms-frameworks/" jms-frameworks
 
 # With all workloads, one step checks safety at full load, and three check the waits.
 define overload "$faults" faults safety run overload
