@@ -27,6 +27,7 @@ public final class AdminRoutes {
     return Stream.of(
             new TopicRoutes(broker).routes(),
             new TopicChangeRoutes(broker).routes(),
+            new TrimRoutes(broker).routes(),
             new MirrorRoutes(broker).routes(),
             new ImpactRoutes(broker).routes(),
             new GroupRoutes(broker).routes(),
@@ -42,6 +43,7 @@ public final class AdminRoutes {
             new SubjectChangeRoutes(broker).routes(),
             new UserRoutes(broker).routes(),
             new RuleRoutes(broker).routes(),
+            new QuotaRoutes(broker).routes(),
             new ConnectionRoutes(broker).routes(),
             new BackupRoutes(broker).routes(),
             new ClusterRoutes(broker).routes(),

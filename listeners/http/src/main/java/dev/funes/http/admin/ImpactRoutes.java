@@ -1,8 +1,12 @@
 package dev.funes.http.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.funes.broker.Broker;
 import dev.funes.broker.ImpactApi;
+import dev.funes.broker.policy.RabbitPolicies;
+import dev.funes.gateway.JsonFields;
+import dev.funes.http.admin.TrimRoutes.Start;
 import dev.funes.http.web.ErrorFieldNames;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.HttpRoute;
@@ -11,10 +15,11 @@ import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.AssessChangesRequest;
 import dev.funes.proto.v1.AssessedChange;
+import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.DeleteExchangeRequest;
+import dev.funes.proto.v1.Policy;
 import dev.funes.proto.v1.PurgeQueueRequest;
-import dev.funes.proto.v1.TrimTopicRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,9 +36,9 @@ record ImpactRoutes(Broker broker) {
       @Nullable QueueBody settings,
       @Nullable List<@Nullable Start> before,
       @Nullable String topic,
-      @Nullable String virtualHost) {}
-
-  record Start(@Nullable Integer partition, @Nullable Long offset) {}
+      @Nullable String virtualHost,
+      @Nullable Boolean operator,
+      @Nullable Map<String, JsonNode> policy) {}
 
   List<HttpRoute> routes() {
     return List.of(HttpRoute.post("/api/v1/impact", ErrorFieldNames.renamed(this::assess)));
@@ -60,7 +65,13 @@ record ImpactRoutes(Broker broker) {
     onlyFor("alter-queue", action, "settings", given.settings());
     onlyFor("trim-topic", action, "before", given.before());
     onlyFor("create-queue", action, "topic", given.topic());
-    onlyFor("delete-exchange", action, "virtualHost", given.virtualHost());
+    onlyFor("set-policy", action, "policy", given.policy());
+    onlyFor(List.of("set-policy", "delete-policy"), action, "operator", given.operator());
+    onlyFor(
+        List.of("delete-exchange", "set-policy", "delete-policy"),
+        action,
+        "virtualHost",
+        given.virtualHost());
     var change = AssessedChange.newBuilder();
     return switch (action) {
       case "alter-topic" ->
@@ -69,7 +80,8 @@ record ImpactRoutes(Broker broker) {
                   name, InputChecks.required("configs", given.configs())));
       case "promote-mirror" -> change.setPromoteMirror(name);
       case "trim-topic" ->
-          change.setTrimTopic(trim(InputChecks.required("before", given.before())).setName(name));
+          change.setTrimTopic(
+              TrimRoutes.before(InputChecks.required("before", given.before())).setName(name));
       case "delete-topic" -> change.setDeleteTopic(name);
       case "create-queue" ->
           change.setCreateQueue(
@@ -86,32 +98,41 @@ record ImpactRoutes(Broker broker) {
                   .setName(name)
                   .setVirtualHost(Objects.requireNonNullElse(given.virtualHost(), "")));
       case "delete-group" -> change.setDeleteGroup(name);
+      case "set-policy", "delete-policy" ->
+          change.setChangePolicies(policyChange(action, name, given));
       default ->
           throw HttpProblem.invalid(
               "action",
-              "action must be alter-topic, promote-mirror, trim-topic, delete-topic, create-queue, alter-queue, purge-queue, delete-queue, delete-exchange or delete-group");
+              "action must be alter-topic, promote-mirror, trim-topic, delete-topic, create-queue, alter-queue, purge-queue, delete-queue, delete-exchange, delete-group, set-policy or delete-policy");
     };
   }
 
-  private static TrimTopicRequest.Builder trim(List<@Nullable Start> starts) {
-    if (starts.isEmpty()) {
-      throw HttpProblem.invalid("before", "before must list at least one partition");
-    }
-    var trim = TrimTopicRequest.newBuilder();
-    for (Start each : starts) {
-      Start start = InputChecks.required("before", each);
-      trim.addPartitionsBuilder()
-          .setPartition(InputChecks.required("partition", start.partition()))
-          .getBeforeBuilder()
-          .setOffset(InputChecks.atLeast("offset", 0, start.offset()));
-    }
-    return trim;
+  private static ChangePoliciesRequest.Builder policyChange(
+      String action, String name, Change given) {
+    String host = Objects.requireNonNullElse(given.virtualHost(), "/");
+    boolean isOperator = Objects.requireNonNullElse(given.operator(), false);
+    var change = ChangePoliciesRequest.newBuilder();
+    return action.equals("set-policy")
+        ? change.addSet(RabbitPolicies.read(host, name, isOperator, policyFields(given)))
+        : change.addDelete(
+            Policy.newBuilder().setVirtualHost(host).setName(name).setOperator(isOperator));
+  }
+
+  private static Map<String, Object> policyFields(Change given) {
+    Map<String, JsonNode> fields = InputChecks.required("policy", given.policy());
+    return new JsonFields(JsonNodeFactory.instance.objectNode().setAll(fields), "policy").values();
   }
 
   private static void onlyFor(
       String expected, String action, String field, @Nullable Object value) {
-    if (value != null && !action.equals(expected)) {
-      throw HttpProblem.invalid(field, field + " applies only to the action " + expected);
+    onlyFor(List.of(expected), action, field, value);
+  }
+
+  private static void onlyFor(
+      List<String> expected, String action, String field, @Nullable Object value) {
+    if (value != null && !expected.contains(action)) {
+      throw HttpProblem.invalid(
+          field, field + " applies only to the action " + String.join(" or ", expected));
     }
   }
 }

@@ -116,9 +116,39 @@ paths:
           description: The decision.
           content: {application/json: {schema: {$ref: "#/components/schemas/AccessDecision"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/quotas:
+    get:
+      operationId: listQuotas
+      tags: [access]
+      summary: Lists the quotas of principals
+      description: Needs DESCRIBE_CONFIGS on the cluster.
+      parameters:
+        - {$ref: "#/components/parameters/Search"}
+        - {$ref: "#/components/parameters/PageOffset"}
+        - {$ref: "#/components/parameters/PageLimit"}
+      responses:
+        "200":
+          description: One page, by principal.
+          content: {application/json: {schema: {$ref: "#/components/schemas/QuotaList"}}}
+        default: {$ref: "#/components/responses/Problem"}
 
 components:
   schemas:
+    QuotaList:
+      type: object
+      required: [total, quotas]
+      properties:
+        total: {type: integer, description: "The number of matches before paging."}
+        quotas: {type: array, items: {$ref: "#/components/schemas/Quota"}}
+    Quota:
+      type: object
+      description: The limits apply per node. One that is not set is null.
+      required: [principal, produceBytesPerSecond, fetchBytesPerSecond, connections]
+      properties:
+        principal: {type: string, description: "`*` is the default for each principal."}
+        produceBytesPerSecond: {type: [integer, "null"], format: int64}
+        fetchBytesPerSecond: {type: [integer, "null"], format: int64}
+        connections: {type: [integer, "null"]}
     UserList:
       type: object
       required: [total, users, superUsers]

@@ -4,7 +4,7 @@ paths:
       operationId: assessChanges
       tags: [topics]
       summary: Shows what changes would delete, who has not read it, and what refers to it
-      description: Changes nothing. It needs DESCRIBE on what each change names.
+      description: Changes nothing. It needs DESCRIBE on what each change names, or DESCRIBE_CONFIGS on the cluster for a policy.
       requestBody:
         required: true
         content:
@@ -27,7 +27,7 @@ components:
       type: object
       required: [action, name]
       properties:
-        action: {type: string, enum: [alter-topic, promote-mirror, trim-topic, delete-topic, create-queue, alter-queue, purge-queue, delete-queue, delete-exchange, delete-group]}
+        action: {type: string, enum: [alter-topic, promote-mirror, trim-topic, delete-topic, create-queue, alter-queue, purge-queue, delete-queue, delete-exchange, delete-group, set-policy, delete-policy]}
         name: {type: string}
         configs: {type: object, additionalProperties: {type: [string, number, boolean, "null"]}, description: "For alter-topic. Null returns a config to its default."}
         settings: {$ref: "#/components/schemas/QueueChange"}
@@ -36,7 +36,9 @@ components:
           description: For trim-topic, the first offsets to keep.
           items: {type: object, required: [partition, offset], properties: {partition: {type: integer}, offset: {type: integer, format: int64}}}
         topic: {type: string, description: "For create-queue."}
-        virtualHost: {type: string, description: "For delete-exchange."}
+        virtualHost: {type: string, description: "For delete-exchange, set-policy and delete-policy."}
+        operator: {type: boolean, description: "For set-policy and delete-policy. True for an operator policy."}
+        policy: {type: object, additionalProperties: true, description: "For set-policy: pattern, definition, apply-to and priority, as in RabbitMQ's management API."}
     Impact:
       type: object
       description: Each list has at most 200 entries. The wording of descriptions and notes may change.

@@ -91,9 +91,55 @@ paths:
           description: One page of partitions.
           content: {application/json: {schema: {$ref: "#/components/schemas/PartitionList"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /api/v1/topics/{topic}/trim:
+    parameters:
+      - {$ref: "#/components/parameters/Topic"}
+    post:
+      operationId: trimTopic
+      tags: [topics]
+      summary: Deletes the records before a position
+      description: Needs DELETE on the topic. It is not atomic across partitions.
+      parameters:
+        - {name: id, in: query, schema: {type: integer, format: int64, minimum: 1}, description: Trims the topic only if it has this id.}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: "#/components/schemas/TopicTrim"}
+            example: {before: [{partition: 0, offset: 1200}]}
+      responses:
+        "200":
+          description: The offsets of the selected partitions.
+          content: {application/json: {schema: {$ref: "#/components/schemas/TopicTrimmed"}}}
+        default: {$ref: "#/components/responses/Problem"}
 
 components:
   schemas:
+    TopicTrim:
+      type: object
+      description: Give exactly one of before, beforeMillis and all.
+      properties:
+        before:
+          type: array
+          description: The first offsets to keep.
+          items: {type: object, required: [partition, offset], properties: {partition: {type: integer}, offset: {type: integer, format: int64}}}
+        beforeMillis: {type: integer, format: int64, minimum: 0, description: Trims each partition to its first record with this timestamp or a later one.}
+        all: {type: boolean, description: True deletes all records.}
+        dryRun: {type: boolean, description: "True returns the same response, but deletes nothing."}
+    TopicTrimmed:
+      type: object
+      required: [partitions]
+      properties:
+        partitions:
+          type: array
+          items:
+            type: object
+            required: [partition, previousStartOffset, startOffset, endOffset]
+            properties:
+              partition: {type: integer}
+              previousStartOffset: {type: integer, format: int64}
+              startOffset: {type: integer, format: int64}
+              endOffset: {type: integer, format: int64}
     TopicList:
       type: object
       required: [total, sampleTimeMillis, stale, topics]

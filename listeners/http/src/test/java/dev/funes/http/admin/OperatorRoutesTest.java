@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The routes for users, access rules, connections and changes of subjects, with security on. */
+/** The routes for users, rules, quotas, connections, trims and subjects, with security on. */
 @Tag("cluster")
 class OperatorRoutesTest {
   @RegisterExtension
@@ -153,6 +153,52 @@ class OperatorRoutesTest {
     assertThat(rows(admin.get("/subjects/note").get("versions"), "version")).containsExactly("2");
     admin.delete("/subjects/note");
     assertThat(admin.problem("GET", "/subjects/note", "")).startsWith("404");
+  }
+
+  @Test
+  void quotasNeedDescribeConfigs() {
+    assertThat(row(admin.get("/quotas?search=nobody"), "total")).isEqualTo("0");
+    assertThat(as("stranger").problem("GET", "/quotas", "")).startsWith("403");
+  }
+
+  @Test
+  void aTrimNeedsOnePositionAndThePermissionToDelete() {
+    admin.post("/topics", "{'name':'old','partitionCount':1}");
+    admin.post("/topics/old/records", "{}");
+    admin.post("/topics/old/records", "{}");
+
+    assertThat(as("stranger").problem("POST", "/topics/old/trim", "{'all':true}"))
+        .startsWith("403");
+    assertThat(admin.problem("POST", "/topics/old/trim?id=999999", "{'all':true}"))
+        .startsWith("404");
+    admin.assertProblems(
+        """
+        POST /topics/old/trim {} | 400 INVALID_ARGUMENT body
+        POST /topics/old/trim {'all':false} | 400 INVALID_ARGUMENT body
+        POST /topics/old/trim {'all':true,'beforeMillis':1} | 400 INVALID_ARGUMENT body
+        POST /topics/old/trim {'beforeMillis':-1} | 400 INVALID_ARGUMENT beforeMillis
+        POST /topics/old/trim {'before':[]} | 400 INVALID_ARGUMENT before
+        """);
+    assertThat(trim("{'all':true,'dryRun':true}")).isEqualTo("0 2");
+    assertThat(trim("{'beforeMillis':1}")).isEqualTo("0 0");
+    assertThat(trim("{'before':[{'partition':0,'offset':1}]}")).isEqualTo("0 1");
+    assertThat(trim("{'all':true}")).isEqualTo("1 2");
+  }
+
+  @Test
+  void theImpactOfAPolicyNeedsAValidPolicyAndDescribeConfigs() {
+    String set =
+        "{'changes':[{'action':'set-policy','name':'p','policy':{'pattern':'.','definition':{'max-length':1}}}]}";
+
+    assertThat(admin.post("/impact", set).get("losses")).isEmpty();
+    assertThat(as("stranger").problem("POST", "/impact", set)).startsWith("403");
+    assertThat(admin.problem("POST", "/impact", set.replace("max-", ""))).startsWith("400");
+    assertThat(admin.problem("POST", "/impact", set.replace("set-", "delete-"))).startsWith("400");
+  }
+
+  private String trim(String body) {
+    JsonNode partition = admin.post("/topics/old/trim", body).at("/partitions/0");
+    return row(partition, "previousStartOffset", "startOffset");
   }
 
   private static int logIn(String password) {
