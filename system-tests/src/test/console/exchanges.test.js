@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { eventually, pageTest } from "./harness/index.js";
+import { dialogShows, press, submit } from "./harness/steps.js";
 
 const MARKUP = "<img src=x onerror=alert(1)>/?#%";
-
-const press = (scope, name) => scope.getByRole("button", { name, exact: true }).click();
 
 const receive = (channel, queue) =>
   eventually(async () => {
@@ -93,3 +92,16 @@ pageTest("a message that is produced again is routed again, with a new expiry", 
     await channel.deleteExchange("ui-again");
   }),
 );
+
+pageTest("an exchange is created and deleted", async ({ page, open }) => {
+  await open("/exchanges");
+  await press(page, "Create exchange");
+  await submit(page, "Create", { Name: "amq.direct" });
+  await dialogShows(page, "already exists");
+  await page.getByLabel("Delayed").check();
+  await submit(page, "Create", { Name: MARKUP, "Virtual host": "ui-host" });
+  await press(page, "Delete exchange");
+  await dialogShows(page, "No records would be deleted");
+  await submit(page, "Delete exchange", { "to confirm": MARKUP });
+  await page.getByText(`Deleted the exchange ${MARKUP}`).waitFor();
+});

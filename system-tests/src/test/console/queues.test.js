@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { eventually, pageTest } from "./harness/index.js";
+import { dialogCloses, press, submit } from "./harness/steps.js";
 
 const MARKUP = "<img src=x onerror=alert(1)>/?#%";
 
@@ -157,4 +158,15 @@ pageTest("forwarded dead letters are sent back", async ({ page, cluster, open })
   await page.getByText("Sent back 1 dead letter.").waitFor();
   await page.getByText("No records are waiting").waitFor();
   await expectReady("back-work", 1);
+});
+
+pageTest("a native queue's page produces to its topic", async ({ page, cluster, open }) => {
+  await cluster.api("POST", "/queues", { name: "ui-native" });
+  await open("/queues/ui-native/waiting");
+  await press(page, "Publish");
+  await page.getByLabel("Value", { exact: true }).fill('"a job"');
+  await submit(page, "Produce");
+  await dialogCloses(page);
+  assert.equal((await cluster.api("GET", "/topics/ui-native/records")).records[0].value, '"a job"');
+  await cluster.api("DELETE", "/queues/ui-native");
 });

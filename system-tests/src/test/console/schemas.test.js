@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { diff } from "../../../../listeners/http/src/main/resources/dev/funes/http/console/schemas/diff.js";
 import { eventually, pageTest } from "./harness/index.js";
+import { press, submit } from "./harness/steps.js";
 
 const MARKUP = "<img src=x onerror=alert(1)>/?#%";
 const SUBJECT = `ui-${MARKUP}`;
@@ -151,3 +152,29 @@ pageTest(
     await page.getByRole("link", { name: "ui-sales-key" }).waitFor();
   },
 );
+
+pageTest("Avro dates appear as dates, also from a referenced schema", async ({ page, cluster, open }) => {
+  const register = (subject, schema, references) =>
+    cluster.api("POST", `/subjects/${subject}/versions`, { type: "avro", schema: JSON.stringify(schema), references });
+  await register("dates-stay", {
+    type: "record",
+    name: "Stay",
+    fields: [{ name: "day", type: { type: "int", logicalType: "date" } }],
+  });
+  const at = { name: "at", type: { type: "long", logicalType: "timestamp-millis" } };
+  await register("dates-value", { type: "record", name: "Trip", fields: [at, { name: "stay", type: "Stay" }] }, [
+    { name: "Stay", subject: "dates-stay", version: 1 },
+  ]);
+  await cluster.api("POST", "/topics", { name: "dates", partitionCount: 1 });
+  await cluster.api("POST", "/topics/dates/records?encode", { at: 1500, stay: { day: 365 } });
+
+  await open("/topics/dates/records?fields=stay.day");
+  await page.getByRole("cell", { name: "1971-01-01", exact: true }).click();
+  await page.getByRole("region", { name: "Value" }).getByText("1970-01-01T00:00:01.500Z").waitFor();
+  await press(page, "Display");
+  await page.getByLabel("Show Avro dates").uncheck();
+  await submit(page, "Apply");
+  await page.getByRole("cell", { name: "365", exact: true }).waitFor();
+  for (const path of ["/topics/dates", "/subjects/dates-value", "/subjects/dates-stay"])
+    await cluster.api("DELETE", path);
+});

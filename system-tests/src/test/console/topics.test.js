@@ -4,6 +4,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Cluster, eventually, pageTest } from "./harness/index.js";
+import { dialogCloses, dialogShows, press, submit } from "./harness/steps.js";
 
 const button = (scope, name) => scope.getByRole("button", { name, exact: true });
 const tab = (page, name) => page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name });
@@ -187,4 +188,34 @@ pageTest("the list hides the storage of queues on request", async ({ page, clust
   await page.reload();
   await link("hiding-log").waitFor();
   assert.equal(await link("hiding-queue").count(), 0);
+});
+
+pageTest("a trim deletes only the records of its preview", async ({ page, cluster, open }) => {
+  await cluster.api("POST", "/topics", { name: "ui-trim", partitionCount: 2 });
+  const produce = (partition) => cluster.api("POST", `/topics/ui-trim/records?partition=${partition}`, {});
+  for (const partition of [0, 1, 1, 1, 1]) await produce(partition);
+  await open("/topics/ui-trim/records");
+
+  await press(page, "Empty or trim");
+  await page.getByLabel("Records to delete").selectOption("time");
+  await submit(page, "Preview", { "First time": "2001-01-01T00:00" });
+  await dialogShows(page, "no such records");
+  await page.getByLabel("Records to delete").selectOption("offset");
+  await submit(page, "Preview", { "First offset": "2", Partition: "1" });
+  await dialogShows(page, "2 records");
+  await submit(page, "Delete records", { "to confirm": "ui-trim" });
+  await page.getByText("3 records, newest first").waitFor();
+
+  await press(page, "Empty or trim");
+  await submit(page, "Preview");
+  await dialogShows(page, "3 records");
+  await produce(1);
+  await submit(page, "Delete records", { "to confirm": "ui-trim" });
+  await dialogCloses(page);
+  const { records } = await cluster.api("GET", "/topics/ui-trim/records");
+  assert.deepEqual(
+    records.map(({ offset }) => offset),
+    [4],
+  );
+  await cluster.api("DELETE", "/topics/ui-trim");
 });

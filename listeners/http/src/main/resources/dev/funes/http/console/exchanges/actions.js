@@ -5,7 +5,7 @@ import { html, nothing } from "../lib.js";
 import { visible } from "../records/content.js";
 import { encodeValue } from "../records/draft.js";
 import { valueFields } from "../records/produce.js";
-import { confirmAction, field, formText, openDialog, options } from "../ui/dialog.js";
+import { codeInput, confirmAction, field, formText, openDialog, options } from "../ui/dialog.js";
 import { toast } from "../ui/toast.js";
 
 /** @import { Page } from "../app/page.js" */
@@ -13,28 +13,29 @@ import { toast } from "../ui/toast.js";
 /** @type {Record<string, string>} */
 const CONTENT_TYPES = { json: "application/json", xml: "application/xml", text: "text/plain" };
 
-/** @param {string} name */
-const input = (name) => html`<input name=${name} class="mono" spellcheck="false" />`;
 const headersInput = html`<textarea name="headers" class="mono" rows="3" spellcheck="false"></textarea>`;
 
-/** @param {Api.Exchange} exchange */
-export function publish({ vhost, name }) {
+/**
+ * @param {{vhost: string, name: string}} exchange
+ * @param {string} [queue] a fixed routing key, for the default exchange
+ */
+export function publish({ vhost, name }, queue) {
   /** @type {import("../records/draft.js").Part} */
   const body = { format: "text", text: "" };
   void openDialog({
-    title: `Publish to ${name}`,
+    title: `Publish to ${queue ?? name}`,
     submit: "Publish",
     wide: true,
     body: () => [
-      field("Routing key", input("routingKey")),
+      queue === undefined ? field("Routing key", codeInput("routingKey")) : nothing,
       valueFields(body, ["json", "xml", "text", "hex", "file"]),
       field("Headers", headersInput, "One name=value on each line."),
-      field("Message id", input("messageId")),
+      field("Message id", codeInput("messageId")),
     ],
     onSubmit: async (form) => {
       const { value, value_base64 } = await encodeValue(body);
       const json = {
-        routing_key: form.get("routingKey"),
+        routing_key: queue ?? form.get("routingKey"),
         payload: value_base64 ?? value,
         payload_encoding: value_base64 === undefined ? "string" : "base64",
         properties: {
@@ -44,7 +45,7 @@ export function publish({ vhost, name }) {
           headers: headersOf(form),
         },
       };
-      const { routed } = await request("POST", path`/exchanges/${vhost}/${name}/publish`, { json, management: true });
+      const { routed } = await request("POST", path`/exchanges/${vhost}/${name}/publish`, { json, api: "management" });
       if (!routed)
         throw new Error("the message was published, but no queue received it; check the routing key and the bindings");
       toast("Published and routed the message.");
@@ -69,12 +70,12 @@ export function bind(page, { vhost, name, type }) {
   const selector =
     type === "headers"
       ? field("Headers", headersInput, "One name=value on each line. With x-match=any, one matching header is enough.")
-      : field(type === "consistent-hash" ? "Weight" : "Routing key", input("routingKey"));
+      : field(type === "consistent-hash" ? "Weight" : "Routing key", codeInput("routingKey"));
   void openDialog({
     title: `Bind to ${name}`,
     submit: "Bind",
     body: () => [
-      field("Destination", input("destination"), "The name that clients use in this virtual host."),
+      field("Destination", codeInput("destination"), "The name that clients use in this virtual host."),
       field("Kind", kinds),
       type === "fanout" ? nothing : selector,
     ],

@@ -3,12 +3,13 @@ import { html, nothing } from "../lib.js";
 import { visible } from "../records/content.js";
 import { figure } from "../ui/cells.js";
 import { plural } from "../ui/format.js";
-import { pageHeader } from "../ui/layout.js";
 import { topicLink } from "../ui/links.js";
 import { ListState } from "../ui/list.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
+import { routingHeader } from "../vhosts/header.js";
 import { exchangeLink, flags } from "./common.js";
+import { createButton } from "./declare.js";
 
 /** @type {import("../ui/table.js").Column<Api.ExchangeSummary>[]} */
 const COLUMNS = [
@@ -35,12 +36,12 @@ export default function exchangeList(page) {
     return empty({
       icon: "exchange",
       title: "No exchanges",
-      text: "An exchange appears when an AMQP client declares it.",
+      text: "Create one here, or declare it with an AMQP client.",
     });
   }
 
   return () =>
-    html`${pageHeader({ title: "Exchanges" })}
+    html`${routingHeader("Exchanges", createButton())}
       <div class="card">
         <div class="toolbar">
           ${list.searchBox("Search exchanges")}

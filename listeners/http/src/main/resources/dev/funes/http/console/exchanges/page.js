@@ -11,6 +11,7 @@ import { empty, failure, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { bind, publish, unbind } from "./actions.js";
 import { bindingArguments, exchangeLink, flags } from "./common.js";
+import { deleteButton } from "./declare.js";
 
 const KINDS = {
   queue: "Queue",
@@ -32,12 +33,13 @@ export default function exchangePage(page) {
   );
   return () => {
     const { data, error } = exchange;
-    const actions =
+    const publishButton =
       data && !data.internal
         ? html`<button type="button" class="button primary" @click=${() => publish(data)}>
             ${icon("send")} Publish
           </button>`
         : nothing;
+    const actions = [publishButton, data ? deleteButton(page, data) : nothing];
     return html`${pageHeader({ title: page.name, parent: { label: "Exchanges", href: "#/exchanges" }, badges: data ? badge(data.type) : nothing, actions })}
     ${error && !error.transient ? failure(error) : show(exchange, (found) => html`${declaration(found)} ${bindings(page, found, list)}`)}`;
   };

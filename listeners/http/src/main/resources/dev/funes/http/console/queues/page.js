@@ -13,6 +13,7 @@ import { toast } from "../ui/toast.js";
 import { bindingsTab } from "./bindings.js";
 import { deadLetters } from "./dead-letters.js";
 import { overview } from "./overview.js";
+import { publishButton } from "./publish.js";
 import { waitingTab } from "./waiting.js";
 
 /** @import { Page, PageFunction } from "../app/page.js" */
@@ -39,7 +40,7 @@ export default function queuePage(page) {
           ? badge(html`<span class="name">AMQP: ${visible(data.amqpName)}</span>`)
           : nothing,
       ],
-      actions: data ? actions(page, data) : nothing,
+      actions: data ? [publishButton(data), actions(page, data)] : nothing,
     });
     const items = [
       { path: "", label: "Overview", start: withQueue(overview) },

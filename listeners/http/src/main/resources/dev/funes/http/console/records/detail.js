@@ -10,18 +10,19 @@ import { facts } from "../ui/layout.js";
 import { notice } from "../ui/states.js";
 import { toastError } from "../ui/toast.js";
 import { formatsOf, formatted, inline, visible } from "./content.js";
+import { Display } from "./display.js";
 import { toHex } from "./format/bytes.js";
-import { bytesOf, downloadUrl, keyOf, loadRecord, recordsPath, valueOf } from "./record.js";
+import { bytesOf, downloadUrl, keyOf, loadRecord, recordsPath, SHOWN_BYTES, valueOf } from "./record.js";
 
 /** @import { Format } from "./content.js" */
 /** @import { Content } from "./record.js" */
 
-const SHOWN_BYTES = 64 * 1024;
 const HEADERS_MAX = 200;
 
 export class RecordDetail {
   #record;
   #produceAgain;
+  #display;
   #error = "";
   /** @type {Format | undefined} */
   #format;
@@ -32,18 +33,22 @@ export class RecordDetail {
    * @param {Api.Record} record possibly truncated
    * @param {(record: Api.Record) => unknown} produceAgain
    */
-  constructor(record, produceAgain) {
+  constructor(record, produceAgain, display = new Display()) {
+    this.#display = display;
     this.#record = record;
     this.#produceAgain = produceAgain;
     loadRecord(record, SHOWN_BYTES)
       .then((loaded) => (this.#record = loaded))
       .catch((error) => (this.#error = sentence(asApiError(error).message)))
       .finally(() => this.#show(this.#format));
+    void display.prepare(record).then(() => this.#show(this.#format));
   }
 
   view() {
     return (this.#view ??= html`<div class="record-detail">
-      <section aria-label="Value">${decoded(this.#record)} ${this.#value()}</section>
+      <section aria-label="Value">
+        ${decoded(this.#record, this.#display.of(this.#record).value)} ${this.#value()}
+      </section>
       <div class="stack">${this.#facts()} ${headers(this.#record.headers)} ${this.#actions()}</div>
     </div>`);
   }
@@ -98,8 +103,8 @@ export class RecordDetail {
 
   #facts() {
     const { partition, offset, timestamp, keyBytes = 0, keySchemaId } = this.#record;
-    const key = keyOf(this.#record);
-    const isComplete = keySchemaId ? !this.#record.truncated : bytesOf(key).length >= keyBytes;
+    const { key } = this.#display.of(this.#record);
+    const isComplete = keySchemaId ? !this.#record.truncated : bytesOf(keyOf(this.#record)).length >= keyBytes;
     const schema = keySchemaId ? html`<span class="muted">(schema id ${keySchemaId})</span>` : nothing;
     const copy = key?.length && isComplete ? copyButton("Copy the key", () => asText(key)) : nothing;
     return facts([
@@ -126,8 +131,11 @@ export class RecordDetail {
   }
 }
 
-/** @param {Api.Record} record */
-function decoded({ value, decoded: json, decodedBytes = 0, schemaId, decodeProblem }) {
+/**
+ * @param {Api.Record} record
+ * @param {Content} shown the decoded value with its dates
+ */
+function decoded({ value, decoded: json, decodedBytes = 0, schemaId, decodeProblem }, shown) {
   if (decodeProblem) return notice("warning", ["The value cannot be decoded: ", visible(decodeProblem)]);
   if (json === undefined || json === value) return nothing;
   const shownBytes = bytesOf(json).length;
@@ -137,7 +145,7 @@ function decoded({ value, decoded: json, decodedBytes = 0, schemaId, decodeProbl
       <span class="muted record-size">with schema id ${schemaId}</span>
       ${isPrefix ? nothing : copyButton("Copy the decoded value", () => json)}
     </div>
-    <pre class="record-value" tabindex="0">${formatted(json, "JSON", isPrefix)}</pre>
+    <pre class="record-value" tabindex="0">${formatted(shown ?? json, "JSON", isPrefix)}</pre>
     ${isPrefix ? html`<p class="muted">Showing the first ${bytes(shownBytes)} of ${bytes(decodedBytes)}.</p>` : nothing}`;
 }
 

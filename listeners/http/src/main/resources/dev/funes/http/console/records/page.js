@@ -1,9 +1,13 @@
 // The Records tab of a topic. The address holds the selection: partition, from, search or filter, decode and live.
+// It also holds the display: fields, keys and dates.
 import { href } from "../app/location.js";
 import { redraw } from "../app/redraw.js";
 import { html } from "../lib.js";
 import { icon } from "../ui/icons.js";
 import { toast } from "../ui/toast.js";
+import { chooseDisplay } from "./display-dialog.js";
+import { Display } from "./display.js";
+import { openExportDialog } from "./export.js";
 import { RecordPages } from "./pages.js";
 import { openProduceDialog } from "./produce.js";
 import { recordsPath } from "./record.js";
@@ -27,13 +31,18 @@ export default function recordsTab(page) {
     const selection = selectionOf(page.query);
     const controller = new AbortController();
     const closed = AbortSignal.any([controller.signal, page.signal]);
-    const source = new (page.query.has("live") ? Tail : RecordPages)(topic, selection, closed);
-    const table = new RecordTable({
+    const display = new Display(page.query);
+    const source = new (page.query.has("live") ? Tail : RecordPages)(
+      topic,
+      { ...selection, truncate: display.previewBytes },
+      closed,
+    );
+    const table = new RecordTable(display, {
       produceAgain: produce,
       onExpand: () => source instanceof Tail && source.pause(true),
     });
     if (page.query.has("expand")) table.expand(`${selection.partition}/${selection.from}`);
-    return { selection, controller, source, table };
+    return { selection, controller, source, table, display };
   }
 
   function restart() {
@@ -58,12 +67,16 @@ export default function recordsTab(page) {
   }
 
   return () => {
-    const { selection, source, table } = current;
+    const { selection, source, table, display } = current;
     const live = source instanceof Tail;
     const reinterpret = () => page.setQuery({ filter: selection.search, search: selection.filter });
     const context = { topic, selection, table, restart, reinterpret };
     const actions = html` <button type="button" class="button" ?hidden=${live} @click=${restart}>
         ${icon("refresh")} Refresh
+      </button>
+      <button type="button" class="button" @click=${() => chooseDisplay(page, display)}>Display</button>
+      <button type="button" class="button" ?hidden=${live} @click=${() => openExportDialog(topic, selection, display)}>
+        ${icon("download")} Export
       </button>
       <button
         type="button"

@@ -8,7 +8,7 @@ import { filterOf } from "./search.js";
 /** @import { Query } from "../app/location.js" */
 
 /**
- * @typedef {{partition: string, from: string, filter: string, search: string, decode?: "auto" | undefined}} Selection
+ * @typedef {{partition: string, from: string, filter: string, search: string, decode?: "auto" | undefined, truncate?: number}} Selection
  * An empty `from` selects the newest records. At most one of `filter` and `search` is set.
  */
 
@@ -39,7 +39,7 @@ class Scan {
    */
   async read(topic, query, signal) {
     /** @type {Api.RecordPage} */
-    const page = await get(recordsPath(topic), { ...this.#position, ...query, truncate: PREVIEW_BYTES }, signal);
+    const page = await get(recordsPath(topic), { ...this.#position, ...query }, signal);
     signal.throwIfAborted();
     this.records.push(...page.records);
     this.scanned += page.scanned;
@@ -67,9 +67,9 @@ export class RecordPages {
    * @param {Selection} selection
    * @param {AbortSignal} closed
    */
-  constructor(topic, { partition, from, filter, search, decode }, closed) {
+  constructor(topic, { partition, from, filter, search, decode, truncate = PREVIEW_BYTES }, closed) {
     this.#topic = topic;
-    this.#query = { filter: filterOf({ filter, search }), decode };
+    this.#query = { filter: filterOf({ filter, search }), decode, truncate };
     this.#closed = closed;
     this.newestFirst = from === "";
     this.#ahead = new Scan({ partition, from, order: this.newestFirst ? "newest" : "oldest" });

@@ -8,6 +8,9 @@ import { fromBase64 } from "./format/bytes.js";
 /** A list shows one line of each record, so it asks for no more than this. */
 export const PREVIEW_BYTES = 1024;
 
+/** How much of a value an expanded record shows, and a list searches for its chosen fields. */
+export const SHOWN_BYTES = 64 * 1024;
+
 /** @param {string} topic */
 export const recordsPath = (topic) => path`/topics/${topic}/records`;
 

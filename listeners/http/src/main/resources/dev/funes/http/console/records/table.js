@@ -3,17 +3,22 @@ import { redraw } from "../app/redraw.js";
 import { html, nothing, repeat } from "../lib.js";
 import { bytes, dateTime, UNKNOWN } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
-import { inline } from "./content.js";
+import { inline, visible } from "./content.js";
 import { RecordDetail } from "./detail.js";
-import { idOf, keyOf, valueOf } from "./record.js";
+import { idOf, valueOf } from "./record.js";
 
 export class RecordTable {
   /** @type {Map<string, RecordDetail | undefined>} */
   #expanded = new Map();
   #actions;
+  #display;
 
-  /** @param {{produceAgain: (record: Api.Record) => unknown, onExpand: () => void}} actions */
-  constructor(actions) {
+  /**
+   * @param {import("./display.js").Display} display
+   * @param {{produceAgain: (record: Api.Record) => unknown, onExpand: () => void}} actions
+   */
+  constructor(display, actions) {
+    this.#display = display;
     this.#actions = actions;
   }
 
@@ -35,7 +40,7 @@ export class RecordTable {
   #detailOf(record) {
     const id = idOf(record);
     if (this.#expanded.has(id) && !this.#expanded.get(id)) {
-      this.#expanded.set(id, new RecordDetail(record, this.#actions.produceAgain));
+      this.#expanded.set(id, new RecordDetail(record, this.#actions.produceAgain, this.#display));
     }
     return this.#expanded.get(id);
   }
@@ -49,6 +54,7 @@ export class RecordTable {
           <th scope="col" class="record-partition numeric">Partition</th>
           <th scope="col" class="record-offset numeric">Offset</th>
           <th scope="col" class="record-key">Key</th>
+          ${this.#display.fields.map((name) => html`<th scope="col" class="record-field" title=${name}>${visible(name)}</th>`)}
           <th scope="col">Value</th>
           <th scope="col" class="record-bytes numeric">Size</th>
         </tr>
@@ -64,6 +70,7 @@ export class RecordTable {
     const { partition, offset, timestamp } = record;
     const detail = this.#detailOf(record);
     const value = valueOf(record);
+    const shown = this.#display.of(record);
     /** @param {MouseEvent} event */
     const clicked = ({ target }) => {
       const selectsText = !getSelection()?.isCollapsed && !(target instanceof Element && target.closest("button"));
@@ -83,14 +90,15 @@ export class RecordTable {
         </td>
         <td class="record-partition numeric">${partition}</td>
         <td class="record-offset numeric">${offset}</td>
-        <td class="record-key mono">${inline(keyOf(record), "null")}</td>
-        <td class="record-preview mono">${inline(record.decoded ?? value, "tombstone")}</td>
+        <td class="record-key mono">${inline(shown.key, "null")}</td>
+        ${shown.fields.map((text, i) => html`<td class="record-field mono" data-name=${this.#display.fields[i]}>${inline(text, shown.isPrefix ? "not loaded" : "missing", 64)}</td>`)}
+        <td class="record-preview mono">${inline(shown.value, "tombstone")}</td>
         <td class="record-bytes numeric muted">${value === null ? UNKNOWN : bytes(record.valueBytes)}</td>
       </tr>
       ${
         detail
           ? html`<tr class="record-expansion">
-              <td colspan="6">${detail.view()}</td>
+              <td colspan=${6 + shown.fields.length}>${detail.view()}</td>
             </tr>`
           : nothing
       }`;

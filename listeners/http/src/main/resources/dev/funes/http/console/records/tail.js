@@ -34,9 +34,9 @@ export class Tail {
    * @param {Selection} selection
    * @param {AbortSignal} closed
    */
-  constructor(topic, { partition, filter, search, decode }, closed) {
+  constructor(topic, { partition, filter, search, decode, truncate = PREVIEW_BYTES }, closed) {
     this.#topic = topic;
-    this.#query = { partition, filter: filterOf({ filter, search }), decode, truncate: PREVIEW_BYTES };
+    this.#query = { partition, filter: filterOf({ filter, search }), decode, truncate };
     this.#closed = closed;
     const timer = setInterval(() => this.waiting > 0 && this.#show(), SHOW_MILLIS);
     closed.addEventListener("abort", () => clearInterval(timer));

@@ -21,6 +21,7 @@ import { groupsCard } from "./groups.js";
 import { partitionsTab } from "./partitions.js";
 import { settings } from "./settings.js";
 import { summary } from "./summary.js";
+import { trimButton } from "./trim.js";
 
 /** @import { PageFunction } from "../app/page.js" */
 
@@ -58,7 +59,7 @@ export default function topicPage(page) {
       title: page.name,
       parent: { label: "Topics", href: "#/topics" },
       badges: compactedBadge(data?.cleanupPolicy),
-      actions: data ? deleteButton(page, data, queues.data?.total ?? 0) : nothing,
+      actions: data ? [trimButton(page, data), deleteButton(page, data, queues.data?.total ?? 0)] : nothing,
     });
     const items = [
       { path: "", label: "Overview", start: summaryTab },

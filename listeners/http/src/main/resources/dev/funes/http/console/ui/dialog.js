@@ -13,6 +13,7 @@ import { toastError } from "./toast.js";
  * @property {string | (() => string)} [submit] the label of the main button; without it, the dialog only closes
  * @property {(form: FormData) => unknown} [onSubmit] may be async; an error is shown in the dialog, and false keeps it open
  * @property {(form: FormData) => boolean} [canSubmit]
+ * @property {() => void} [onClose] called at once, even while a submission is in flight
  * @property {boolean} [danger]
  * @property {boolean} [wide]
  */
@@ -22,7 +23,7 @@ import { toastError } from "./toast.js";
  * @param {Dialog} options
  * @returns {Promise<boolean>} whether it was submitted, once it has closed and no submission is in flight
  */
-export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, wide }) {
+export function openDialog({ title, body, submit, onSubmit, canSubmit, onClose, danger, wide }) {
   const dialog = document.createElement("dialog");
   dialog.className = wide ? "dialog wide" : "dialog";
   dialog.setAttribute("aria-label", title);
@@ -83,6 +84,7 @@ export function openDialog({ title, body, submit, onSubmit, canSubmit, danger, w
   // The first rendering has no form to read the initial values from.
   redraw();
   return showModal(dialog, view)
+    .then(onClose)
     .then(() => submission)
     .then(() => succeeded);
 }
@@ -135,6 +137,33 @@ export function field(label, control, hint) {
     <label><span class="field-label">${label}</span>${control}</label>
     ${hint ? html`<p class="field-hint">${hint}</p>` : nothing}
   </div>`;
+}
+
+/**
+ * @param {string} name
+ * @param {[string, string][]} choices values and labels
+ * @param {string} [selected]
+ */
+export function select(name, choices, selected = choices[0][0]) {
+  return html`<select name=${name}>
+    ${options(choices, selected)}
+  </select>`;
+}
+
+/**
+ * @param {string} name
+ * @param {string} label
+ */
+export function checkbox(name, label, checked = false) {
+  return html`<label class="check"><input type="checkbox" name=${name} ?checked=${checked} />${label}</label>`;
+}
+
+/**
+ * A text field for a name or an expression.
+ * @param {string} name
+ */
+export function codeInput(name, value = "") {
+  return html`<input name=${name} class="mono" spellcheck="false" autocapitalize="off" value=${value} />`;
 }
 
 /**

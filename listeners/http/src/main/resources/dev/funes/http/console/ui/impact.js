@@ -1,17 +1,22 @@
 import { asApiError, request } from "../app/api.js";
+import { stringifyExact } from "../app/exact-json.js";
 import { redraw } from "../app/redraw.js";
-import { html, nothing } from "../lib.js";
+import { html, nothing, ref } from "../lib.js";
 import { sentence } from "./format.js";
 import { notice } from "./states.js";
 
+/** @type {Api.Impact} */
+const NO_IMPACT = { incomplete: false, losses: [], consumers: [], references: [], notes: [] };
+
 /**
  * Starts to load what a deletion affects, and returns its view. A failure does not block the deletion.
- * @param {Api.ProposedChange} change
+ * @param {Api.ProposedChange | Promise<Api.ProposedChange[]>} change
  */
 export function impactOf(change) {
   /** @type {unknown} */
   let view = html`<p class="muted">Checking what this affects…</p>`;
-  void assess(change)
+  void Promise.resolve(change)
+    .then(assess)
     .then(summary, (error) => notice("warning", `Cannot tell what this affects: ${asApiError(error).message}.`))
     .then((loaded) => {
       view = loaded;
@@ -30,13 +35,15 @@ export function dataLossCheck() {
     view: () =>
       shown
         ? html`${summary(shown.impact)}
-            <label class="check"><input type="checkbox" .checked=${accepted} @input=${toggle} />Allow data loss</label>`
+            <label class="check" ${ref(reveal)}
+              ><input type="checkbox" .checked=${accepted} @input=${toggle} />Allow data loss</label
+            >`
         : nothing,
-    /** @param {Api.ProposedChange} change */
+    /** @param {Api.ProposedChange | Api.ProposedChange[]} change */
     async allows(change) {
-      const key = JSON.stringify(change);
+      const key = stringifyExact(change);
       if (accepted && shown?.key === key) return true;
-      const impact = await assess(change);
+      const impact = await assess(change).catch(unknownIfDenied);
       accepted = false;
       shown = impact.incomplete || impact.losses.length > 0 ? { key, impact } : undefined;
       return !shown;
@@ -45,11 +52,31 @@ export function dataLossCheck() {
 }
 
 /**
- * @param {Api.ProposedChange} change
+ * @param {Api.ProposedChange | Api.ProposedChange[]} change
  * @returns {Promise<Api.Impact>}
  */
-function assess(change) {
-  return request("POST", "/impact", { json: { changes: [change] }, readOnly: true });
+async function assess(change) {
+  const changes = [change].flat();
+  if (changes.length === 0) return NO_IMPACT;
+  return request("POST", "/impact", { json: { changes }, readOnly: true });
+}
+
+/**
+ * In a long form, the warning would appear below the visible part.
+ * @param {Element | undefined} element
+ */
+function reveal(element) {
+  queueMicrotask(() => element?.scrollIntoView({ block: "nearest" }));
+}
+
+/**
+ * A tag such as policymaker allows changes that its user may not assess.
+ * @param {unknown} error
+ */
+function unknownIfDenied(error) {
+  const { status, message } = asApiError(error);
+  if (status !== 403) throw error;
+  return { ...NO_IMPACT, incomplete: true, notes: [`cannot tell what this affects: ${message}`] };
 }
 
 /** @param {Api.Impact} impact */

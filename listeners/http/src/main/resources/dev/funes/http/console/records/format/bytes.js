@@ -59,3 +59,14 @@ export function hexDump(bytes, bytesPerLine = 16) {
   }
   return tokens;
 }
+
+/**
+ * Reads a big-endian integer of 1, 2, 4 or 8 bytes. Returns null for any other length.
+ * @param {Uint8Array} bytes
+ * @param {boolean} signed
+ */
+export function toInteger(bytes, signed) {
+  if (![1, 2, 4, 8].includes(bytes.length)) return null;
+  const value = bytes.reduce((sum, byte) => (sum << 8n) | BigInt(byte), 0n);
+  return String(signed ? BigInt.asIntN(8 * bytes.length, value) : value);
+}

@@ -2,7 +2,7 @@
 // duplicate keys.
 import { lineBreak } from "./token.js";
 
-const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*(?:"|\\?$)|[{}[\],:]|[^\s"{}[\],:]+/g;
+export const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*(?:"|\\?$)|[{}[\],:]|[^\s"{}[\],:]+/g;
 
 /**
  * Returns the indented tokens of a JSON text, or null if it is not JSON.
