@@ -171,7 +171,8 @@ final class KeyLookup {
             LookupCursor.Progress.newBuilder()
                 .setStart(bounds.get(i))
                 .setCut(cuts.get(i))
-                .setOlder(cuts.get(i))
+                // A fast clock puts the cut before records with an earlier time.
+                .setOlder(request.hasTimestampMillis() ? ends.get(i) : cuts.get(i))
                 .setEnd(ends.get(i))
                 .build());
       }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Searches one partition for the last record of a key before a cut, backwards in growing slices. If
- * it finds none and records may have been removed, it looks after the cut for the record that
- * replaced them. One thread uses it.
+ * Searches one partition for the last record of a key before a cut or a time, backwards in growing
+ * slices. If it finds none and records may have been removed, it looks after the cut for the record
+ * that replaced them. One thread uses it.
  */
 record PartitionLookup(
     TraceCall call,
@@ -41,7 +41,7 @@ record PartitionLookup(
             Long.MAX_VALUE,
             () -> call.elapsedMillis() < SEARCH_MILLIS_MAX,
             record -> {
-              if (hasKey.test(record)) {
+              if (isInTime(record) && hasKey.test(record)) {
                 progress
                     .getHitBuilder()
                     .setPartition(partition)
@@ -73,6 +73,12 @@ record PartitionLookup(
                     progress.hasHit() ? progress.getHit().getOffset() : progress.getStart())));
   }
 
+  private boolean isInTime(LogRecord record) {
+    return !request.hasTimestampMillis()
+        || progress.getAfterCut()
+        || record.timestampMillis() < request.getTimestampMillis();
+  }
+
   private boolean isPast() {
     return request.getAtCase() != LookUpKeyRequest.AtCase.AT_NOT_SET;
   }
@@ -87,7 +93,9 @@ record PartitionLookup(
     }
     long older = progress.getOlder();
     if (older > progress.getStart()) {
-      long offsets = Math.max(SLICE_OFFSETS_MIN, SLICE_GROWTH * (progress.getCut() - older));
+      long searched =
+          (request.hasTimestampMillis() ? progress.getEnd() : progress.getCut()) - older;
+      long offsets = Math.max(SLICE_OFFSETS_MIN, SLICE_GROWTH * searched);
       long from = Math.max(progress.getStart(), older - offsets);
       progress.setSliceFrom(from).setSliceTo(older).setOlder(from);
     } else if (mayHaveLostKey()) {
