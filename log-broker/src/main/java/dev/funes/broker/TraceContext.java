@@ -62,6 +62,10 @@ public record TraceContext(String traceId, String spanId, int flags, String stat
    */
   public static Optional<String> parseId(String text) {
     String id = text.toLowerCase(Locale.ROOT);
+    Matcher parent = PARENT.matcher(id.replaceFirst("^traceparent[:=]", "").strip());
+    if (parent.matches()) {
+      return Optional.of(parent.group(2));
+    }
     Matcher xray = XRAY_ID.matcher(id);
     String digits = xray.matches() ? xray.group(1) + xray.group(2) : id;
     return TRACE_ID.matcher(digits).matches()

@@ -38,7 +38,7 @@ final class TraceSelectors {
           require(
               TraceContext.parseId(request.getTraceId()).isPresent(),
               "trace_id",
-              "must be 32 or 16 hex digits, not all zero, or an X-Ray id such as 1-6955b900-0123456789abcdef01234567");
+              "must be 32 or 16 hex digits, not all zero, a traceparent, or an X-Ray id such as 1-6955b900-0123456789abcdef01234567");
       case OFFSET -> {
         require(
             request.getOffset() >= 0, "offset", "must be 0 or more, was " + request.getOffset());
