@@ -32,7 +32,7 @@ public enum BytesFraming {
   }
 
   /** The reverse of {@link #toValue}. */
-  byte[] toPayload(byte[] value) {
+  public byte[] toPayload(byte[] value) {
     if (this == WITH_LENGTH) {
       return value;
     }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -50,7 +51,8 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
           schema, schema.isAvroBytes() ? framing.toValue(rest.slice()) : rest.slice());
     }
     try {
-      return readIndexes(schema, rest.slice());
+      ByteBuffer indexed = rest.slice();
+      return readIndexes(schema, indexed, indexed);
     } catch (InvalidValueException e) {
       // The serializer of KafkaJS writes no indexes, so its payload starts here, with a field tag.
       if (!rest.hasRemaining() || Byte.toUnsignedInt(rest.get(HEADER_BYTES)) >= FIRST_TAG) {
@@ -60,7 +62,23 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
     }
   }
 
-  private static FramedValue readIndexes(Schema schema, ByteBuffer rest) {
+  /** Takes a value without a frame, and the rest of the header that names its schema. */
+  public static FramedValue ofHeader(Schema schema, ByteBuffer indexes, ByteBuffer value) {
+    if (schema.type() == SchemaType.PROTOBUF && indexes.hasRemaining()) {
+      return readIndexes(schema, indexes.slice(), value);
+    }
+    return new FramedValue(
+        schema, schema.isAvroBytes() ? BytesFraming.WITHOUT_LENGTH.toValue(value.slice()) : value);
+  }
+
+  /** Returns the indexes of the message type as a frame or a header has them. */
+  public static byte[] indexes(Schema schema) {
+    byte[] frame = write(0, schema, new byte[0], BytesFraming.WITH_LENGTH);
+    return Arrays.copyOfRange(frame, HEADER_BYTES, frame.length);
+  }
+
+  /** Consumes the indexes. The payload may be the same buffer. */
+  private static FramedValue readIndexes(Schema schema, ByteBuffer rest, ByteBuffer payload) {
     try {
       CodedInputStream in = CodedInputStream.newInstance(rest.slice());
       int count = in.readSInt32();
@@ -72,7 +90,8 @@ public record FramedValue(Schema schema, ByteBuffer payload) {
         indexes.add(in.readSInt32());
       }
       rest.position(in.getTotalBytesRead());
-      return new FramedValue(schema.message(count == 0 ? List.of(0) : indexes, rest), rest.slice());
+      return new FramedValue(
+          schema.message(count == 0 ? List.of(0) : indexes, payload), payload.slice());
     } catch (IOException e) {
       throw new InvalidValueException("the message indexes of the frame are malformed");
     }

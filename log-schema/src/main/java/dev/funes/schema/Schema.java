@@ -3,6 +3,7 @@ package dev.funes.schema;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,28 @@ public interface Schema {
    */
   @Nullable Object decode(ByteBuffer value);
 
+  /**
+   * Like {@link #decode}, for a value of another version. Fields get the names, defaults and units
+   * of this version. Those that it lacks or cannot read stay as they were written.
+   *
+   * @param writer this schema, or one whose {@link #counterpart} it is
+   */
+  default @Nullable Object resolve(Schema writer, ByteBuffer value, Resolution resolution) {
+    return writer.decode(value);
+  }
+
+  /**
+   * Avro and Protobuf only: this schema with the writer's type of value, or null if it lacks it.
+   */
+  default @Nullable Schema counterpart(Schema writer) {
+    return null;
+  }
+
+  /** What {@link #toJson} leaves out of a value. */
+  default ValueDetails details(ByteBuffer value) {
+    return ValueDetails.NONE;
+  }
+
   /** The declared type of values. An XSD gives none. */
   default ValueType valueType() {
     return ValueType.Scalar.ANY;
@@ -88,6 +111,16 @@ public interface Schema {
 
   /** Encodes and validates a value given as UTF-8 JSON. For XSD, the input is the XML itself. */
   byte[] fromJson(byte[] json);
+
+  /** Like the other method, but follows the details, and warns if it has to guess or drop data. */
+  default byte[] fromJson(byte[] json, ValueDetails details, Consumer<String> warnings) {
+    return fromJson(json);
+  }
+
+  /** The full name of the Protobuf message type, or an empty string for other formats. */
+  default String messageName() {
+    return "";
+  }
 
   /** Whether the whole schema is Avro's type {@code bytes}, which has a {@link BytesFraming}. */
   default boolean isAvroBytes() {

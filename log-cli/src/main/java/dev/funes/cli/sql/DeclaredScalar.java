@@ -43,7 +43,7 @@ record DeclaredScalar(
     return switch (scalar) {
       case ANY -> null;
       case BOOLEAN -> plain("BOOLEAN", Boolean.class::isInstance);
-      case STRING -> plain("VARCHAR", String.class::isInstance);
+      case STRING, DURATION_TEXT -> plain("VARCHAR", String.class::isInstance);
       case INT32 -> integer("INTEGER", number -> number.bitLength() < 32);
       case INT64 -> integer("BIGINT", number -> number.bitLength() < 64);
       case UINT32 ->

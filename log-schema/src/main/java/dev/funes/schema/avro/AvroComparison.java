@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ final class AvroComparison {
       writer.getTypes().forEach(branch -> compare(reader, branch, path));
       return;
     }
-    Schema match = match(reader.isUnion() ? reader.getTypes() : List.of(reader), writer);
+    Schema match = match(reader, writer, budget);
     if (match == null) {
       problems.add(
           path,
@@ -85,12 +84,7 @@ final class AvroComparison {
   private void field(Schema.Field field, Schema writer, String parent) {
     budget.spend(1L + field.aliases().size());
     String path = BreakingChanges.child(parent, field.name());
-    Schema.Field written =
-        Stream.concat(Stream.of(field.name()), field.aliases().stream())
-            .map(writer::getField)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(null);
+    Schema.Field written = source(field, writer);
     if (written != null) {
       compare(field.schema(), written.schema(), path);
     } else if (AvroJson.defaultOf(field) == null) {
@@ -98,7 +92,9 @@ final class AvroComparison {
     }
   }
 
-  private @Nullable Schema match(List<Schema> branches, Schema writer) {
+  /** The reader's type or branch that reads a type which is no union. */
+  static @Nullable Schema match(Schema reader, Schema writer, WorkBudget budget) {
+    List<Schema> branches = reader.isUnion() ? reader.getTypes() : List.of(reader);
     budget.spend(branches.size());
     return branches.stream()
         .filter(
@@ -131,5 +127,17 @@ final class AvroComparison {
         type.isUnion()
             ? type.getTypes().stream().map(Schema::getName).toList()
             : type.getFullName());
+  }
+
+  /** The writer's field that a field of the reader takes its value from. */
+  static Schema.@Nullable Field source(Schema.Field field, Schema writer) {
+    Schema.Field same = writer.getField(field.name());
+    return same != null
+        ? same
+        : field.aliases().stream()
+            .map(writer::getField)
+            .filter(Objects::nonNull)
+            .findFirst()
+            .orElse(null);
   }
 }

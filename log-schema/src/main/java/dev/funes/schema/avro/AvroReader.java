@@ -27,20 +27,32 @@ final class AvroReader {
   private final WorkBudget budget;
 
   AvroReader(ByteBuffer value, boolean build) {
+    this(value, build, WorkBudget.forValue(value.remaining()));
+  }
+
+  AvroReader(ByteBuffer value, boolean build, WorkBudget budget) {
     this.in = value.slice().order(ByteOrder.LITTLE_ENDIAN);
     this.build = build;
-    this.budget = WorkBudget.forValue(value.remaining());
+    this.budget = budget;
   }
 
   @Nullable Object readAll(Schema type) {
     Object value = read(type, 0);
-    if (in.hasRemaining()) {
-      throw new InvalidValueException(in.remaining() + " bytes follow the end of the value");
-    }
+    requireEnd();
     return value;
   }
 
-  private @Nullable Object read(Schema type, int depth) {
+  WorkBudget budget() {
+    return budget;
+  }
+
+  void requireEnd() {
+    if (in.hasRemaining()) {
+      throw new InvalidValueException(in.remaining() + " bytes follow the end of the value");
+    }
+  }
+
+  @Nullable Object read(Schema type, int depth) {
     budget.item(depth);
     return switch (type.getType()) {
       case NULL -> null;
@@ -102,7 +114,7 @@ final class AvroReader {
     return items;
   }
 
-  private void blocks(Runnable readItem) {
+  void blocks(Runnable readItem) {
     for (long count = int64(); count != 0; count = int64()) {
       if (count > SchemaLimits.ITEMS_MAX || count < -SchemaLimits.ITEMS_MAX) {
         throw new InvalidValueException(
@@ -120,7 +132,7 @@ final class AvroReader {
     }
   }
 
-  private <T> T choose(List<T> choices, String kind) {
+  <T> T choose(List<T> choices, String kind) {
     long index = int64();
     if (index < 0 || index >= choices.size()) {
       throw new InvalidValueException("the " + kind + " has no index " + index);
@@ -148,7 +160,7 @@ final class AvroReader {
     return copy;
   }
 
-  private String string() {
+  String string() {
     byte[] bytes = copy(take(int64()));
     String text = new String(bytes, UTF_8);
     // Malformed bytes become the replacement character, which a valid string may also contain.

@@ -3,10 +3,12 @@ package dev.funes.schema.avro;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.Resolution;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
+import dev.funes.schema.ValueDetails;
 import dev.funes.schema.ValueType;
 import dev.funes.schema.common.BreakingChanges;
 import dev.funes.schema.common.DeepStack;
@@ -19,6 +21,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.NameValidator;
@@ -36,6 +39,7 @@ public final class AvroSchema extends ParsedSchema {
   private final String outline;
   private final @Nullable String defect;
   private final boolean hasInvalidName;
+  private final boolean hasChoice;
 
   /** What the check of all types finds. */
   private static final class Findings {
@@ -44,6 +48,7 @@ public final class AvroSchema extends ParsedSchema {
 
     @Nullable String defect;
     @Nullable String invalidName;
+    boolean hasChoice;
   }
 
   private AvroSchema(
@@ -57,6 +62,7 @@ public final class AvroSchema extends ParsedSchema {
     this.outline = outline;
     this.defect = findings.defect == null ? findings.invalidName : findings.defect;
     this.hasInvalidName = findings.invalidName != null;
+    this.hasChoice = findings.hasChoice;
     this.root = root;
     this.named = named;
   }
@@ -135,6 +141,7 @@ public final class AvroSchema extends ParsedSchema {
     if ("decimal".equals(type.getProp("logicalType"))) {
       findings.decimals.append(type.getLogicalType() == null ? '-' : '+');
     }
+    findings.hasChoice |= type.isUnion() && UnionBranches.hasChoice(type.getTypes());
     if (isNamed(type)) {
       named.put(type.getFullName(), type);
     }
@@ -229,10 +236,33 @@ public final class AvroSchema extends ParsedSchema {
   }
 
   @Override
+  public @Nullable Object resolve(Schema writer, ByteBuffer value, Resolution resolution) {
+    return new AvroResolver(new AvroReader(value, true), resolution)
+        .readAll(root, ((AvroSchema) writer).root);
+  }
+
+  @Override
+  public @Nullable Schema counterpart(Schema writer) {
+    return writer instanceof AvroSchema avro
+            && (avro.root.isUnion()
+                || AvroComparison.match(root, avro.root, WorkBudget.forSchema()) != null)
+        ? this
+        : null;
+  }
+
+  @Override
+  public ValueDetails details(ByteBuffer value) {
+    return hasChoice ? new ValueDetails(UnionBranches.of(root, value), false) : ValueDetails.NONE;
+  }
+
+  @Override
   public byte[] fromJson(byte[] json) {
-    byte[] value =
-        AvroWriter.encode(
-            root, JsonInput.value(ByteBuffer.wrap(json)), WorkBudget.forValue(json.length));
+    return fromJson(json, ValueDetails.NONE, _ -> {});
+  }
+
+  @Override
+  public byte[] fromJson(byte[] json, ValueDetails details, Consumer<String> warnings) {
+    byte[] value = AvroWriter.encode(root, json, details.branches(), warnings);
     validate(ByteBuffer.wrap(value));
     return value;
   }

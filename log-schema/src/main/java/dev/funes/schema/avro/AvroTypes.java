@@ -19,7 +19,20 @@ final class AvroTypes {
       return Scalar.ANY;
     }
     return switch (type.getType()) {
-      case NULL -> Scalar.ANY;
+      case ARRAY -> new ValueType.ListOf(of(type.getElementType(), depth + 1));
+      case MAP -> new ValueType.MapOf(of(type.getValueType(), depth + 1));
+      case RECORD -> struct(type, depth);
+      case UNION -> {
+        var branches = type.getTypes().stream().filter(each -> !each.isNullable()).toList();
+        yield branches.size() == 1 ? of(branches.getFirst(), depth) : Scalar.ANY;
+      }
+      default -> ofScalar(type);
+    };
+  }
+
+  static ValueType ofScalar(Schema type) {
+    return switch (type.getType()) {
+      case NULL, ARRAY, MAP, RECORD, UNION -> Scalar.ANY;
       case BOOLEAN -> Scalar.BOOLEAN;
       case INT -> temporalOr(Scalar.INT32, type);
       case LONG -> temporalOr(Scalar.INT64, type);
@@ -30,13 +43,6 @@ final class AvroTypes {
           type.getLogicalType() instanceof LogicalTypes.Decimal decimal
               ? new ValueType.Decimal(decimal.getPrecision(), decimal.getScale())
               : Scalar.BYTES;
-      case ARRAY -> new ValueType.ListOf(of(type.getElementType(), depth + 1));
-      case MAP -> new ValueType.MapOf(of(type.getValueType(), depth + 1));
-      case RECORD -> struct(type, depth);
-      case UNION -> {
-        var branches = type.getTypes().stream().filter(each -> !each.isNullable()).toList();
-        yield branches.size() == 1 ? of(branches.getFirst(), depth) : Scalar.ANY;
-      }
     };
   }
 

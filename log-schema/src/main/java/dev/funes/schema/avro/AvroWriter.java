@@ -11,9 +11,15 @@ import dev.funes.schema.common.ByteOutput;
 import dev.funes.schema.common.JsonInput;
 import dev.funes.schema.common.WorkBudget;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
@@ -27,19 +33,49 @@ final class AvroWriter {
   // In a default, bytes are a string with one character for each byte instead of base64.
   private boolean inDefault;
 
-  private AvroWriter(WorkBudget budget) {
+  private final NavigableMap<String, String> chosen;
+  private final StringBuilder path = new StringBuilder();
+
+  /** Whether a union also tries the branches after the first one that fits. */
+  private boolean seeksAmbiguity;
+
+  private boolean hasGuessed;
+  private @Nullable String ambiguity;
+
+  private AvroWriter(WorkBudget budget, Map<String, String> chosen) {
     this.budget = budget;
+    this.chosen = new TreeMap<>(chosen);
   }
 
-  static byte[] encode(Schema type, JsonNode value, WorkBudget budget) {
-    var writer = new AvroWriter(budget);
+  /** Takes the result of {@link UnionBranches}, which may be empty or outdated. */
+  static byte[] encode(
+      Schema type, byte[] json, Map<String, String> chosen, Consumer<String> warnings) {
+    JsonNode value = JsonInput.value(ByteBuffer.wrap(json));
+    var writer = new AvroWriter(WorkBudget.forValue(json.length), chosen);
     writer.write(type, value, 0);
+    if (writer.hasGuessed) {
+      // The search has its own budget, so that it cannot make a valid value fail.
+      var search = new AvroWriter(WorkBudget.forValue(json.length), chosen);
+      search.seeksAmbiguity = true;
+      try {
+        search.write(type, value, 0);
+        Optional.ofNullable(search.ambiguity).ifPresent(warnings);
+      } catch (LimitException _) {
+        warnings.accept("each union gets the first type that fits, but others may fit too");
+      }
+    }
+    return writer.out.toByteArray();
+  }
+
+  static byte[] encodeDefault(Schema.Field field, WorkBudget budget) {
+    var writer = new AvroWriter(budget, Map.of());
+    writer.writeMissing(field, 0);
     return writer.out.toByteArray();
   }
 
   static void checkDefault(Schema.Field field, WorkBudget budget) {
     if (AvroJson.defaultOf(field) != null) {
-      new AvroWriter(budget).writeMissing(field, 0);
+      var _ = encodeDefault(field, budget);
     }
   }
 
@@ -78,12 +114,39 @@ final class AvroWriter {
     }
   }
 
+  private void writeMember(Object name, Schema type, JsonNode value, int depth) {
+    int length = path.length();
+    path.append(UnionBranches.step(name));
+    try {
+      write(type, value, depth + 1);
+    } finally {
+      path.setLength(length);
+    }
+  }
+
+  private String pointer() {
+    budget.spend(path.length() / BYTES_PER_STEP);
+    return path.toString();
+  }
+
+  /** The chosen branches at and below a place. The character 0 follows the slash. */
+  private Map<String, String> chosenIn(String from, String place) {
+    return chosen.subMap(from, place + "0");
+  }
+
   private void array(Schema items, JsonNode value, int depth) {
     require(value.isArray(), "an array", value);
+    if (!chosen.isEmpty()) {
+      String next = pointer() + "/" + value.size();
+      if (!chosenIn(next, next).isEmpty()) {
+        // Items were removed, so the positions of the others are unknown.
+        chosenIn(pointer() + "/", pointer()).clear();
+      }
+    }
     out.zigzag(value.size());
     for (int i = 0; i < value.size(); i++) {
       try {
-        write(items, value.get(i), depth + 1);
+        writeMember(i, items, value.get(i), depth);
       } catch (InvalidValueException e) {
         throw e.at(i);
       }
@@ -97,7 +160,7 @@ final class AvroWriter {
     for (var entry : value.properties()) {
       try {
         sized(JsonInput.utf8(TextNode.valueOf(entry.getKey())));
-        write(values, entry.getValue(), depth + 1);
+        writeMember(entry.getKey(), values, entry.getValue(), depth);
       } catch (InvalidValueException e) {
         throw e.in(entry.getKey());
       }
@@ -122,7 +185,7 @@ final class AvroWriter {
     for (Schema.Field field : type.getFields()) {
       try {
         if (value.has(field.name())) {
-          write(field.schema(), value.get(field.name()), depth + 1);
+          writeMember(field.name(), field.schema(), value.get(field.name()), depth);
         } else {
           writeMissing(field, depth + 1);
         }
@@ -149,7 +212,7 @@ final class AvroWriter {
 
   /** Uses the first branch that fits, or the one that an object like {"string": "a"} names. */
   private void union(List<Schema> branches, JsonNode value, int depth) {
-    int start = out.size();
+
     boolean hasDouble =
         branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.DOUBLE);
     // Many words are valid base64, so text prefers a string to bytes.
@@ -157,6 +220,10 @@ final class AvroWriter {
         !inDefault && branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.STRING);
     List<InvalidValueException> failures = new ArrayList<>();
     budget.spend(branches.size());
+    boolean hasChoice = !inDefault && !value.isNull() && UnionBranches.hasChoice(branches);
+    if (hasChoice && !chosen.isEmpty() && writeChosen(branches, value, depth)) {
+      return;
+    }
     for (boolean wrapped : new boolean[] {true, false}) {
       for (int i = 0; i < branches.size(); i++) {
         Schema branch = branches.get(i);
@@ -167,16 +234,14 @@ final class AvroWriter {
             || (isBase64(branch) && skipsBytes && !wrapped)) {
           continue;
         }
-        try {
-          out.zigzag(i);
-          write(branch, content, depth);
+        InvalidValueException failure = tryBranch(i, branch, content, depth);
+        if (failure == null) {
+          if (hasChoice && !wrapped) {
+            noteGuess(branch, branches.subList(i + 1, branches.size()), value, depth);
+          }
           return;
-        } catch (LimitException e) {
-          throw e;
-        } catch (InvalidValueException e) {
-          out.truncate(start);
-          failures.add(e);
         }
+        failures.add(failure);
       }
     }
     if (failures.size() == 1) {
@@ -184,6 +249,57 @@ final class AvroWriter {
     }
     throw JsonInput.expected(
         "one of " + SafeText.brief(branches.stream().map(Schema::getName).toList()), value);
+  }
+
+  private boolean writeChosen(List<Schema> branches, JsonNode value, int depth) {
+    int index =
+        branches.stream()
+            .map(Schema::getFullName)
+            .toList()
+            .indexOf(chosen.getOrDefault(pointer(), ""));
+    return index >= 0 && tryBranch(index, branches.get(index), value, depth) == null;
+  }
+
+  /** Writes the value, or returns why it does not fit. */
+  private @Nullable InvalidValueException tryBranch(
+      int index, Schema branch, JsonNode value, int depth) {
+    int start = out.size();
+    String before = ambiguity;
+    try {
+      out.zigzag(index);
+      write(branch, value, depth);
+      return null;
+    } catch (LimitException e) {
+      throw e;
+    } catch (InvalidValueException e) {
+      out.truncate(start);
+      ambiguity = before;
+      return e;
+    }
+  }
+
+  /** A plain integer or string is what the JSON says, so only other types are guesses. */
+  private void noteGuess(Schema taken, List<Schema> later, JsonNode value, int depth) {
+    boolean isLiteral =
+        switch (taken.getType()) {
+          case INT, LONG, STRING, BOOLEAN -> taken.getLogicalType() == null;
+          case DOUBLE -> value.isFloatingPointNumber();
+          default -> false;
+        };
+    if (isLiteral) {
+      return;
+    }
+    hasGuessed = true;
+    for (Schema other : later) {
+      if (seeksAmbiguity && ambiguity == null && tryBranch(0, other, value, depth) == null) {
+        ambiguity =
+            "%s fits both %s and %s, and is written as the first; to choose, write {\"%3$s\": ...}"
+                .formatted(
+                    path.isEmpty() ? "it" : SafeText.brief(path),
+                    SafeText.brief(taken.getFullName()),
+                    SafeText.brief(other.getFullName()));
+      }
+    }
   }
 
   private static boolean isBase64(Schema type) {

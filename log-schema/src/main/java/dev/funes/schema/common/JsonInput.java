@@ -37,6 +37,9 @@ public final class JsonInput {
                   .build())
           .build();
 
+  /** A decimal zero has no sign, so only the identity of this node tells it apart. */
+  private static final JsonNode NEGATIVE_ZERO = NODES.numberNode(new BigDecimal("0.0"));
+
   private JsonInput() {}
 
   public static JsonNode value(ByteBuffer value) {
@@ -95,7 +98,11 @@ public final class JsonInput {
   }
 
   /** A number, or one of the strings that stand for the values that JSON lacks. */
+  @SuppressWarnings("ReferenceEquality") // See NEGATIVE_ZERO.
   public static double floating(JsonNode node, boolean single) {
+    if (node == NEGATIVE_ZERO) {
+      return -0.0;
+    }
     if (node.isTextual() && Set.of("NaN", "Infinity", "-Infinity").contains(node.asText())) {
       return Double.parseDouble(node.asText());
     }
@@ -183,7 +190,10 @@ public final class JsonInput {
       case START_ARRAY -> array(parser, depth, budget);
       case VALUE_STRING -> NODES.textNode(parser.getText());
       case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
-      case VALUE_NUMBER_FLOAT -> NODES.numberNode(number(parser.getText()));
+      case VALUE_NUMBER_FLOAT ->
+          parser.getText().equals("-0.0")
+              ? NEGATIVE_ZERO
+              : NODES.numberNode(number(parser.getText()));
       case VALUE_NUMBER_INT ->
           switch (parser.getNumberType()) {
             case INT -> NODES.numberNode(parser.getIntValue());

@@ -38,6 +38,7 @@ final class ProtoReader {
   private final CodedInputStream in;
   private final WorkBudget budget;
   private final boolean validating;
+  private boolean hasUnknownFields;
 
   private ProtoReader(ByteBuffer value, boolean validating) {
     this.budget = WorkBudget.forValue(value.remaining());
@@ -54,6 +55,12 @@ final class ProtoReader {
     var fields = new Fields(type);
     new ProtoReader(value, false).message(fields, 0);
     return fields;
+  }
+
+  static boolean hasUnknownFields(Descriptor type, ByteBuffer value) {
+    var reader = new ProtoReader(value, false);
+    reader.message(new Fields(type), 0);
+    return reader.hasUnknownFields;
   }
 
   private void message(Fields fields, int depth) {
@@ -83,6 +90,7 @@ final class ProtoReader {
   private void unknown(Descriptor type, int tag, int depth) throws IOException {
     budget.item(depth);
     budget.spend(type.toProto().getReservedRangeCount() / 8);
+    hasUnknownFields = true;
     int number = WireFormat.getTagFieldNumber(tag);
     if (validating && !type.isReservedNumber(number) && !type.isExtensionNumber(number)) {
       throw new InvalidValueException(type.getName() + " has no field with the number " + number);

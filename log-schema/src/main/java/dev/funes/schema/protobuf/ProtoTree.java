@@ -85,7 +85,7 @@ final class ProtoTree {
     return value(field, single(message, field), depth);
   }
 
-  private static Object single(Fields message, FieldDescriptor field) {
+  static Object single(Fields message, FieldDescriptor field) {
     if (!message.of(field).isEmpty()) {
       return message.of(field).getFirst();
     }
@@ -96,7 +96,7 @@ final class ProtoTree {
     };
   }
 
-  private @Nullable Object value(FieldDescriptor field, Object value, int depth) {
+  @Nullable Object value(FieldDescriptor field, Object value, int depth) {
     return switch (field.getType()) {
       case MESSAGE, GROUP -> render((Fields) value, depth);
       case INT32, SINT32, SFIXED32 -> ((Integer) value).longValue();

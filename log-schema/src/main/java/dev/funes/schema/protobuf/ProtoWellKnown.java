@@ -123,6 +123,10 @@ final class ProtoWellKnown {
     };
   }
 
+  static boolean isDecimal(Descriptor type) {
+    return type.getFile().equals(FILES.get("confluent/type/decimal.proto"));
+  }
+
   private static void define(String name, String source, FileDescriptor... imports) {
     var proto = ProtoSource.parse("syntax = \"proto3\"; " + source).toBuilder().setName(name);
     try {

@@ -6,9 +6,11 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.Resolution;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaType;
+import dev.funes.schema.ValueDetails;
 import dev.funes.schema.ValueType;
 import dev.funes.schema.common.BreakingChanges;
 import dev.funes.schema.common.DeepStack;
@@ -22,6 +24,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A Protobuf file, and the message type in it that describes values. */
@@ -180,6 +183,48 @@ public final class ProtobufSchema extends ParsedSchema {
   public @Nullable Object decode(ByteBuffer value) {
     return new ProtoTree(WorkBudget.forValue(value.remaining()))
         .render(ProtoReader.read(message(), value), 0);
+  }
+
+  @Override
+  public @Nullable Object resolve(Schema writer, ByteBuffer value, Resolution resolution) {
+    return new ProtoResolver(WorkBudget.forValue(value.remaining()), resolution)
+        .message(message(), ProtoReader.read(((ProtobufSchema) writer).message(), value), 0);
+  }
+
+  @Override
+  public @Nullable Schema counterpart(Schema writer) {
+    if (!(writer instanceof ProtobufSchema other) || other.message == null) {
+      return null;
+    }
+    if (messageName().equals(other.messageName())) {
+      return this;
+    }
+    // The package is not part of the encoding, so it may have changed.
+    String name = other.messageName().substring(other.packagePrefix().length());
+    Descriptor type = messages(file).get(packagePrefix() + name);
+    return type == null ? null : with(type);
+  }
+
+  private String packagePrefix() {
+    return file.getPackage().isEmpty() ? "" : file.getPackage() + ".";
+  }
+
+  @Override
+  public String messageName() {
+    return message == null ? "" : message.getFullName();
+  }
+
+  @Override
+  public ValueDetails details(ByteBuffer value) {
+    return new ValueDetails(Map.of(), ProtoReader.hasUnknownFields(message(), value));
+  }
+
+  @Override
+  public byte[] fromJson(byte[] json, ValueDetails details, Consumer<String> warnings) {
+    if (details.hasUnknownFields()) {
+      warnings.accept("it lacks the fields of the original that the schema does not declare");
+    }
+    return fromJson(json);
   }
 
   @Override
