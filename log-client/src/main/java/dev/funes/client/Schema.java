@@ -43,6 +43,16 @@ public final class Schema {
     return new Schema(message.toBuilder().setMetadata(metadata).setRuleSet(ruleSet).build());
   }
 
+  /** Returns a copy with the GUID that another registry gave it. Only an import keeps that. */
+  public Schema withGuid(String guid) {
+    return new Schema(message.toBuilder().setGuid(guid).build());
+  }
+
+  /** Returns the GUID by which record headers name a registered schema, or an empty string. */
+  public String guid() {
+    return message.getGuid();
+  }
+
   /** Returns the type. */
   public SchemaType type() {
     return SchemaMessages.of(message.getType());

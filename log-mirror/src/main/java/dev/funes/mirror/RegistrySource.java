@@ -186,6 +186,8 @@ public final class RegistrySource implements AutoCloseable {
 
   private HttpResponse<byte[]> send(String path) {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(base + path));
+    // Without it, Confluent Cloud and Funes leave out the GUIDs.
+    request.header("Confluent-Accept-Unknown-Properties", "true");
     if (authorization != null) {
       request.header("Authorization", authorization);
     }

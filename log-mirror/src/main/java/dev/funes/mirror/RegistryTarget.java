@@ -86,6 +86,13 @@ record RegistryTarget(SchemaAdmin admin) {
     }
   }
 
+  /** True if the copy cannot be found by the GUID in the source's records. */
+  boolean lacksGuid(SourceVersion version) {
+    String guid = version.schema().guid();
+    String copied = guid.isEmpty() ? "" : admin.get(version.id()).guid();
+    return !copied.isEmpty() && !copied.equalsIgnoreCase(guid);
+  }
+
   /** Only a node can compare texts that differ in layout. */
   private boolean isEquivalent(SourceVersion version) {
     try {

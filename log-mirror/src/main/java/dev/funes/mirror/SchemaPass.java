@@ -141,6 +141,9 @@ final class SchemaPass {
       }
       if (missing) {
         repair("version " + version.number() + " is missing", () -> target.add(original));
+      } else if (target.lacksGuid(original)) {
+        repair("version " + version.number() + " has another GUID", () -> target.add(original));
+        stored = null; // The import has made it live.
       } else if (copies && match == null) {
         target.endImport(version.subject());
       }

@@ -24,7 +24,9 @@ record SourceVersion(String subject, int number, JsonNode json) {
                   each.path("subject").asText().replaceFirst("^:\\.:", ""),
                   each.path("version").asInt()));
     }
-    return schema.withContract(object("metadata"), object("ruleSet"));
+    return schema
+        .withContract(object("metadata"), object("ruleSet"))
+        .withGuid(json.path("guid").asText(""));
   }
 
   /** True for the rules ENCRYPT and ENCRYPT_PAYLOAD, whose keys clients get from the registry. */

@@ -61,8 +61,11 @@ public final class RegistryDraft {
     return registry.subject(SubjectName.require(subject)).list(false);
   }
 
+  /** It has its GUID only if an import under the same id would derive another one. */
   public Schema schema(int id) {
-    return registry.schema(id);
+    return registry.stored(id).getDigest().isEmpty() || !registry.guids().imported(id).isEmpty()
+        ? registry.guids().schema(id)
+        : registry.schema(id);
   }
 
   /** The subject's own compatibility, or the default for an empty name. */

@@ -47,7 +47,7 @@ record RegistryQueries(
                         "subject " + subject.name() + " does not have this schema"));
     return LookUpSchemaResponse.newBuilder()
         .setVersion(version)
-        .setSchema(registry.schema(version.getId()))
+        .setSchema(registry.guids().schema(version.getId()))
         .build();
   }
 
@@ -70,10 +70,19 @@ record RegistryQueries(
   }
 
   GetSchemaResponse schema(GetSchemaRequest request) {
-    int id = request.getId();
+    String guid = request.getGuid();
+    int id =
+        guid.isEmpty()
+            ? request.getId()
+            : registry.guids().ids(guid).stream()
+                .filter(each -> reader.sees(registry, each))
+                .findFirst()
+                .orElse(0);
     if (!reader.sees(registry, id)) {
       throw SubjectHistory.error(
-          ErrorCode.UNKNOWN_SCHEMA, "id", "schema " + id + " does not exist");
+          ErrorCode.UNKNOWN_SCHEMA,
+          "id",
+          guid.isEmpty() ? "schema " + id + " does not exist" : "no schema has this GUID");
     }
     return GetSchemaResponse.newBuilder()
         .setSchema(schema(id, request.getSerialized()))
@@ -168,7 +177,7 @@ record RegistryQueries(
   }
 
   private Schema schema(int id, boolean serialized) {
-    Schema schema = registry.schema(id);
+    Schema schema = registry.guids().schema(id);
     return serialized
         ? schema.toBuilder().setText(schemas.get(registry, id).serialized()).build()
         : schema;

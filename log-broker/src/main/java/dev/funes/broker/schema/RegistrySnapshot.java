@@ -27,6 +27,8 @@ import java.util.stream.Stream;
  *   <li>{@code text/ID}: its text in UTF-8;
  *   <li>{@code part/ID/LETTER}: instead, the parts of a large text, deflated;
  *   <li>{@code hash/FINGERPRINT}, or {@code hash/FINGERPRINT/ID} if that is taken: its id;
+ *   <li>{@code guid-of/ID} and {@code guid/GUID/ID}: its imported GUID, and an empty entry to find
+ *       it;
  *   <li>{@code use/ID/SUBJECT}: empty; the subject has a version with the schema;
  *   <li>{@code ref/TARGET/ID}: empty; the schema refers to the one with the id TARGET.
  * </ul>
@@ -42,6 +44,10 @@ record RegistrySnapshot(Catalog catalog) {
   /** Changes with every change of the registry. */
   long version() {
     return catalog.versionOf(ROOT);
+  }
+
+  SchemaGuids guids() {
+    return new SchemaGuids(this);
   }
 
   StoredRegistry root() {

@@ -93,8 +93,7 @@ final class SchemaEntries {
     return deflated.toByteArray();
   }
 
-  private static CatalogChange putChild(
-      CatalogChange change, int id, CatalogKey key, byte[] value) {
+  static CatalogChange putChild(CatalogChange change, int id, CatalogKey key, byte[] value) {
     return change.put(key, CatalogChange.ANY, value, 0, List.of(RegistrySnapshot.key("id", id)));
   }
 }

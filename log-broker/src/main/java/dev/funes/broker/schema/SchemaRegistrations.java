@@ -66,10 +66,12 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
     int number = request.getVersion() == 0 ? nextNumber(subject) : request.getVersion();
     requireImportable("version", number);
     SchemaCandidate candidate = SchemaCandidate.of(request.getSchema(), registry, schemas);
-    boolean stored = matcher(candidate).ids().contains(id);
+    List<Integer> equalIds = matcher(candidate).ids();
+    boolean stored = equalIds.contains(id);
+    String guid = request.getSchema().getGuid();
     for (SubjectVersion version : live(subject, request.getVersion()).reversed()) {
       if (stored && version.getId() == id) {
-        return unchanged(version);
+        return registry.guids().assign(guid, equalIds, unchanged(version));
       }
     }
     RegistrySettings.requireMode(
@@ -86,7 +88,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
                     .formatted(number, subject.name(), version.getId())));
       }
     }
-    return add(subject, candidate, id, number);
+    return registry.guids().assign(guid, equalIds, add(subject, candidate, id, number));
   }
 
   /** A subject with the current semantics does not take over the framing of a legacy schema. */
@@ -110,7 +112,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
         registry.root(),
         RegisterSchemaResponse.newBuilder()
             .setVersion(version)
-            .setSchema(registry.schema(version.getId()))
+            .setSchema(registry.guids().schema(version.getId()))
             .build());
   }
 
@@ -146,7 +148,12 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
         RegisterSchemaResponse.newBuilder()
             .setVersion(version)
             .setCreated(true)
-            .setSchema(stored ? registry.schema(id) : candidate.stored().getSchema())
+            .setSchema(
+                stored
+                    ? registry.guids().schema(id)
+                    : candidate.stored().getSchema().toBuilder()
+                        .setGuid(registry.guids().derived(id, candidate.stored()))
+                        .build())
             .build());
   }
 

@@ -69,6 +69,7 @@ record SubjectDefinition(
     return new Fields()
         .put("version", version.getVersion())
         .put("id", version.getId())
+        .put("guid", schema.getGuid(), "")
         .put("type", FileValues.word(schema.getType()))
         .put("semantics", legacyIf(registry.semantics().needsLegacySchema(version.getId())))
         .put("references", references, List.of())
@@ -87,6 +88,7 @@ record SubjectDefinition(
         Schema.newBuilder()
             .setType(FileValues.constant(entry, "type", entry.text("type"), SchemaType.class))
             .setText(entry.text("schema"))
+            .setGuid(FileValues.text(entry, "guid").orElse(""))
             .setMetadata(FileValues.text(entry, "metadata").orElse(""))
             .setRuleSet(FileValues.text(entry, "rule-set").orElse(""));
     for (ConfigSection reference : FileValues.entries(entry, "references")) {

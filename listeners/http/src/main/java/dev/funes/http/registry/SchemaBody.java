@@ -19,6 +19,7 @@ record SchemaBody(
     @Nullable String schemaType,
     @Nullable List<@Nullable Reference> references,
     @Nullable Integer id,
+    @Nullable String guid,
     @Nullable Integer version,
     @Nullable JsonNode metadata,
     @Nullable JsonNode ruleSet) {
@@ -43,6 +44,7 @@ record SchemaBody(
     requireEmpty("metadata.sensitive", metadata == null ? null : metadata.get("sensitive"));
     Schema.Builder result =
         Schema.newBuilder().setType(type()).setText(InputChecks.required("schema", schema));
+    result.setGuid(Objects.requireNonNullElse(guid, ""));
     result.setMetadata(object(metadata)).setRuleSet(object(ruleSet));
     if (references != null) {
       for (Reference each : references) {

@@ -3,6 +3,7 @@ package dev.funes.http.registry;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import dev.funes.http.web.ApiJson;
+import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.Schema;
@@ -22,6 +23,7 @@ record SchemaJson(
     @Nullable String subject,
     @Nullable Integer version,
     @Nullable Integer id,
+    @Nullable String guid,
     @Nullable String schemaType,
     List<Reference> references,
     @JsonRawValue @Nullable String metadata,
@@ -31,11 +33,21 @@ record SchemaJson(
 
   record Reference(String name, String subject, int version) {}
 
-  static SchemaJson of(Schema schema) {
+  /** Current clients announce that they accept further fields. */
+  static boolean wantsGuid(WebRequest request) {
+    return request
+            .header("Confluent-Accept-Unknown-Properties")
+            .filter(Boolean::parseBoolean)
+            .isPresent()
+        || request.header("Confluent-Client-Version").isPresent();
+  }
+
+  static SchemaJson of(WebRequest request, Schema schema) {
     return new SchemaJson(
         null,
         null,
         null,
+        wantsGuid(request) ? schema.getGuid() : null,
         type(schema),
         references(schema),
         orNull(schema.getMetadata()),
@@ -44,11 +56,11 @@ record SchemaJson(
         List.of());
   }
 
-  static SchemaJson of(SubjectVersion version, Schema schema) {
-    return of(version, schema, List.of());
+  static SchemaJson of(WebRequest request, SubjectVersion version, Schema schema) {
+    return of(request, version, schema, List.of());
   }
 
-  static SchemaJson of(GetSubjectVersionResponse found) {
+  static SchemaJson of(WebRequest request, GetSubjectVersionResponse found) {
     List<String> legacy = new ArrayList<>();
     if (found.getLegacySubject()) {
       legacy.add("subject");
@@ -56,14 +68,16 @@ record SchemaJson(
     if (found.getLegacySchema()) {
       legacy.add("schema");
     }
-    return of(found.getVersion(), found.getSchema(), legacy);
+    return of(request, found.getVersion(), found.getSchema(), legacy);
   }
 
-  private static SchemaJson of(SubjectVersion version, Schema schema, List<String> legacy) {
+  private static SchemaJson of(
+      WebRequest request, SubjectVersion version, Schema schema, List<String> legacy) {
     return new SchemaJson(
         version.getSubject(),
         version.getVersion(),
         version.getId(),
+        wantsGuid(request) ? schema.getGuid() : null,
         type(schema),
         references(schema),
         orNull(schema.getMetadata()),

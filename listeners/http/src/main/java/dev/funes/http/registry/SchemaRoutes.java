@@ -29,7 +29,8 @@ record SchemaRoutes(SchemaApi schemas) {
   List<HttpRoute> routes() {
     return List.of(
         HttpRoute.get("/schemas", json(this::list)),
-        HttpRoute.get(ID, json(request -> SchemaJson.of(schema(request).getSchema()))),
+        HttpRoute.get("/schemas/guids/{guid}", json(this::byGuid)),
+        HttpRoute.get(ID, json(request -> SchemaJson.of(request, schema(request).getSchema()))),
         HttpRoute.get(ID + "/schema", request -> SchemaJson.text(schema(request).getSchema())),
         HttpRoute.get(ID + "/subjects", json(this::subjects)),
         HttpRoute.get(ID + "/versions", json(this::versions)));
@@ -39,7 +40,7 @@ record SchemaRoutes(SchemaApi schemas) {
     List<SchemaJson> found = new ArrayList<>();
     long bytes = 0;
     for (SubjectVersion version : listedVersions(request)) {
-      found.add(SchemaJson.of(version, schema(request, version.getId()).getSchema()));
+      found.add(SchemaJson.of(request, version, schema(request, version.getId()).getSchema()));
       bytes += found.getLast().sizeBytes();
       if (bytes > LIST_BYTES_MAX) {
         String detail =
@@ -74,6 +75,16 @@ record SchemaRoutes(SchemaApi schemas) {
       skipped = Math.max(0, skipped - count);
     }
     return versions;
+  }
+
+  private SchemaJson byGuid(WebRequest request) {
+    var get =
+        GetSchemaRequest.newBuilder()
+            .setGuid(request.path("guid"))
+            .setSerialized(RegistryParameters.serialized(request))
+            .build();
+    return SchemaJson.of(
+        request, request.call(() -> schemas.schema(request.context(), get)).getSchema());
   }
 
   private List<String> subjects(WebRequest request) {

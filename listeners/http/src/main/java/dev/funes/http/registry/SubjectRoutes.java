@@ -42,7 +42,7 @@ record SubjectRoutes(SchemaApi schemas) {
         HttpRoute.get(SUBJECT + "/metadata", json(this::latestWithMetadata)),
         HttpRoute.get(SUBJECT + "/versions", json(this::versions)),
         HttpRoute.post(SUBJECT + "/versions", json(this::register)),
-        HttpRoute.get(VERSION, json(request -> SchemaJson.of(version(request)))),
+        HttpRoute.get(VERSION, json(request -> SchemaJson.of(request, version(request)))),
         HttpRoute.delete(VERSION, json(this::deleteVersion)),
         HttpRoute.get(
             VERSION + "/schema", request -> SchemaJson.text(version(request).getSchema())),
@@ -80,7 +80,7 @@ record SubjectRoutes(SchemaApi schemas) {
             .toList());
   }
 
-  private Map<String, Integer> register(WebRequest request) {
+  private Map<String, Object> register(WebRequest request) {
     SchemaBody body = request.json(SchemaBody.class);
     int id = SchemaBody.chosen(body.id());
     int version = SchemaBody.chosen(body.version());
@@ -92,8 +92,9 @@ record SubjectRoutes(SchemaApi schemas) {
               .setId(id)
               .setVersion(version)
               .build();
-      request.call(() -> schemas.importSchema(request.context(), imported));
-      return Map.of("id", id);
+      return identity(
+          request,
+          request.call(() -> schemas.importSchema(request.context(), imported)).getResult());
     }
     RegisterSchemaRequest register =
         RegisterSchemaRequest.newBuilder()
@@ -104,7 +105,14 @@ record SubjectRoutes(SchemaApi schemas) {
             .build();
     RegisterSchemaResponse registered =
         request.call(() -> schemas.register(request.context(), register));
-    return Map.of("id", registered.getVersion().getId());
+    return identity(request, registered);
+  }
+
+  private static Map<String, Object> identity(WebRequest request, RegisterSchemaResponse response) {
+    int id = response.getVersion().getId();
+    return SchemaJson.wantsGuid(request)
+        ? Map.of("id", id, "guid", response.getSchema().getGuid())
+        : Map.of("id", id);
   }
 
   private SchemaJson lookUp(WebRequest request) {
@@ -116,8 +124,8 @@ record SubjectRoutes(SchemaApi schemas) {
             .build();
     LookUpSchemaResponse found = request.call(() -> schemas.lookUp(request.context(), lookUp));
     return RegistryParameters.serialized(request)
-        ? SchemaJson.of(version(request, found.getVersion().getVersion()))
-        : SchemaJson.of(found.getVersion(), found.getSchema());
+        ? SchemaJson.of(request, version(request, found.getVersion().getVersion()))
+        : SchemaJson.of(request, found.getVersion(), found.getSchema());
   }
 
   private SchemaJson latestWithMetadata(WebRequest request) {
@@ -138,7 +146,7 @@ record SubjectRoutes(SchemaApi schemas) {
                 .path("properties");
         if (IntStream.range(0, keys.size())
             .allMatch(i -> values.get(i).equals(properties.path(keys.get(i)).asText(null)))) {
-          return SchemaJson.of(found);
+          return SchemaJson.of(request, found);
         }
       }
     }

@@ -70,7 +70,7 @@ paths:
       summary: Adds a version, unless the subject has the schema
       requestBody: {required: true, content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistryNewSchema"}}}}
       responses:
-        "200": {description: The id of the schema., content: {application/vnd.schemaregistry.v1+json: {schema: {type: object, required: [id], properties: {id: {type: integer}}}}}}
+        "200": {description: The id of the schema., content: {application/vnd.schemaregistry.v1+json: {schema: {type: object, required: [id], properties: {id: {type: integer}, guid: {$ref: "#/components/schemas/RegistryGuid"}}}}}}
         default: {$ref: "#/components/responses/RegistryError"}
   /subjects/{subject}/versions/{version}:
     parameters: [{$ref: "#/components/parameters/Subject"}, {$ref: "#/components/parameters/Version"}]
@@ -148,6 +148,17 @@ paths:
       operationId: registryGetSchema
       tags: [registry]
       summary: Returns a schema by its id
+      parameters:
+        - {$ref: "#/components/parameters/RegistryFormat"}
+      responses:
+        "200": {description: The schema., content: {application/vnd.schemaregistry.v1+json: {schema: {$ref: "#/components/schemas/RegistrySchema"}}}}
+        default: {$ref: "#/components/responses/RegistryError"}
+  /schemas/guids/{guid}:
+    parameters: [{name: guid, in: path, required: true, schema: {type: string}}]
+    get:
+      operationId: registryGetSchemaByGuid
+      tags: [registry]
+      summary: Returns a schema by its GUID
       parameters:
         - {$ref: "#/components/parameters/RegistryFormat"}
       responses:
@@ -376,12 +387,17 @@ components:
         metadata: {$ref: "#/components/schemas/RegistryContract"}
         ruleSet: {$ref: "#/components/schemas/RegistryContract"}
         id: {type: integer, description: Only in the mode IMPORT.}
+        guid: {type: string, description: Only with `id`.}
         version: {type: integer, description: "Without an id, it must be the next number."}
         references: {type: array, items: {$ref: "#/components/schemas/SchemaReference"}}
+    RegistryGuid:
+      type: string
+      description: 'Names the schema in record headers. Returned only with the request header `Confluent-Accept-Unknown-Properties: true` or `Confluent-Client-Version`.'
     RegistrySchema:
       type: object
       required: [schema]
       properties:
+        guid: {$ref: "#/components/schemas/RegistryGuid"}
         schema: {type: string}
         schemaType: {type: string, enum: [JSON, PROTOBUF, XSD], description: Absent for Avro.}
         references: {type: array, items: {$ref: "#/components/schemas/SchemaReference"}, description: Absent if there are none.}
@@ -392,6 +408,7 @@ components:
       required: [subject, version, id, schema]
       properties:
         legacySemantics: {type: array, items: {type: string, enum: [subject, schema]}, description: What needs the legacy semantics in a copy.}
+        guid: {$ref: "#/components/schemas/RegistryGuid"}
         subject: {type: string}
         version: {type: integer}
         id: {type: integer}
