@@ -1,6 +1,7 @@
 package dev.funes.broker;
 
 import dev.funes.cluster.Topic;
+import dev.funes.record.EncodedPart;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,5 +20,5 @@ public interface SchemaCheck {
   CompletableFuture<Optional<BrokerError>> batch(Topic topic, ByteBuffer batch);
 
   /** Fails with INVALID_RECORD. The error names no topic, because the publisher may not know it. */
-  CompletableFuture<Void> message(Topic topic, byte @Nullable [] value);
+  CompletableFuture<Void> message(Topic topic, @Nullable EncodedPart value);
 }

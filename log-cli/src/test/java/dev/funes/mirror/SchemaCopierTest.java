@@ -1,5 +1,6 @@
 package dev.funes.mirror;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +13,9 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.Compatibility;
 import dev.funes.client.Schema;
 import dev.funes.client.SchemaType;
+import dev.funes.client.TopicSettings;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.SchemaHeader;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
@@ -90,6 +95,41 @@ class SchemaCopierTest {
     URI url = URI.create("http://" + CLUSTER.address("http", 1));
     try (var copied = new RegistrySource(url, Map.of(), Duration.ofMinutes(1), selection, 100)) {
       assertThat(List.of("subject", "schema")).allMatch(copied.version("blobs-value", 1)::isLegacy);
+    }
+  }
+
+  @Test
+  void aCopyKeepsItsGuidEvenIfItWasMadeWithoutOne() {
+    String guid = "0f8fad5b-d9cb-469f-a165-70867728950e";
+    ObjectNode version = add("headers", 600, INT);
+    assertThat(copy()).isEmpty();
+    String derived = admin.schemas().get(600).guid();
+    assertThat(derived).as("records store it").isEqualTo("00000258-3adb-3db1-8f96-e13cd441ef68");
+
+    version.put("guid", guid);
+    assertThat(check()).singleElement().asString().contains("another GUID");
+    assertThat(copy()).isEmpty();
+    admin.createTopic("copied", 1, TopicSettings.DEFAULTS);
+    for (String each : List.of(guid, derived)) {
+      var part =
+          new EncodedPart(new byte[] {14}, SchemaHeader.encode(UUID.fromString(each), new byte[0]));
+      assertThat(
+              admin
+                  .schemas()
+                  .decodeParts("copied", SchemaHeader.VALUE, List.of(part))
+                  .getFirst()
+                  .value())
+          .asString(UTF_8)
+          .isEqualTo("7");
+    }
+
+    add("thief", 610, "\"string\"").put("guid", guid);
+    try (RegistrySource source = open()) {
+      assertThat(
+              differences(new SchemaCopier(source, admin.schemas(), new Notices(_ -> {})).copy()))
+          .singleElement()
+          .asString()
+          .contains("another schema has the GUID");
     }
   }
 

@@ -21,6 +21,8 @@ import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetSemanticsRequest;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.SchemaHeader;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.ArrayList;
@@ -267,7 +269,7 @@ public final class SchemaAdmin {
    *     subject {@code TOPIC-value} does not exist
    */
   public List<ConvertedValue> encode(String topic, String message, List<byte[]> documents) {
-    return converter().encode(topic, /* keys= */ false, message, documents);
+    return converter().encode(topic, /* keys= */ false, message, documents, List.of());
   }
 
   /**
@@ -276,7 +278,7 @@ public final class SchemaAdmin {
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if that subject does not exist
    */
   public List<ConvertedValue> encodeKeys(String topic, List<byte[]> keys) {
-    return converter().encode(topic, /* keys= */ true, "", keys);
+    return converter().encode(topic, /* keys= */ true, "", keys, List.of());
   }
 
   /**
@@ -286,12 +288,37 @@ public final class SchemaAdmin {
    * @throws FunesException UNKNOWN_TOPIC
    */
   public List<ConvertedValue> decode(String topic, List<byte[]> values) {
-    return converter().decode(topic, /* keys= */ false, values);
+    return converter().decode(topic, /* keys= */ false, withoutHeaders(values));
   }
 
   /** Like {@link #decode}, for framed keys. Returns the text that {@link #encodeKeys} takes. */
   public List<ConvertedValue> decodeKeys(String topic, List<byte[]> keys) {
-    return converter().decode(topic, /* keys= */ true, keys);
+    return converter().decode(topic, /* keys= */ true, withoutHeaders(keys));
+  }
+
+  /** Like {@link #decode} or {@link #decodeKeys}, also for parts whose schema a header names. */
+  public List<ConvertedValue> decodeParts(
+      String topic, SchemaHeader which, List<EncodedPart> parts) {
+    return converter().decode(topic, which == SchemaHeader.KEY, parts);
+  }
+
+  /**
+   * Like {@link #encode} or {@link #encodeKeys}, for documents that were decoded. Pass each
+   * result's {@link ConvertedValue#part} to {@link SchemaHeader#update}.
+   *
+   * @param origins for each document its {@link ConvertedValue#origin}, or an empty string
+   */
+  public List<ConvertedValue> encodeParts(
+      String topic,
+      SchemaHeader which,
+      String message,
+      List<byte[]> documents,
+      List<String> origins) {
+    return converter().encode(topic, which == SchemaHeader.KEY, message, documents, origins);
+  }
+
+  private static List<EncodedPart> withoutHeaders(List<byte[]> parts) {
+    return parts.stream().map(each -> new EncodedPart(each, null)).toList();
   }
 
   /** Lists the visible objects for which the two semantics differ. An older node knows none. */

@@ -11,6 +11,7 @@ import dev.funes.record.SchemaFrame;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class Filter {
   /** The longest expression, in characters. */
   public static final int EXPRESSION_CHARS_MAX = FilterLanguage.EXPRESSION_CHARS_MAX;
+
+  /** See {@link #asWritten}. It is a comment, which older nodes ignore. */
+  private static final String AS_WRITTEN = " // as written";
 
   /** The result of an expression for one record. */
   public enum Result {
@@ -39,6 +43,7 @@ public final class Filter {
   private final Program program;
   private final EvaluationBudget budget;
   private final ValueDecoder decoder;
+  private final ValueDecoder fieldDecoder;
   private final @Nullable Set<String> jsonFields;
   private final Map<String, Number> literals;
   private final Set<String> references;
@@ -58,6 +63,11 @@ public final class Filter {
     this.budget = budget;
     this.decoder =
         references.contains(FilterLanguage.KEY_JSON) ? decoder.withCurrentSemantics() : decoder;
+    Set<String> words = Set.copyOf(List.of(expression.split("[^\\w#]+", -1)));
+    this.fieldDecoder =
+        expression.endsWith(AS_WRITTEN)
+            ? this.decoder
+            : this.decoder.throughLatest(words::contains);
     this.jsonFields = jsonFields;
     this.literals = literals;
     this.references = references;
@@ -78,7 +88,11 @@ public final class Filter {
     if (expression.isBlank()) {
       throw new InvalidFilterException(1, 1, "the expression is empty");
     }
-    int length = expression.codePointCount(0, expression.length());
+    String text =
+        expression.endsWith(AS_WRITTEN)
+            ? expression.substring(0, expression.length() - AS_WRITTEN.length())
+            : expression;
+    int length = text.codePointCount(0, text.length());
     if (length > EXPRESSION_CHARS_MAX) {
       throw new InvalidFilterException(
           1,
@@ -86,7 +100,7 @@ public final class Filter {
           "the expression has %d characters; the limit is %d"
               .formatted(length, EXPRESSION_CHARS_MAX));
     }
-    LargeLiterals source = LargeLiterals.of(expression);
+    LargeLiterals source = LargeLiterals.of(text);
     CelAbstractSyntaxTree ast = FilterCompilation.compile(source);
     Set<String> jsonFields = ExpressionRules.check(ast);
     Set<String> references =
@@ -106,6 +120,16 @@ public final class Filter {
     } catch (CelEvaluationException e) {
       throw new InvalidFilterException(1, 1, CompileProblem.UNSUPPORTED);
     }
+  }
+
+  /**
+   * Returns the expression that reads each record with its own version of the schema. A stored
+   * filter does that, so that a new version cannot change what it selects.
+   */
+  public static String asWritten(String expression) {
+    return expression.isBlank() || expression.endsWith(AS_WRITTEN)
+        ? expression
+        : expression + AS_WRITTEN;
   }
 
   /** An expression that is true for the records with exactly this key. */
@@ -180,7 +204,8 @@ public final class Filter {
   public Result evaluate(String topic, int partition, LogRecord record) {
     budget.refill();
     var variables =
-        new RecordVariables(topic, partition, record, jsonFields, literals, budget, decoder);
+        new RecordVariables(
+            topic, partition, record, jsonFields, literals, budget, decoder, fieldDecoder);
     Result result = Result.ERROR;
     try {
       if (program.eval(variables) instanceof Boolean matched) {

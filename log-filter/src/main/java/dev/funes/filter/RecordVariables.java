@@ -3,14 +3,16 @@ package dev.funes.filter;
 import dev.cel.common.values.CelByteString;
 import dev.cel.common.values.NullValue;
 import dev.cel.runtime.CelVariableResolver;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
-import dev.funes.record.SchemaFrame;
+import dev.funes.record.SchemaHeader;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,10 @@ final class RecordVariables implements CelVariableResolver {
   private final Map<String, Number> literals;
   private final EvaluationBudget budget;
   private final ValueDecoder decoder;
+
+  /** For {@code json} and {@code key_json}. Texts stay as {@code --decode} prints them. */
+  private final ValueDecoder fieldDecoder;
+
   private @Nullable String key;
   private @Nullable String value;
   private @Nullable Map<String, String> headers;
@@ -54,7 +60,8 @@ final class RecordVariables implements CelVariableResolver {
       @Nullable Set<String> jsonFields,
       Map<String, Number> literals,
       EvaluationBudget budget,
-      ValueDecoder decoder) {
+      ValueDecoder decoder,
+      ValueDecoder fieldDecoder) {
     this.topic = topic;
     this.partition = partition;
     this.record = record;
@@ -62,6 +69,7 @@ final class RecordVariables implements CelVariableResolver {
     this.literals = literals;
     this.budget = budget;
     this.decoder = decoder;
+    this.fieldDecoder = fieldDecoder;
   }
 
   @Override
@@ -90,9 +98,19 @@ final class RecordVariables implements CelVariableResolver {
    * True if the expression has asked for a key or value with a schema that could not be decoded.
    */
   boolean isUndecodable() {
-    byte[] bytes = record.value();
-    return (parsed && json == null && bytes != null && decoder.hasSchema(topic, bytes))
-        || (keyParsed && keyJson == null && SchemaFrame.isIn(record.key()));
+    EncodedPart part = SchemaHeader.VALUE.part(record);
+    return (parsed && json == null && part != null && decoder.hasSchema(topic, part))
+        || (keyParsed && keyJson == null && keyPart().mayNameSchema());
+  }
+
+  private EncodedPart keyPart() {
+    return Objects.requireNonNullElseGet(
+        SchemaHeader.KEY.part(record), () -> new EncodedPart(NOTHING, null));
+  }
+
+  private @Nullable Object decodeValue(ValueDecoder with) {
+    EncodedPart part = SchemaHeader.VALUE.part(record);
+    return part == null ? null : with.decode(topic, part);
   }
 
   /** The result is only ever compared with null, so the bytes themselves are not needed. */
@@ -120,7 +138,7 @@ final class RecordVariables implements CelVariableResolver {
     byte[] bytes = charged(record.key());
     String known = key;
     if (known == null) {
-      decodedKey = decoder.decodeKey(topic, bytes);
+      decodedKey = decoder.decodeKey(topic, keyPart());
       String text = decodedKey == null ? null : DecodedText.ofKey(decodedKey);
       known = text == null ? new String(bytes, StandardCharsets.UTF_8) : text;
       key = known;
@@ -132,10 +150,14 @@ final class RecordVariables implements CelVariableResolver {
   private Optional<Object> keyJson() {
     String text = key();
     if (!keyParsed) {
+      Object fields =
+          decodedKey == null || fieldDecoder.equals(decoder)
+              ? decodedKey
+              : fieldDecoder.decodeKey(topic, keyPart());
       keyJson =
-          decodedKey == null
+          fields == null
               ? JsonText.parse(text.getBytes(StandardCharsets.UTF_8), null, budget)
-              : tree(decodedKey, text.length());
+              : tree(fields, text.length());
       keyParsed = true;
     }
     budget.chargeOverhead(surplusItems);
@@ -170,7 +192,7 @@ final class RecordVariables implements CelVariableResolver {
   private Optional<Object> json() {
     byte[] bytes = charged(record.value());
     if (!parsed) {
-      Object decoded = record.value() == null ? null : decoder.decode(topic, bytes);
+      Object decoded = decodeValue(fieldDecoder);
       json =
           decoded == null ? JsonText.parse(bytes, jsonFields, budget) : tree(decoded, bytes.length);
       parsed = true;
@@ -190,9 +212,7 @@ final class RecordVariables implements CelVariableResolver {
     String known = searchText;
     if (known == null) {
       byte[] bytes = record.value();
-      known =
-          SearchText.of(
-              key(), charged(bytes), bytes == null ? null : decoder.decode(topic, bytes), budget);
+      known = SearchText.of(key(), charged(bytes), decodeValue(decoder), budget);
       searchText = known;
     }
     budget.charge(known.length());

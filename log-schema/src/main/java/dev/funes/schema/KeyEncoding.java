@@ -3,6 +3,7 @@ package dev.funes.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.util.function.Consumer;
 
 /** Encodes a key that a user has typed: JSON, or a string without quotes. Thread-safe. */
 public final class KeyEncoding {
@@ -15,19 +16,23 @@ public final class KeyEncoding {
    *
    * @throws InvalidValueException if neither matches
    */
-  public static byte[] encode(Schema schema, byte[] text) {
+  public static byte[] encode(
+      Schema schema, byte[] text, ValueDetails details, Consumer<String> warnings) {
     if (text.length > TEXT_BYTES_MAX) {
       throw new InvalidValueException("the key has more than " + TEXT_BYTES_MAX + " bytes");
     }
     try {
-      return schema.fromJson(text);
+      // In a union, the text 42 may stand for a string.
+      boolean isString =
+          "string".equals(details.branches().get("")) && text.length > 0 && text[0] != '"';
+      return schema.fromJson(isString ? quoted(text) : text, details, warnings);
     } catch (InvalidValueException asJson) {
       // A JSON Schema without a type accepts every string, so this would hide a wrong object.
       if (schema.type() == SchemaType.JSON && text.length > 0 && text[0] == '{') {
         throw asJson;
       }
       try {
-        return schema.fromJson(quoted(text));
+        return schema.fromJson(quoted(text), details, warnings);
       } catch (InvalidValueException _) {
         throw asJson;
       }

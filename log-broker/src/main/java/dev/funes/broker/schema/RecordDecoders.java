@@ -5,8 +5,9 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Topic;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.SchemaFrame;
-import dev.funes.schema.Schema;
+import dev.funes.schema.Resolution;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
@@ -36,7 +37,7 @@ public final class RecordDecoders {
   private final Routing routing;
   private final TopicValues values;
   private final Authorizer authorizer;
-  private final Set<Integer> awaitedIds = ConcurrentHashMap.newKeySet();
+  private final Set<Object> awaitedIds = ConcurrentHashMap.newKeySet();
 
   public RecordDecoders(Routing routing, TopicValues values, Authorizer authorizer) {
     this.routing = routing;
@@ -48,7 +49,10 @@ public final class RecordDecoders {
   /** A queue has no principal, so only the subjects of its topic decode. */
   public ValueDecoder ofQueue(Queue queue) {
     return new Decoder(
-        _ -> false, (format, _, _) -> format.semantics().isLegacyFilter(queue), /* waits= */ true);
+        _ -> false,
+        (format, _, _) -> format.semantics().isLegacyFilter(queue),
+        /* waits= */ true,
+        null);
   }
 
   /**
@@ -57,30 +61,47 @@ public final class RecordDecoders {
    */
   public ValueDecoder ofFilters(Principal principal, String host) {
     return new Decoder(
-        id -> mayDescribe(principal, host, id), TopicFormat::isLegacyFrame, /* waits= */ true);
+        subject -> mayDescribe(principal, host, subject),
+        TopicFormat::isLegacyFrame,
+        /* waits= */ true,
+        null);
   }
 
-  /** Like {@link #ofFilters}, but never blocks. The caller must have passed a read barrier. */
-  public ValueDecoder withoutWaiting(Principal principal, String host) {
-    return new Decoder(
-        id -> mayDescribe(principal, host, id), TopicFormat::isLegacyFrame, /* waits= */ false);
+  /**
+   * Selects the keys whose decoded form a user means by a text, whichever version wrote them. It
+   * never blocks, so the caller must have passed a read barrier. One thread may use the result.
+   */
+  public Predicate<EncodedPart> hasKey(
+      Principal principal, String host, Topic topic, byte[] typed) {
+    var decoder =
+        new Decoder(
+            subject -> mayDescribe(principal, host, subject),
+            TopicFormat::isLegacyFrame,
+            /* waits= */ false,
+            null);
+    var wanted = new WantedKey(typed, values.format(topic).currentVersions(), decoder.permitted);
+    return key -> {
+      var decoded = decoder.read(topic.name(), RecordPart.KEY, key);
+      return decoded != null && wanted.matches(decoded);
+    };
   }
 
-  /** True for a framed value, unless it belongs to a subject with legacy semantics. */
-  public boolean impliesSchema(Topic topic, byte[] value) {
-    return SchemaFrame.isIn(value)
-        && !values
-            .format(topic)
-            .isLegacyFrame(RecordPart.VALUE, TopicFormat.idOrZero(ByteBuffer.wrap(value)));
+  /** True if the value names a schema, unless that belongs to a subject with legacy semantics. */
+  public boolean impliesSchema(Topic topic, EncodedPart value) {
+    return value.hasHeader()
+        || (value.mayNameSchema()
+            && !values
+                .format(topic)
+                .isLegacyFrame(
+                    RecordPart.VALUE, TopicFormat.idOrZero(ByteBuffer.wrap(value.bytes()))));
   }
 
-  private boolean mayDescribe(Principal principal, String host, int id) {
-    Predicate<Resource> allowed =
-        subject ->
-            authorizer.explain(principal.name(), host, Operation.DESCRIBE, subject).allowed();
+  private boolean mayDescribe(Principal principal, String host, String subject) {
     return principal.isUnrestricted()
         || (!host.isEmpty()
-            && values.registry().subjectsOf(id).stream().map(Resource::subject).anyMatch(allowed));
+            && authorizer
+                .explain(principal.name(), host, Operation.DESCRIBE, Resource.subject(subject))
+                .allowed());
   }
 
   private boolean isOwn(Topic topic, RecordPart part, int id) {
@@ -100,6 +121,12 @@ public final class RecordDecoders {
             ? ahead <= IDS_AHEAD_MAX
             : registry.has(id) || (ahead > 0 && ahead <= UNVALIDATED_IDS_AHEAD_MAX);
     if (isPlausible) {
+      await(id);
+    }
+  }
+
+  private void await(Object id) {
+    if (!awaitedIds.contains(id)) {
       routing.barriers().viewOrStale().join();
       if (awaitedIds.size() >= AWAITED_IDS_MAX) {
         awaitedIds.clear();
@@ -114,72 +141,101 @@ public final class RecordDecoders {
   }
 
   private final class Decoder implements ValueDecoder {
-    private final IntPredicate permitted;
+    private final Predicate<String> permitted;
     private final LegacyFrames legacy;
     private final boolean waits;
 
-    Decoder(IntPredicate permitted, LegacyFrames legacy, boolean waits) {
+    /** Null to read each record with its own version. */
+    private final @Nullable Resolution resolution;
+
+    Decoder(
+        Predicate<String> permitted,
+        LegacyFrames legacy,
+        boolean waits,
+        @Nullable Resolution resolution) {
       this.legacy = legacy;
       this.waits = waits;
       this.permitted = permitted;
+      this.resolution = resolution;
     }
 
     @Override
-    public @Nullable Object decode(String topic, byte[] value) {
-      return tree(topic, RecordPart.VALUE, value);
+    public @Nullable Object decode(String topic, EncodedPart value) {
+      var decoded = read(topic, RecordPart.VALUE, value);
+      return decoded == null ? null : decoded.value();
     }
 
     @Override
-    public @Nullable Object decodeKey(String topic, byte[] key) {
-      return SchemaFrame.isIn(key) ? tree(topic, RecordPart.KEY, key) : null;
+    public @Nullable Object decodeKey(String topic, EncodedPart key) {
+      var decoded = key.mayNameSchema() ? read(topic, RecordPart.KEY, key) : null;
+      return decoded == null ? null : decoded.value();
     }
 
     @Override
-    public boolean hasSchema(String name, byte[] value) {
+    public boolean hasSchema(String name, EncodedPart value) {
       Topic topic = routing.replica().view().topic(name);
-      return (topic != null && topic.schemaSubject() != null) || SchemaFrame.isIn(value);
+      return (topic != null && topic.schemaSubject() != null) || value.mayNameSchema();
     }
 
     @Override
     public ValueDecoder withCurrentSemantics() {
-      return new Decoder(permitted, (_, _, _) -> false, waits);
+      return new Decoder(permitted, (_, _, _) -> false, waits, resolution);
     }
 
-    private @Nullable Object tree(String name, RecordPart part, byte[] bytes) {
+    @Override
+    public ValueDecoder throughLatest(Predicate<String> mentions) {
+      return new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
+    }
+
+    private TopicFormat.@Nullable Decoded read(String name, RecordPart which, EncodedPart part) {
       Topic topic = routing.replica().view().topic(name);
-      if (topic == null || (part.isFramed(topic) && !isReadable(topic, part, bytes))) {
+      if (topic == null || (which.isFramed(topic) && !namesKnownSchema(topic, which, part))) {
         return null;
       }
       TopicFormat format = values.format(topic);
-      ByteBuffer buffer = ByteBuffer.wrap(bytes);
-      if (part.isFramed(topic) && isLegacy(format, part, TopicFormat.idOrZero(buffer))) {
-        return null;
-      }
+      IntPredicate readable =
+          id ->
+              format.exists(id)
+                  && (isOwn(topic, which, id)
+                      || values.registry().subjectsOf(id).stream().anyMatch(permitted))
+                  && !legacy.include(format, which, id);
       try {
-        return part == RecordPart.KEY
-            ? format.decodeKey(buffer, format::exists).value()
-            : format.decode(buffer, format::exists, Schema::decode).value();
+        return format.decode(
+            which,
+            part,
+            readable,
+            (id, writer, payload) ->
+                resolution == null
+                    ? writer.decode(payload)
+                    : format
+                        .currentVersions()
+                        .reader(which, id, writer, permitted)
+                        .resolve(writer, payload, resolution));
       } catch (MismatchException _) {
         return null;
       }
     }
 
-    private boolean isLegacy(TopicFormat format, RecordPart part, int id) {
-      return (part == RecordPart.KEY || !format.hasOrHad(id)) && legacy.include(format, part, id);
-    }
-
-    private boolean isReadable(Topic topic, RecordPart part, byte[] bytes) {
-      if (!SchemaFrame.isIn(bytes)) {
+    private boolean namesKnownSchema(Topic topic, RecordPart which, EncodedPart part) {
+      if (part.hasHeader()) {
+        if (waits && !isOwn(topic, which, values.format(topic).headerId(part))) {
+          await(part.guid());
+        }
+        if (values.format(topic).headerId(part) != 0) {
+          return true;
+        }
+      }
+      if (!SchemaFrame.isIn(part.bytes())) {
         return false;
       }
-      int id = TopicFormat.idOrZero(ByteBuffer.wrap(bytes));
-      if (isOwn(topic, part, id)) {
+      int id = TopicFormat.idOrZero(ByteBuffer.wrap(part.bytes()));
+      if (isOwn(topic, which, id)) {
         return true;
       }
       if (waits) {
-        awaitSchema(topic, part, id);
+        awaitSchema(topic, which, id);
       }
-      return values.registry().has(id) && (isOwn(topic, part, id) || permitted.test(id));
+      return values.registry().has(id);
     }
   }
 }

@@ -3,16 +3,20 @@ package dev.funes.broker.schema;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.SubjectVersion;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.SchemaFrame;
 import dev.funes.schema.FramedValue;
 import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +36,10 @@ final class TopicFormat {
 
   private record Frame(RecordPart part, int id) {}
 
-  record Decoded(int schemaId, @Nullable Object value) {}
+  record Decoded(int schemaId, FramedValue written, boolean isInHeader, @Nullable Object value) {}
 
   interface Decoder {
-    @Nullable Object decode(Schema schema, ByteBuffer payload);
+    @Nullable Object decode(int schemaId, Schema schema, ByteBuffer payload);
   }
 
   private final Topic topic;
@@ -54,6 +58,8 @@ final class TopicFormat {
   private final int level;
   private final StoredSemantics semantics;
   private final Map<Frame, Boolean> legacyFrames = new ConcurrentHashMap<>();
+  private final Map<UUID, Integer> headerIds = new ConcurrentHashMap<>();
+  private final CurrentVersions currentVersions;
 
   TopicFormat(Topic topic, int level, RegistrySnapshot registry, ParsedSchemas schemas) {
     this.level = level;
@@ -61,6 +67,7 @@ final class TopicFormat {
     this.topic = topic;
     this.registry = registry;
     this.schemas = schemas;
+    this.currentVersions = new CurrentVersions(topic, registry, schemas);
     String subject = topic.schemaSubject();
     this.framed = subject == null || topic.hasFramedValues();
     if (subject != null) {
@@ -100,21 +107,43 @@ final class TopicFormat {
         new Frame(part, id), _ -> semantics.isLegacyFrame(topic, part, id));
   }
 
-  void validate(ByteBuffer value) {
+  CurrentVersions currentVersions() {
+    return currentVersions;
+  }
+
+  /** Returns 0 unless the part has a header that names a schema of this registry. */
+  int headerId(EncodedPart part) {
+    if (!part.hasHeader()) {
+      return 0;
+    }
+    if (headerIds.size() > CACHED_FRAMES_MAX) {
+      headerIds.clear();
+    }
+    return headerIds.computeIfAbsent(
+        part.guid(),
+        guid ->
+            registry.guids().ids(guid.toString()).stream()
+                .max(Comparator.comparing(ids::contains))
+                .orElse(0));
+  }
+
+  void validate(EncodedPart part) {
     requireVersions();
+    ByteBuffer value = ByteBuffer.wrap(part.bytes());
     try {
       if (framed) {
-        int id = FramedValue.schemaId(value);
+        int named = headerId(part);
+        int id = named == 0 ? frameId(part) : named;
         if (!ids.contains(id)) {
           throw new MismatchException("schema id " + id + " is not a version of the subject");
         }
-        FramedValue frame = read(id, value);
+        FramedValue frame = named == 0 ? read(id, value) : readHeader(id, part);
         frame.schema().validate(frame.payload());
       } else {
         schemas.get(registry, plainVersions.getFirst()).validate(value);
       }
     } catch (InvalidValueException e) {
-      throw new MismatchException(e.getMessage() + modeHint(value));
+      throw new MismatchException(e.getMessage() + (part.hasHeader() ? "" : modeHint(value)));
     }
   }
 
@@ -122,41 +151,63 @@ final class TopicFormat {
    * @param readable selects the ids of other subjects that a frame may name, because the topic may
    *     have had another subject
    */
-  Decoded decode(ByteBuffer value, IntPredicate readable, Decoder decoder) {
-    try {
-      if (!framed) {
-        return decodePlain(value, decoder);
-      }
-      return decodeFrame(value, id -> hasOrHad(id) || readable.test(id), decoder);
-    } catch (InvalidValueException e) {
-      throw new MismatchException(e.getMessage());
-    }
-  }
-
-  /** Decodes a framed key to a tree, if its schema id is readable. */
-  Decoded decodeKey(ByteBuffer key, IntPredicate readable) {
-    if (key.remaining() > KEY_BYTES_MAX) {
+  Decoded decode(RecordPart which, EncodedPart part, IntPredicate readable, Decoder decoder) {
+    boolean isKey = which == RecordPart.KEY;
+    if (isKey && part.bytes().length > KEY_BYTES_MAX) {
       throw new MismatchException("the key has more than " + KEY_BYTES_MAX + " bytes");
     }
-    // Kafka's LongSerializer writes numbers that could pass for the frames of unrelated schemas.
-    IntPredicate plausible =
-        id ->
-            key.remaining() != Long.BYTES
-                || registry.isUsedBy(id, RecordPart.KEY.subjectName(topic));
+    IntPredicate allowed = id -> (!isKey && hasOrHad(id)) || readable.test(id);
+    int named = headerId(part);
     try {
-      return decodeFrame(key, plausible.and(readable), Schema::decode);
+      if (named != 0 && allowed.test(named)) {
+        try {
+          return decoded(named, readHeader(named, part), /* isInHeader= */ true, decoder);
+        } catch (InvalidValueException e) {
+          // An application may have copied the header from the record that it has processed.
+          if (which.isFramed(topic) && !SchemaFrame.isIn(part.bytes())) {
+            throw e;
+          }
+        }
+      }
+      ByteBuffer bytes = ByteBuffer.wrap(part.bytes());
+      if (!which.isFramed(topic)) {
+        return decodePlain(bytes, decoder);
+      }
+      int id = frameId(part);
+      // Kafka's LongSerializer writes numbers that could pass for the frames of unrelated schemas.
+      boolean isPlausible =
+          !isKey
+              || bytes.remaining() != Long.BYTES
+              || registry.isUsedBy(id, which.subjectName(topic));
+      if (!isPlausible || !allowed.test(id)) {
+        throw unknown(id);
+      }
+      return decoded(id, read(id, bytes), /* isInHeader= */ false, decoder);
     } catch (InvalidValueException e) {
       throw new MismatchException(e.getMessage());
     }
   }
 
-  private Decoded decodeFrame(ByteBuffer bytes, IntPredicate readable, Decoder decoder) {
-    int id = FramedValue.schemaId(bytes);
-    if (!readable.test(id)) {
-      throw new MismatchException("schema " + id + " does not exist");
+  private static int frameId(EncodedPart part) {
+    if (part.hasHeader() && !SchemaFrame.isIn(part.bytes())) {
+      throw unknown(part.guid());
     }
-    FramedValue frame = read(id, bytes);
-    return new Decoded(id, decoder.decode(frame.schema(), frame.payload()));
+    return FramedValue.schemaId(ByteBuffer.wrap(part.bytes()));
+  }
+
+  private static MismatchException unknown(Object id) {
+    return new MismatchException(
+        "schema " + id + " does not exist, or you lack DESCRIBE on its subject");
+  }
+
+  private static Decoded decoded(int id, FramedValue written, boolean isInHeader, Decoder decoder) {
+    return new Decoded(
+        id, written, isInHeader, decoder.decode(id, written.schema(), written.payload()));
+  }
+
+  private FramedValue readHeader(int id, EncodedPart part) {
+    return FramedValue.ofHeader(
+        schemas.get(registry, id), part.indexes(), ByteBuffer.wrap(part.bytes()));
   }
 
   private FramedValue read(int id, ByteBuffer bytes) {
@@ -169,7 +220,11 @@ final class TopicFormat {
     InvalidValueException first = null;
     for (SubjectVersion version : plainVersions) {
       try {
-        return new Decoded(version.getId(), decoder.decode(schemas.get(registry, version), value));
+        return decoded(
+            version.getId(),
+            new FramedValue(schemas.get(registry, version), value),
+            /* isInHeader= */ false,
+            decoder);
       } catch (InvalidValueException e) {
         first = first == null ? e : first;
       }

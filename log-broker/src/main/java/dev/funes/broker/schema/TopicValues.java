@@ -8,7 +8,9 @@ import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Topic;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.RecordBatch;
+import dev.funes.record.SchemaHeader;
 import dev.funes.replication.node.Replica;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -68,7 +70,7 @@ public final class TopicValues implements SchemaCheck {
   }
 
   @Override
-  public CompletableFuture<Void> message(Topic topic, byte @Nullable [] value) {
+  public CompletableFuture<Void> message(Topic topic, @Nullable EncodedPart value) {
     return confirmed(
             topic,
             current ->
@@ -136,7 +138,7 @@ public final class TopicValues implements SchemaCheck {
                 BrokerErrors.overLimit(
                     ErrorCode.LIMIT_EXCEEDED, BATCH_FIELD, message, BATCH_SECONDS_MAX));
           } else {
-            problem(format, record.value())
+            problem(format, SchemaHeader.VALUE.part(record))
                 .ifPresent(why -> errors.add(invalid(topic, index, why)));
           }
           return errors.isEmpty();
@@ -154,10 +156,10 @@ public final class TopicValues implements SchemaCheck {
     return BrokerErrors.of(ErrorCode.INVALID_RECORD, message).withField("records[" + index + "]");
   }
 
-  private static Optional<String> problem(TopicFormat format, byte @Nullable [] value) {
+  private static Optional<String> problem(TopicFormat format, @Nullable EncodedPart value) {
     try {
       if (value != null) {
-        format.validate(ByteBuffer.wrap(value));
+        format.validate(value);
       }
       return Optional.empty();
     } catch (MismatchException e) {

@@ -13,16 +13,17 @@ import dev.funes.proto.v1.DecodeValuesResponse;
 import dev.funes.proto.v1.DecodedValue;
 import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
-import dev.funes.proto.v1.EncodedValue;
-import dev.funes.proto.v1.SubjectVersion;
-import dev.funes.schema.FramedValue;
+import dev.funes.record.EncodedPart;
 import dev.funes.schema.InvalidValueException;
-import dev.funes.schema.KeyEncoding;
 import dev.funes.schema.Schema;
+import dev.funes.schema.common.ValueOrigin;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the keys or values of one request to and from JSON. */
 record ValueConversions(
@@ -38,41 +39,71 @@ record ValueConversions(
 
   DecodeValuesResponse decode(DecodeValuesRequest request) {
     TopicFormat format = new TopicFormat(topic, level, registry, schemas);
+    requireParallel("schema_headers", request.getSchemaHeadersCount(), request.getValuesCount());
+    Map<Integer, String> guids = new HashMap<>();
+    IntFunction<DecodedValue> one =
+        i -> {
+          var part =
+              new EncodedPart(
+                  request.getValues(i).toByteArray(),
+                  request.getSchemaHeadersCount() == 0
+                      ? null
+                      : request.getSchemaHeaders(i).toByteArray());
+          try {
+            return decode(format, RecordPart.of(request.getKeys()), part, guids);
+          } catch (MismatchException | InvalidValueException e) {
+            return DecodedValue.newBuilder().setProblem(e.getMessage()).build();
+          }
+        };
     return DecodeValuesResponse.newBuilder()
         .setKeys(request.getKeys())
-        .addAllValues(
-            convert(
-                request.getValuesList(),
-                value -> {
-                  var decoded = DecodedValue.newBuilder();
-                  try {
-                    var json =
-                        request.getKeys()
-                            ? keyText(format, value)
-                            : format.decode(
-                                value.asReadOnlyByteBuffer(), this::isReadable, Schema::toJson);
-                    return decoded
-                        .setJson(String.valueOf(json.value()))
-                        .setSchemaId(json.schemaId())
-                        .build();
-                  } catch (MismatchException e) {
-                    return decoded.setProblem(e.getMessage()).build();
-                  }
-                }))
+        .addAllValues(convert(request.getValuesList(), one))
         .build();
   }
 
-  private TopicFormat.Decoded keyText(TopicFormat format, ByteString key) {
-    var tree = format.decodeKey(key.asReadOnlyByteBuffer(), this::isReadable);
-    if (format.isLegacyFrame(RecordPart.KEY, tree.schemaId())) {
+  private DecodedValue decode(
+      TopicFormat format, RecordPart which, EncodedPart part, Map<Integer, String> guids) {
+    var decoded =
+        format.decode(
+            which,
+            part,
+            this::isReadable,
+            (_, schema, payload) ->
+                which == RecordPart.KEY ? keyText(schema.decode(payload)) : schema.toJson(payload));
+    int id = decoded.schemaId();
+    if (which == RecordPart.KEY && format.isLegacyFrame(which, id)) {
       throw new MismatchException(
           "the subject of the key has legacy semantics; see 'funes cluster semantics'");
     }
-    String text = tree.value() == null ? null : DecodedText.ofKey(tree.value());
+    Schema writer = decoded.written().schema();
+    var origin =
+        new ValueOrigin(
+            guids.computeIfAbsent(id, registry.guids()::of),
+            writer.messageName(),
+            decoded.isInHeader(),
+            writer.details(decoded.written().payload()));
+    int current = format.currentVersions().of(which, id, writer).id();
+    return DecodedValue.newBuilder()
+        .setJson(String.valueOf(decoded.value()))
+        .setSchemaId(id)
+        .setOrigin(origin.toJson())
+        .setCurrentSchemaId(current == id || isReadable(current) ? current : id)
+        .build();
+  }
+
+  private static String keyText(@Nullable Object tree) {
+    String text = tree == null ? null : DecodedText.ofKey(tree);
     if (text == null) {
       throw new MismatchException("the decoded key is null or too long");
     }
-    return new TopicFormat.Decoded(tree.schemaId(), text);
+    return text;
+  }
+
+  private static void requireParallel(String field, int count, int values) {
+    if (count != 0 && count != values) {
+      throw new BrokerException(
+          BrokerErrors.invalid(field, field + " must be empty or have one entry for each value"));
+    }
   }
 
   private boolean isReadable(int id) {
@@ -98,52 +129,23 @@ record ValueConversions(
   EncodeValuesResponse encode(EncodeValuesRequest request) {
     RecordPart part = RecordPart.of(request.getKeys());
     String subject = subjectToEncode(topic, part, registry.catalog());
-    boolean framed = part.isFramed(topic);
-    SubjectVersion latest = registry.subject(subject).require(SubjectHistory.LATEST, false);
-    Schema schema = message(schemas.get(registry, latest), request.getMessage(), framed);
-    var framing = new StoredSemantics(level, registry.catalog()).framing(latest.getId(), schema);
+    requireParallel("origins", request.getOriginsCount(), request.getValuesCount());
+    var encoder =
+        new PartEncoding(
+            new StoredSemantics(level, registry.catalog()),
+            schemas,
+            subject,
+            part.isFramed(topic),
+            request);
     return EncodeValuesResponse.newBuilder()
-        .setVersion(latest)
+        .setVersion(encoder.latest())
         .setKeys(request.getKeys())
-        .addAllValues(
-            convert(
-                request.getValuesList(),
-                json -> {
-                  try {
-                    byte[] payload =
-                        request.getKeys()
-                            ? KeyEncoding.encode(schema, json.toByteArray())
-                            : schema.fromJson(json.toByteArray());
-                    byte[] value =
-                        framed
-                            ? FramedValue.write(latest.getId(), schema, payload, framing)
-                            : payload;
-                    return EncodedValue.newBuilder().setValue(ByteString.copyFrom(value)).build();
-                  } catch (InvalidValueException e) {
-                    return EncodedValue.newBuilder().setProblem(e.getMessage()).build();
-                  }
-                }))
+        .addAllValues(convert(request.getValuesList(), encoder::encode))
         .build();
   }
 
-  private static Schema message(Schema schema, String name, boolean framed) {
-    try {
-      Schema message = name.isEmpty() ? schema : schema.message(name);
-      if (!framed && !message.messageIndexes().equals(schema.messageIndexes())) {
-        throw new BrokerException(
-            BrokerErrors.invalid(
-                "message",
-                "a topic with plain values accepts only the default message type of its subject"));
-      }
-      return message;
-    } catch (InvalidValueException e) {
-      throw new BrokerException(BrokerErrors.invalid("message", e.getMessage()));
-    }
-  }
-
   /** Converts at least one value, and stops when the response is large or has taken long. */
-  private static <R extends Message> List<R> convert(
-      List<ByteString> values, Function<ByteString, R> one) {
+  private static <R extends Message> List<R> convert(List<ByteString> values, IntFunction<R> one) {
     if (values.size() > VALUES_MAX) {
       String message =
           "a request must have at most %d values, has %d".formatted(VALUES_MAX, values.size());
@@ -153,8 +155,8 @@ record ValueConversions(
     List<R> results = new ArrayList<>();
     long deadlineNanos = System.nanoTime() + WORK_NANOS_MAX;
     long bytes = 0;
-    for (ByteString value : values) {
-      results.add(one.apply(value));
+    for (int i = 0; i < values.size(); i++) {
+      results.add(one.apply(i));
       bytes += results.getLast().getSerializedSize();
       if (bytes > RESPONSE_BYTES || System.nanoTime() - deadlineNanos > 0) {
         break;

@@ -3,10 +3,11 @@ package dev.funes.broker.select;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.proto.v1.RecordSelector;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
-import dev.funes.record.SchemaFrame;
+import dev.funes.record.SchemaHeader;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,8 @@ final class Terms {
     switch (field) {
       case FIELD_KEY -> {
         add(ofValue(Objects.requireNonNullElse(record.key(), EMPTY)));
-        if (SchemaFrame.isIn(record.key())) {
+        EncodedPart key = SchemaHeader.KEY.part(record);
+        if (key != null && key.mayNameSchema()) {
           add(OPAQUE);
         }
       }

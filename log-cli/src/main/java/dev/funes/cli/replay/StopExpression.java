@@ -9,8 +9,9 @@ import dev.funes.filter.DecodedText;
 import dev.funes.filter.Filter;
 import dev.funes.filter.InvalidFilterException;
 import dev.funes.filter.ValueDecoder;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.LogRecord;
-import dev.funes.record.SchemaFrame;
+import dev.funes.record.SchemaHeader;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,16 +49,20 @@ final class StopExpression implements ValueDecoder {
   }
 
   @Override
-  public @Nullable Object decode(String topic, byte[] value) {
+  public @Nullable Object decode(String topic, EncodedPart value) {
     byte[] json =
-        SchemaFrame.isIn(value) ? first(() -> admin.schemas().decode(topic, List.of(value))) : null;
+        value.mayNameSchema()
+            ? first(() -> admin.schemas().decodeParts(topic, SchemaHeader.VALUE, List.of(value)))
+            : null;
     return json == null ? null : DecodedText.parse(json);
   }
 
   @Override
-  public @Nullable Object decodeKey(String topic, byte[] key) {
+  public @Nullable Object decodeKey(String topic, EncodedPart key) {
     byte[] text =
-        SchemaFrame.isIn(key) ? first(() -> admin.schemas().decodeKeys(topic, List.of(key))) : null;
+        key.mayNameSchema()
+            ? first(() -> admin.schemas().decodeParts(topic, SchemaHeader.KEY, List.of(key)))
+            : null;
     return text == null ? null : DecodedText.parseKey(text);
   }
 

@@ -4,6 +4,7 @@ import dev.funes.broker.SchemaCheck;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.route.RoutingDropReason;
+import dev.funes.record.SchemaHeader;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +53,13 @@ final class PublishGate {
     long arrivedNanos = System.nanoTime();
     List<MessageCopy> checked = copies.remaining().stream().filter(MessageCopy::hasSchema).toList();
     List<CompletableFuture<Void>> checks =
-        checked.stream().map(copy -> schemas.message(copy.topic(), copy.record().value())).toList();
+        checked.stream()
+            .map(
+                copy ->
+                    schemas.message(
+                        copy.topic(),
+                        SchemaHeader.VALUE.part(copy.record().value(), copy.record().headers())))
+            .toList();
     // The executor keeps a long chain from overflowing the stack, and the append from this lock.
     CompletableFuture<T> appended =
         Futures.ended(last.getOrDefault(sender, DONE))

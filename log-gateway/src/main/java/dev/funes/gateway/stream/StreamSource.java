@@ -9,6 +9,7 @@ import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Topic;
+import dev.funes.filter.Filter;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
@@ -93,7 +94,13 @@ record StreamSource(
         .log()
         .openFetch(
             context,
-            new FetchSpec(ranges, true, CHUNK_BYTES_MAX, true, filter, Isolation.READ_COMMITTED),
+            new FetchSpec(
+                ranges,
+                true,
+                CHUNK_BYTES_MAX,
+                true,
+                Filter.asWritten(filter),
+                Isolation.READ_COMMITTED),
             sink);
   }
 

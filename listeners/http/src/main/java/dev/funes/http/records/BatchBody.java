@@ -1,15 +1,18 @@
 package dev.funes.http.records;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.ErrorCode;
 import dev.funes.http.web.ApiJson;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.record.Header;
+import dev.funes.record.SchemaHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,9 @@ final class BatchBody {
       @Nullable Integer partition,
       @Nullable Long timestamp,
       @Nullable String topic,
-      @Nullable Long offset) {}
+      @Nullable Long offset,
+      @Nullable JsonNode keyOrigin,
+      @Nullable JsonNode valueOrigin) {}
 
   private record ItemHeader(
       @Nullable String name,
@@ -70,7 +75,16 @@ final class BatchBody {
         timestamp == -1 ? defaults.timestampMillis() : timestamp,
         key == null ? defaults.key() : key,
         bytes(field + ".value", item.value(), item.valueBase64()),
-        headers(field, item.headers(), defaults.headers()));
+        headers(field, item.headers(), defaults.headers()),
+        Map.of(
+            SchemaHeader.KEY,
+            origin(item.keyOrigin()),
+            SchemaHeader.VALUE,
+            origin(item.valueOrigin())));
+  }
+
+  private static String origin(@Nullable JsonNode json) {
+    return json == null || json.isNull() ? "" : json.toString();
   }
 
   private static List<Header> headers(

@@ -6,16 +6,20 @@ import dev.funes.broker.TraceContext;
 import dev.funes.broker.TraceHeaders;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.Header;
+import dev.funes.record.SchemaHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A record from a request.
  *
  * @param partition null to let the key select it
+ * @param origins of the parts that were decoded, as JSON
  */
 @SuppressWarnings("ArrayRecordComponent") // The bytes are not copied, and records are not compared.
 record NewRecord(
@@ -23,7 +27,8 @@ record NewRecord(
     long timestampMillis,
     byte @Nullable [] key,
     byte @Nullable [] value,
-    List<Header> headers) {
+    List<Header> headers,
+    Map<SchemaHeader, String> origins) {
   /** The most records in one request. */
   static final int COUNT_MAX = 10_000;
 
@@ -31,6 +36,15 @@ record NewRecord(
   private static final int QUERY_HEADERS_MAX = 100;
 
   private static final String CONTENT_TYPE = "content-type";
+
+  NewRecord(
+      @Nullable Integer partition,
+      long timestampMillis,
+      byte @Nullable [] key,
+      byte @Nullable [] value,
+      List<Header> headers) {
+    this(partition, timestampMillis, key, value, headers, Map.of());
+  }
 
   /** Reads what the query says about the records of a request. The result has no value. */
   static NewRecord ofQuery(WebRequest request, long nowMillis) {
@@ -61,11 +75,16 @@ record NewRecord(
   }
 
   NewRecord withKey(byte[] bytes) {
-    return new NewRecord(partition, timestampMillis, bytes, value, headers);
+    return new NewRecord(partition, timestampMillis, bytes, value, headers, origins);
   }
 
   NewRecord withValue(byte[] bytes) {
-    return new NewRecord(partition, timestampMillis, key, bytes, headers);
+    return new NewRecord(partition, timestampMillis, key, bytes, headers, origins);
+  }
+
+  NewRecord withSchemaHeader(SchemaHeader which, EncodedPart part) {
+    return new NewRecord(
+        partition, timestampMillis, key, value, which.update(headers, part), origins);
   }
 
   /** Adds a content-type header, unless the record has one. */
@@ -75,7 +94,7 @@ record NewRecord(
     }
     List<Header> more = new ArrayList<>(headers);
     more.add(new Header(CONTENT_TYPE, utf8(type)));
-    return new NewRecord(partition, timestampMillis, key, value, more);
+    return new NewRecord(partition, timestampMillis, key, value, more, origins);
   }
 
   /** A record that has a trace context keeps it. */
@@ -85,7 +104,8 @@ record NewRecord(
         timestampMillis,
         key,
         value,
-        TraceHeaders.with(TraceHeaders.withConverted(headers), context));
+        TraceHeaders.with(TraceHeaders.withConverted(headers), context),
+        origins);
   }
 
   static byte[] utf8(String text) {

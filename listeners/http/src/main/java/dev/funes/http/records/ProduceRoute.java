@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.funes.broker.AppendResult;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
@@ -23,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the records of a request, writes them, and reports where they are. Thread-safe. */
 final class ProduceRoute implements HttpRoute.Handler {
-  private record Produced(String topic, List<Written> records) {}
+  private record Produced(
+      String topic,
+      List<Written> records,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
 
   private record Written(int partition, long offset, long timestamp) {}
 
@@ -47,8 +51,10 @@ final class ProduceRoute implements HttpRoute.Handler {
   public WebResponse handle(WebRequest request) {
     NewRecord defaults = NewRecord.ofQuery(request, node.clock().millis());
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.WRITE);
+    List<String> warnings = new ArrayList<>();
     List<NewRecord> records =
-        new RecordValueEncoder(topic, defaults).apply(RecordBodies.records(request, defaults));
+        new RecordValueEncoder(topic, defaults, warnings)
+            .apply(RecordBodies.records(request, defaults));
     topic =
         topic.withPartition(
             records.stream()
@@ -68,7 +74,7 @@ final class ProduceRoute implements HttpRoute.Handler {
     SortedMap<Integer, AppendResult> results =
         SchemaErrors.locate(
             request, batches.partitions(), RequestAppends.write(topic, batches.batches()));
-    return response(topic.name(), records, batches.partitions(), results);
+    return response(warnings, topic.name(), records, batches.partitions(), results);
   }
 
   /**
@@ -77,6 +83,7 @@ final class ProduceRoute implements HttpRoute.Handler {
    * @param partitions the partition of each record
    */
   static WebResponse.Full response(
+      List<String> warnings,
       String topic,
       List<NewRecord> records,
       List<Integer> partitions,
@@ -107,7 +114,7 @@ final class ProduceRoute implements HttpRoute.Handler {
       }
     }
     if (errors.isEmpty()) {
-      return WebResponse.json(new Produced(topic, written));
+      return WebResponse.json(new Produced(topic, written, warnings));
     }
     // An unknown outcome comes first, because every other error says that nothing was written.
     BrokerError first = errors.getFirst();

@@ -1,6 +1,7 @@
 package dev.funes.http.records;
 
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import dev.funes.proto.v1.DecodedValue;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
@@ -92,6 +93,7 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
     byte[] json = decoded.getJsonBytes().toByteArray();
     int size = put(fields, "decoded", json, truncateBytes == WHOLE ? json.length : truncateBytes);
     fields.put("schemaId", decoded.getSchemaId());
+    size += putOrigin("valueOrigin", decoded, truncateBytes);
     if (truncateBytes != WHOLE) {
       fields.put("decodedBytes", json.length);
       if (json.length > truncateBytes) {
@@ -107,10 +109,20 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
     int bytesMax = truncateBytes == WHOLE ? text.length : truncateBytes;
     int size = put(fields, "decodedKey", text, bytesMax);
     fields.put("keySchemaId", decoded.getSchemaId());
+    size += putOrigin("keyOrigin", decoded, truncateBytes);
     if (text.length > bytesMax) {
       fields.put("truncated", true);
     }
     return new RecordJson(offset, timestampMillis, sizeBytes + size, fields);
+  }
+
+  /** A truncated part cannot be encoded again, so it needs no origin. Returns the added size. */
+  private int putOrigin(String name, DecodedValue decoded, int truncateBytes) {
+    if (truncateBytes != WHOLE && decoded.getJsonBytes().size() > truncateBytes) {
+      return 0;
+    }
+    fields.put(name, new RawValue(decoded.getOrigin()));
+    return decoded.getOrigin().length();
   }
 
   /** Adds the bytes as text or as base64, and returns the size of that. */

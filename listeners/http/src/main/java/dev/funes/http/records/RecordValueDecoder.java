@@ -5,8 +5,9 @@ import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.DecodeValuesRequest;
 import dev.funes.proto.v1.DecodedValue;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.LogRecord;
-import dev.funes.record.SchemaFrame;
+import dev.funes.record.SchemaHeader;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,9 @@ final class RecordValueDecoder {
   }
 
   /** Returns the key or the value of a record, or null if that is not to be decoded. */
-  byte @Nullable [] part(LogRecord record, boolean isKey) {
-    byte[] bytes = isKey ? record.key() : record.value();
-    return SchemaFrame.isIn(bytes) || (!isKey && !guesses) ? bytes : null;
+  @Nullable EncodedPart part(LogRecord record, boolean isKey) {
+    EncodedPart part = SchemaHeader.of(isKey).part(record);
+    return part != null && (part.mayNameSchema() || (!isKey && !guesses)) ? part : null;
   }
 
   boolean reports(DecodedValue result) {
@@ -81,9 +82,11 @@ final class RecordValueDecoder {
   private List<DecodedValue> call(List<LogRecord> records, boolean keys) {
     var decode = DecodeValuesRequest.newBuilder().setTopic(topic.name()).setKeys(keys);
     for (int i = 0; i < records.size() && decode.getValuesCount() < VALUES_PER_CALL; i++) {
-      byte[] value = part(records.get(i), keys);
+      EncodedPart value = part(records.get(i), keys);
       if (value != null) {
-        decode.addValues(UnsafeByteOperations.unsafeWrap(value));
+        decode
+            .addValues(UnsafeByteOperations.unsafeWrap(value.bytes()))
+            .addSchemaHeaders(UnsafeByteOperations.unsafeWrap(value.header()));
       }
     }
     WebRequest request = topic.request();

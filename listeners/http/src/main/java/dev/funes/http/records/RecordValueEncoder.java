@@ -6,6 +6,8 @@ import dev.funes.http.web.WebRequest;
 import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.proto.v1.EncodedValue;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.SchemaHeader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,8 +20,10 @@ import org.jspecify.annotations.Nullable;
  * for that.
  *
  * @param defaults the record that the query describes
+ * @param warnings receives those of the first ambiguous keys and values
  */
-record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
+record RecordValueEncoder(TopicAccess topic, NewRecord defaults, List<String> warnings) {
+  private static final int WARNINGS_MAX = 10;
   private static final int VALUES_PER_CALL = 1_000;
 
   List<NewRecord> apply(List<NewRecord> given) {
@@ -67,7 +71,17 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
         bytes += result.getValue().size();
         NewRecord record = records.get(index);
         byte[] part = result.getValue().toByteArray();
-        encoded.set(index, keys ? record.withKey(part) : withValue(record, part));
+        encoded.set(
+            index,
+            (keys ? record.withKey(part) : withValue(record, part))
+                .withSchemaHeader(
+                    SchemaHeader.of(keys),
+                    new EncodedPart(part, result.getSchemaHeader().toByteArray())));
+        if (!result.getWarning().isEmpty() && warnings.size() < WARNINGS_MAX) {
+          warnings.add(
+              "the %s of record %d: %s"
+                  .formatted(keys ? "key" : "value", index + 1, result.getWarning()));
+        }
       }
       requireSize(bytes);
     }
@@ -97,6 +111,7 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
             .setMessage(keys ? "" : request.query("message").orElse(""));
     for (NewRecord record : records) {
       encode.addValues(UnsafeByteOperations.unsafeWrap(Objects.requireNonNull(part(record, keys))));
+      encode.addOrigins(record.origins().getOrDefault(SchemaHeader.of(keys), ""));
     }
     return request.call(() -> topic.broker().schemas().encode(request.context(), encode.build()));
   }

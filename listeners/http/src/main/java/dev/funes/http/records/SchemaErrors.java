@@ -6,6 +6,8 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.http.web.WebRequest;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.SchemaHeader;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,7 +36,7 @@ final class SchemaErrors {
     long startNanos = System.nanoTime();
     for (int i = 0; i < records.size(); i++) {
       requireTimeLeft(startNanos, "validating");
-      byte[] value = records.get(i).value();
+      EncodedPart value = SchemaHeader.VALUE.part(records.get(i).value(), records.get(i).headers());
       try {
         request.call(() -> topic.broker().schemaCheck().message(topic.topic(), value));
       } catch (BrokerException e) {

@@ -192,6 +192,8 @@ components:
         decodeProblem: {type: string}
         decodedKey: {type: string}
         keySchemaId: {type: integer}
+        keyOrigin: {$ref: '#/components/schemas/ValueOrigin'}
+        valueOrigin: {$ref: '#/components/schemas/ValueOrigin'}
         queue: {$ref: "#/components/schemas/DeadLetterState"}
     DeadLetterState:
       type: object

@@ -259,6 +259,8 @@ components:
         decodeProblem: {type: string, description: Only with `decode`. Why the value could not be decoded.}
         decodedKey: {type: string, description: 'Only with `decode`, for a key that starts with a known schema id. The key as JSON text, or a string without its quotes.'}
         keySchemaId: {type: integer, description: Only with `decodedKey`. The schema that decoded the key.}
+        keyOrigin: {$ref: '#/components/schemas/ValueOrigin'}
+        valueOrigin: {$ref: '#/components/schemas/ValueOrigin'}
     RecordPage:
       type: object
       required: [records, more, cursor, scanned]
@@ -300,10 +302,22 @@ components:
               timestamp: {type: integer, format: int64, minimum: -1, description: Milliseconds since the epoch. -1 counts as absent.}
               topic: {type: string, description: Ignored.}
               offset: {type: integer, format: int64, description: Ignored.}
+              keyOrigin: {$ref: '#/components/schemas/ValueOrigin'}
+              valueOrigin: {$ref: '#/components/schemas/ValueOrigin'}
+    ValueOrigin:
+      type: object
+      description: What a decoded key or value leaves out. With `encode` or `encodeKey`, it keeps the version, the message type and the branches of unions.
+      properties:
+        guid: {type: string}
+        message: {type: string}
+        header: {type: boolean, description: A header names the schema.}
+        branches: {type: object, additionalProperties: {type: string}, description: By JSON Pointer.}
+        unknownFields: {type: boolean}
     Produced:
       type: object
       required: [topic, records]
       properties:
+        warnings: {type: array, items: {type: string}, description: The first ten keys and values whose encoding was ambiguous.}
         topic: {type: string}
         records:
           type: array

@@ -92,7 +92,7 @@ final class RecordRules {
       return Filter.Result.MATCH;
     }
     if (filter == null) {
-      filter = Filter.compile(settings.getFilter(), decoder.apply(queue));
+      filter = Filter.compile(Filter.asWritten(settings.getFilter()), decoder.apply(queue));
     }
     return filter.evaluate(queue.getTopic(), partition, record);
   }
