@@ -178,3 +178,24 @@ pageTest("Avro dates appear as dates, also from a referenced schema", async ({ p
   for (const path of ["/topics/dates", "/subjects/dates-value", "/subjects/dates-stay"])
     await cluster.api("DELETE", path);
 });
+
+pageTest("an edited copy keeps the branch of its union", async ({ page, cluster, open }) => {
+  const branch = (name) => ({ type: "record", name, fields: [{ name: "id", type: "int" }] });
+  await register(cluster, [{ name: "event", type: [branch("Opened"), branch("Closed")] }], "ui-doors-value");
+  await cluster.api("POST", "/topics", { name: "ui-doors" });
+  await cluster.api("POST", "/topics/ui-doors/records?encode", { event: { Closed: { id: 1 } } });
+
+  await open("/topics/ui-doors/records");
+  await page.getByText('{"event":{"id":1}}').click();
+  await press(page, "Produce again");
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Value", { exact: true }).fill('{"event":{"id":2}}');
+  await press(dialog, "Produce");
+  await dialog.waitFor({ state: "detached" });
+
+  const { records } = await cluster.api("GET", "/topics/ui-doors/records?decode");
+  assert.equal(records[1].decoded, '{"event":{"id":2}}');
+  assert.deepEqual(records[1].valueOrigin.branches, { "/event": "Closed" });
+  const { warnings } = await cluster.api("POST", "/topics/ui-doors/records?encode", { event: { id: 3 } });
+  assert.match(warnings[0], /fits both Opened and Closed/);
+});

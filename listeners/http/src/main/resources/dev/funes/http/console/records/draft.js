@@ -53,15 +53,18 @@ export function copyHeaders({ headers, timestamp }) {
 /**
  * Checks a draft, and throws an error that names the field at fault.
  * @param {Draft} draft
+ * @param {Api.Record} [original] its version, message type and union branches are kept
  * @returns {Promise<Api.RecordBatch>}
  */
-export async function toBatch({ key, value, headers, partition }) {
+export async function toBatch({ key, value, headers, partition }, original) {
   if (!/^\d*$/.test(partition.trim())) throw new Error("the partition must be a number, such as 0");
   const named = headers.filter((header) => header.name !== "" || header.value.text);
   if (named.some((header) => header.name === "")) throw new Error("a header has a value but no name");
   const record = {
     ...encode("key", key, "the key"),
     ...(await encodeValue(value)),
+    ...(original?.keyOrigin && { keyOrigin: original.keyOrigin }),
+    ...(original?.valueOrigin && { valueOrigin: original.valueOrigin }),
     headers: named.map(({ name, value }) => ({ name, ...encode("value", value, `the header ${name}`) })),
     ...(partition.trim() === "" ? {} : { partition: Number(partition) }),
   };

@@ -11,6 +11,7 @@ export class Encoding {
   /** @type {Api.SchemaType | undefined} Unknown if the user may not describe the subject. */
   type;
   keySubject = "";
+  hasOriginal = false;
   #subject = "";
   #message = "";
 
@@ -43,13 +44,17 @@ export class Encoding {
     return this.#appliesTo(value) ? { encode: true, message: this.#message.trim() } : {};
   }
 
+  #version() {
+    return this.hasOriginal ? "the original's version if it fits, or else the latest one" : "the latest version";
+  }
+
   /** @param {Part} key */
   keyView({ format }) {
     if (!this.keySubject) return nothing;
     const subject = html`<code>${visible(this.keySubject)}</code>`;
     return format === "encoded"
       ? html`<p class="muted">
-          The key is encoded with the latest version of ${subject}. Type JSON, or a string without quotes.
+          The key is encoded with ${this.#version()} of ${subject}. Type JSON, or a string without quotes.
         </p>`
       : html`<p class="muted">The key is written unchanged, not encoded with ${subject}.</p>`;
   }
@@ -64,12 +69,12 @@ export class Encoding {
     const setMessage = (/** @type {{target: HTMLInputElement}} */ { target }) => (this.#message = target.value);
     const message = html`<input
       class="mono"
-      placeholder="The first in the schema"
+      placeholder=${this.hasOriginal ? "That of the original" : "The first in the schema"}
       spellcheck="false"
       .defaultValue=${this.#message}
       @input=${setMessage}
     />`;
-    return html`<p class="muted">The value is encoded with the latest version of ${subject}.</p>
+    return html`<p class="muted">The value is encoded with ${this.#version()} of ${subject}.</p>
       ${this.type === "protobuf" ? field("Message type", message) : nothing}`;
   }
 }

@@ -4,7 +4,7 @@ import { redraw } from "../app/redraw.js";
 import { html, nothing, repeat } from "../lib.js";
 import { field, openDialog } from "../ui/dialog.js";
 import { icon } from "../ui/icons.js";
-import { toastError } from "../ui/toast.js";
+import { toast, toastError } from "../ui/toast.js";
 import { copyHeaders, partOf, toBatch, valuePartOf } from "./draft.js";
 import { Encoding } from "./encoding.js";
 import { recordsPath, storedKeyOf, valueOf } from "./record.js";
@@ -28,6 +28,7 @@ export async function openProduceDialog(topic, original) {
   const { hash } = location;
   const encoding = await Encoding.of(topic).catch(toastError);
   if (!encoding || location.hash !== hash || document.querySelector("dialog")) return undefined;
+  encoding.hasOriginal = original !== undefined;
   const stored = original ? valuePartOf(valueOf(original)) : { format: "json", text: "" };
   // Only what the topic can encode again is edited in its decoded form.
   const decoded = encoding.type && encoding.type !== "xsd" ? original?.decoded : undefined;
@@ -59,7 +60,7 @@ export async function openProduceDialog(topic, original) {
       const isKeyCopy = draft.key.format === "encoded" && draft.key.text === decodedKey;
       const key = isKeyCopy ? storedKey : draft.key;
       produced = await request("POST", recordsPath(topic), {
-        json: await toBatch({ ...draft, key, value: isCopy ? stored : draft.value }),
+        json: await toBatch({ ...draft, key, value: isCopy ? stored : draft.value }, original),
         query: { ...(isCopy ? {} : encoding.query(draft.value)), encodeKey: key.format === "encoded" || undefined },
         contentType: "application/vnd.funes.records+json",
       }).catch((error) => {
@@ -70,6 +71,7 @@ export async function openProduceDialog(topic, original) {
       });
     },
   });
+  produced?.warnings?.forEach((warning) => toast(`Produced, but check ${warning}`, { tone: "problem" }));
   return produced?.records[0];
 }
 
