@@ -1,19 +1,22 @@
 package dev.funes.cli.common;
 
+import dev.funes.cli.format.Decoding;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.ConvertedValue;
+import dev.funes.record.EncodedPart;
 import dev.funes.record.LogRecord;
-import dev.funes.record.SchemaFrame;
+import dev.funes.record.SchemaHeader;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiFunction;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -21,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** The option {@code --decode} of the commands that read records. Thread-safe after parsing. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
-public final class DecodeOption {
+public final class DecodeOption implements Decoding {
   private static final int WARNINGS_MAX = 10;
 
   @Spec(Spec.Target.MIXEE)
@@ -35,12 +38,18 @@ public final class DecodeOption {
 
   private int warnings;
 
-  private interface Part {
-    byte @Nullable [] of(LogRecord record);
-  }
+  /** Arrays are compared by identity, and an entry lasts as long as its record is in use. */
+  @SuppressWarnings("ArrayAsKeyOfSetOrMap")
+  private final Map<byte[], String> origins = Collections.synchronizedMap(new WeakHashMap<>());
 
+  @Override
   public boolean isGiven() {
     return decode;
+  }
+
+  @Override
+  public String origin(byte @Nullable [] part) {
+    return origins.getOrDefault(part, "");
   }
 
   /** Returns the records in the same order, with JSON keys and values if the option was given. */
@@ -48,13 +57,8 @@ public final class DecodeOption {
     if (!decode) {
       return records;
     }
-    Iterator<Optional<ConvertedValue>> keys =
-        convert(
-            records,
-            record -> SchemaFrame.isIn(record.key()) ? record.key() : null,
-            admin.schemas()::decodeKeys);
-    Iterator<Optional<ConvertedValue>> values =
-        convert(records, LogRecord::value, admin.schemas()::decode);
+    Iterator<Optional<ConvertedValue>> keys = convert(admin, records, SchemaHeader.KEY);
+    Iterator<Optional<ConvertedValue>> values = convert(admin, records, SchemaHeader.VALUE);
     List<ConsumedRecord> decoded = new ArrayList<>();
     for (ConsumedRecord each : records) {
       LogRecord record = each.record();
@@ -75,29 +79,36 @@ public final class DecodeOption {
     return decoded;
   }
 
-  private static byte @Nullable [] orStored(
-      Optional<ConvertedValue> result, byte @Nullable [] stored) {
-    return result.isPresent() && result.get().problem() == null ? result.get().value() : stored;
+  private byte @Nullable [] orStored(Optional<ConvertedValue> result, byte @Nullable [] stored) {
+    byte[] json = result.map(ConvertedValue::value).orElse(null);
+    if (json == null) {
+      return stored;
+    }
+    origins.put(json, result.orElseThrow().origin());
+    return json;
+  }
+
+  private static Optional<EncodedPart> part(ConsumedRecord record, SchemaHeader which) {
+    return Optional.ofNullable(which.part(record.record()))
+        .filter(part -> which == SchemaHeader.VALUE || part.mayNameSchema());
   }
 
   /** Returns one result for each record, which is empty if the record lacks the part. */
   private static Iterator<Optional<ConvertedValue>> convert(
-      List<ConsumedRecord> records,
-      Part part,
-      BiFunction<String, List<byte[]>, List<ConvertedValue>> decoder) {
-    Map<String, List<byte[]>> parts = new HashMap<>();
+      Admin admin, List<ConsumedRecord> records, SchemaHeader which) {
+    Map<String, List<EncodedPart>> parts = new HashMap<>();
     for (ConsumedRecord each : records) {
-      byte[] bytes = part.of(each.record());
-      if (bytes != null) {
-        parts.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(bytes);
-      }
+      part(each, which)
+          .ifPresent(part -> parts.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(part));
     }
     Map<String, Iterator<ConvertedValue>> results = new HashMap<>();
-    parts.forEach((topic, list) -> results.put(topic, decoder.apply(topic, list).iterator()));
+    parts.forEach(
+        (topic, list) ->
+            results.put(topic, admin.schemas().decodeParts(topic, which, list).iterator()));
     return records.stream()
         .map(
             each ->
-                Optional.ofNullable(part.of(each.record()))
+                part(each, which)
                     .map(_ -> Objects.requireNonNull(results.get(each.topic())).next()))
         .iterator();
   }

@@ -1,9 +1,12 @@
 package dev.funes.cli.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import dev.funes.filter.DecodedText;
 import dev.funes.filter.Filter;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -12,12 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code --filter} and {@code --key} of the commands that read records. */
 public final class FilterOptions {
   @ArgGroup(multiplicity = "0..1")
   private @Nullable Choice choice;
+
+  @Mixin private KeyFormatOption keyFormat = new KeyFormatOption();
 
   @SuppressWarnings("UnusedVariable") // picocli sets the fields
   private static final class Choice {
@@ -44,23 +50,37 @@ public final class FilterOptions {
       return "";
     }
     return choice.key != null
-        ? Filter.keyIs(TypedBytes.encode(choice.key))
+        ? Filter.keyIs(keyFormat.bytes(choice.key))
         : choice.filter == null ? "" : choice.filter;
   }
 
   /** Like the other method, but a JSON key also matches however its fields are laid out. */
   public String expression(Admin admin, Collection<String> topics) {
     String key = choice == null ? null : choice.key;
-    if (key == null || !(key.startsWith("{") || key.startsWith("\""))) {
+    if (key == null || !keyFormat.isText() || !(key.startsWith("{") || key.startsWith("\""))) {
       return expression();
     }
     Set<String> alternatives = new LinkedHashSet<>(List.of(expression()));
     for (String topic : topics) {
       normalized(admin, topic, TypedBytes.encode(key))
-          .map(Filter::keyIs)
-          .ifPresent(alternatives::add);
+          .ifPresent(form -> addAlternatives(form, alternatives));
     }
     return String.join(" || ", alternatives);
+  }
+
+  /**
+   * An older version may print the key differently, but has the same fields through the latest one.
+   */
+  private static void addAlternatives(byte[] form, Set<String> alternatives) {
+    alternatives.add(Filter.keyIs(form));
+    String text = new String(form, UTF_8);
+    String byFields = "key_json == " + text;
+    if (text.startsWith("{")
+        && DecodedText.parse(form) != null
+        && (String.join(" || ", alternatives) + " || " + byFields).length()
+            <= Filter.EXPRESSION_CHARS_MAX) {
+      alternatives.add(byFields);
+    }
   }
 
   private static Optional<byte[]> normalized(Admin admin, String topic, byte[] key) {

@@ -155,7 +155,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     if (partitionNumbers.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("-p")) {
       throw new ParameterException(spec.commandLine(), "--partition: name at least one partition");
     }
-    RecordFormat recordFormat = RecordFormat.parse(format, decode.isGiven());
+    RecordFormat recordFormat = RecordFormat.parse(format, decode);
     if (count != null && count < 0) {
       throw new ParameterException(spec.commandLine(), "-n must be at least 0, was " + count);
     }

@@ -1,7 +1,9 @@
 package dev.funes.cli.format;
 
 import dev.funes.record.Header;
+import dev.funes.record.SchemaHeader;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param partition null if unspecified
  * @param timestampMillis {@link #NOW} if unspecified
  * @param isStored true if the key and value are the bytes of a record that was read from a topic
+ * @param origins of the parts that were decoded, as JSON
  */
 @SuppressWarnings("ArrayRecordComponent") // input records are never compared
 public record InputRecord(
@@ -20,7 +23,8 @@ public record InputRecord(
     byte @Nullable [] key,
     byte @Nullable [] value,
     List<Header> headers,
-    boolean isStored) {
+    boolean isStored,
+    Map<SchemaHeader, String> origins) {
   /** The time at which the record is sent. */
   public static final long NOW = -1;
 }

@@ -27,12 +27,14 @@ public final class JsonRecordFormat implements RecordFormat {
 
   static final String BASE64_SUFFIX = "_base64";
   static final String DECODED_FIELD = "decoded";
+  static final String KEY_ORIGIN = "keyOrigin";
+  static final String VALUE_ORIGIN = "valueOrigin";
 
-  private final boolean decoded;
+  private final Decoding decoded;
   private @Nullable ByteSink lastOut;
   private @Nullable JsonGenerator lastGenerator;
 
-  JsonRecordFormat(boolean decoded) {
+  JsonRecordFormat(Decoding decoded) {
     this.decoded = decoded;
   }
 
@@ -56,7 +58,7 @@ public final class JsonRecordFormat implements RecordFormat {
 
   /** Writes the fields of a record to an open object. */
   public static void writeFields(
-      String topic, int partition, LogRecord record, boolean decoded, JsonGenerator json)
+      String topic, int partition, LogRecord record, Decoding decoded, JsonGenerator json)
       throws IOException {
     json.writeStringField("topic", topic);
     json.writeNumberField("partition", partition);
@@ -72,8 +74,18 @@ public final class JsonRecordFormat implements RecordFormat {
       json.writeEndObject();
     }
     json.writeEndArray();
-    if (decoded) {
+    if (decoded.isGiven()) {
+      writeOrigin(KEY_ORIGIN, decoded.origin(record.key()), json);
+      writeOrigin(VALUE_ORIGIN, decoded.origin(record.value()), json);
       json.writeBooleanField(DECODED_FIELD, true);
+    }
+  }
+
+  private static void writeOrigin(String name, String origin, JsonGenerator json)
+      throws IOException {
+    if (!origin.isEmpty()) {
+      json.writeFieldName(name);
+      json.writeRawValue(origin);
     }
   }
 

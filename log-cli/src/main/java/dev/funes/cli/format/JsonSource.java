@@ -2,16 +2,22 @@ package dev.funes.cli.format;
 
 import static dev.funes.cli.format.JsonRecordFormat.BASE64_SUFFIX;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import dev.funes.record.Header;
+import dev.funes.record.SchemaHeader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * the log assigns the offset, so an offset only shows that the record was stored.
  */
 public final class JsonSource implements RecordSource {
+  private static final JsonFactory COPIES = new JsonFactory();
+
   private final JsonParser json;
   private long line;
 
@@ -52,6 +60,7 @@ public final class JsonSource implements RecordSource {
     List<Header> headers = List.of();
     boolean hasOffset = false;
     boolean decoded = false;
+    Map<SchemaHeader, String> origins = new EnumMap<>(SchemaHeader.class);
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       String name = json.currentName();
       json.nextToken();
@@ -62,6 +71,8 @@ public final class JsonSource implements RecordSource {
           json.skipChildren();
         }
         case JsonRecordFormat.DECODED_FIELD -> decoded = flag(name);
+        case JsonRecordFormat.KEY_ORIGIN -> origins.put(SchemaHeader.KEY, object(name));
+        case JsonRecordFormat.VALUE_ORIGIN -> origins.put(SchemaHeader.VALUE, object(name));
         case "partition" -> partition = partition();
         case "timestamp" -> timestampMillis = timestamp();
         case "key" -> key = text(name);
@@ -74,7 +85,21 @@ public final class JsonSource implements RecordSource {
       }
     }
     return new InputRecord(
-        line, partition, timestampMillis, key, value, headers, hasOffset && !decoded);
+        line, partition, timestampMillis, key, value, headers, hasOffset && !decoded, origins);
+  }
+
+  private String object(String name) throws IOException {
+    if (json.currentToken() == JsonToken.VALUE_NULL) {
+      return "";
+    }
+    if (!json.isExpectedStartObjectToken()) {
+      throw bad("\"" + name + "\" must be an object");
+    }
+    StringWriter text = new StringWriter();
+    try (JsonGenerator copy = COPIES.createGenerator(text)) {
+      copy.copyCurrentStructure(json);
+    }
+    return text.toString();
   }
 
   private @Nullable Integer partition() throws IOException {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,7 +118,8 @@ public final class LineSource implements RecordSource {
       }
     }
     byte[] value = Arrays.copyOfRange(bytes, valueStart, end);
-    return new InputRecord(lineNumber, null, InputRecord.NOW, key, value, List.of(), false);
+    return new InputRecord(
+        lineNumber, null, InputRecord.NOW, key, value, List.of(), false, Map.of());
   }
 
   private static int indexOf(byte[] separator, byte[] bytes, int start, int end) {

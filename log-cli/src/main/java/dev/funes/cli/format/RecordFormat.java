@@ -17,11 +17,11 @@ public interface RecordFormat {
    * @throws IllegalArgumentException with one line for the user
    */
   static RecordFormat parse(String text) {
-    return parse(text, false);
+    return parse(text, Decoding.NONE);
   }
 
   /** JSON marks decoded records, so that {@code produce} encodes them again. */
-  static RecordFormat parse(String text, boolean decoded) {
+  static RecordFormat parse(String text, Decoding decoded) {
     return switch (text) {
       case "json" -> new JsonRecordFormat(decoded);
       case "raw" -> new RawFormat();

@@ -8,6 +8,7 @@ import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;
+import dev.funes.record.SchemaHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,7 +61,11 @@ final class EncodingOptions {
         valueSubject == null
             ? null
             : new PartEncoder(
-                valueSubject, documents -> admin.schemas().encode(name, type, documents));
+                valueSubject,
+                (documents, origins) ->
+                    admin
+                        .schemas()
+                        .encodeParts(name, SchemaHeader.VALUE, type, documents, origins));
     if (valueEncoder != null && mode != null) {
       input.readDocuments();
       valueEncoder = isNeeded(valueEncoder, mode) ? valueEncoder : null;
@@ -68,7 +73,10 @@ final class EncodingOptions {
     PartEncoder keyEncoder =
         keySubject == null
             ? null
-            : new PartEncoder(keySubject, keys -> admin.schemas().encodeKeys(name, keys));
+            : new PartEncoder(
+                keySubject,
+                (keys, origins) ->
+                    admin.schemas().encodeParts(name, SchemaHeader.KEY, "", keys, origins));
     return valueEncoder == null && keyEncoder == null
         ? source
         : new EncodingSource(

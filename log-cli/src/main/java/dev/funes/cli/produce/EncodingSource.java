@@ -1,7 +1,6 @@
 package dev.funes.cli.produce;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.InputRecord;
@@ -9,12 +8,17 @@ import dev.funes.cli.format.RecordSource;
 import dev.funes.cli.format.Utf8Detector;
 import dev.funes.cli.produce.PartEncoder.Result;
 import dev.funes.client.SchemaMode;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.Header;
 import dev.funes.record.SchemaFrame;
+import dev.funes.record.SchemaHeader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -32,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class EncodingSource implements RecordSource {
   private static final Pattern JSON_START = Pattern.compile("[\\s\\uFEFF]*+(\\{|\\[\\s*+(\\{|$))");
 
+  private static final int GUESSES_SHOWN_MAX = 10;
+
   private final ReadAhead input;
   private final Predicate<InputRecord> blank;
   private final @Nullable SchemaMode mode;
@@ -41,6 +47,7 @@ final class EncodingSource implements RecordSource {
   private final Set<String> warnedParts = new HashSet<>();
   private Iterator<InputRecord> records = List.<InputRecord>of().iterator();
   private boolean skipsBlankLines;
+  private int guesses;
 
   /**
    * The mode is null if the topic does not validate, and an encoder if its part stays unchanged.
@@ -77,18 +84,10 @@ final class EncodingSource implements RecordSource {
   private boolean readBatch() throws IOException {
     List<InputRecord> batch = input.take();
     if (keys != null) {
-      keys.encode(
-          batch.stream()
-              .filter(EncodingSource::encodesKey)
-              .map(each -> requireNonNull(each.key()))
-              .toList());
+      keys.encode(SchemaHeader.KEY, batch.stream().filter(EncodingSource::encodesKey).toList());
     }
     if (values != null) {
-      values.encode(
-          batch.stream()
-              .filter(this::encodesValue)
-              .map(each -> requireNonNull(each.value()))
-              .toList());
+      values.encode(SchemaHeader.VALUE, batch.stream().filter(this::encodesValue).toList());
     }
     records = batch.iterator();
     return records.hasNext();
@@ -96,11 +95,15 @@ final class EncodingSource implements RecordSource {
 
   private InputRecord convert(InputRecord record, @Nullable Result key, @Nullable Result value)
       throws BadInputException {
+    if (isCopyWithHeader(record)) {
+      return record;
+    }
     if (record.isStored() && isText(record.key())) {
       warn("key", keys, record);
     }
     byte[] given = record.value();
-    byte[] encoded = value == null ? null : value.bytes();
+    EncodedPart encoded = value == null ? null : value.part();
+    EncodedPart encodedKey = key == null ? null : key.part();
     if (given != null && encoded == null) {
       if (value != null
           && (mode != null || JSON_START.matcher(new String(given, UTF_8)).lookingAt())) {
@@ -113,20 +116,47 @@ final class EncodingSource implements RecordSource {
         return record;
       }
     }
-    if (key != null && key.bytes() == null) {
+    if (key != null && encodedKey == null) {
       throw new BadInputException(
           record.lineNumber(),
           "the key " + key.problem() + " (to write it unchanged, use --no-encode-key)");
     }
     skipsBlankLines |= encoded != null;
+    List<Header> headers = apply(SchemaHeader.KEY, key, record, record.headers());
     return new InputRecord(
         record.lineNumber(),
         record.partition(),
         record.timestampMillis(),
-        key == null ? record.key() : key.bytes(),
-        encoded == null ? given : encoded,
-        record.headers(),
-        record.isStored());
+        encodedKey == null ? record.key() : encodedKey.bytes(),
+        encoded == null ? given : encoded.bytes(),
+        apply(SchemaHeader.VALUE, value, record, headers),
+        record.isStored(),
+        Map.of());
+  }
+
+  /** Prints the warning of a result, and returns the headers that its record needs. */
+  private List<Header> apply(
+      SchemaHeader which, @Nullable Result result, InputRecord record, List<Header> headers) {
+    if (result == null || result.part() == null) {
+      return headers;
+    }
+    if (!result.warning().isEmpty() && guesses < GUESSES_SHOWN_MAX) {
+      guesses++;
+      err.println(
+          "warning: the %s of record %d: %s%s"
+              .formatted(
+                  which.name().toLowerCase(Locale.ROOT),
+                  record.lineNumber(),
+                  result.warning(),
+                  guesses == GUESSES_SHOWN_MAX ? "; further warnings are omitted" : ""));
+      err.flush();
+    }
+    return which.update(headers, result.part());
+  }
+
+  private static boolean isCopyWithHeader(InputRecord record) {
+    EncodedPart value = SchemaHeader.VALUE.part(record.value(), record.headers());
+    return record.isStored() && value != null && value.hasHeader();
   }
 
   private void warn(String part, @Nullable PartEncoder unused, InputRecord record) {
@@ -146,7 +176,9 @@ final class EncodingSource implements RecordSource {
     byte[] value = record.value();
     return mode == null
         ? !record.isStored() && isText(value)
-        : value != null && (mode == SchemaMode.PLAIN || value.length == 0 || value[0] != 0);
+        : value != null
+            && !isCopyWithHeader(record)
+            && (mode == SchemaMode.PLAIN || value.length == 0 || value[0] != 0);
   }
 
   private static boolean isText(byte @Nullable [] bytes) {

@@ -31,7 +31,8 @@ final class KeyedSource implements RecordSource {
         key == null ? defaultKey : key,
         orNull(record.value()),
         record.headers(),
-        record.isStored());
+        record.isStored(),
+        record.origins());
   }
 
   private byte @Nullable [] orNull(byte @Nullable [] bytes) {

@@ -1,14 +1,19 @@
 package dev.funes.cli.produce;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.funes.cli.common.Terminal;
+import dev.funes.cli.format.InputRecord;
 import dev.funes.client.ConvertedValue;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import dev.funes.record.EncodedPart;
+import dev.funes.record.SchemaHeader;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Has a node encode either the keys or the values of an input, in batches. One thread calls it. */
@@ -16,18 +21,18 @@ final class PartEncoder {
   /**
    * The result for one document.
    *
-   * @param bytes null if the document was not encoded
+   * @param part null if the document was not encoded
    * @param problem completes a sentence about the document
    */
-  @SuppressWarnings("ArrayRecordComponent") // Results are not compared.
-  record Result(byte @Nullable [] bytes, String problem) {}
+  record Result(@Nullable EncodedPart part, String problem, String warning) {}
 
   private final String subject;
-  private final Function<List<byte[]>, List<ConvertedValue>> request;
+  private final BiFunction<List<byte[]>, List<String>, List<ConvertedValue>> request;
   private Iterator<ConvertedValue> results = Collections.emptyIterator();
   private @Nullable String denial;
 
-  PartEncoder(String subject, Function<List<byte[]>, List<ConvertedValue>> request) {
+  PartEncoder(
+      String subject, BiFunction<List<byte[]>, List<String>, List<ConvertedValue>> request) {
     this.subject = subject;
     this.request = request;
   }
@@ -38,14 +43,24 @@ final class PartEncoder {
 
   /** Throws {@link FunesException} if the node rejects every request. */
   void check() {
-    var _ = request.apply(List.of(new byte[0]));
+    var _ = request.apply(List.of(new byte[0]), List.of());
   }
 
   /** A denial is only a result, because input that stays unchanged needs no rule on the subject. */
-  void encode(List<byte[]> documents) throws IOException {
+  void encode(SchemaHeader which, List<InputRecord> records) throws IOException {
     try {
       if (denial == null) {
-        results = request.apply(documents).iterator();
+        results =
+            request
+                .apply(
+                    records.stream()
+                        .map(
+                            each ->
+                                requireNonNull(
+                                    which == SchemaHeader.KEY ? each.key() : each.value()))
+                        .toList(),
+                    records.stream().map(each -> each.origins().getOrDefault(which, "")).toList())
+                .iterator();
       }
     } catch (FunesException e) {
       if (e.code() != ErrorCode.PERMISSION_DENIED) {
@@ -58,12 +73,13 @@ final class PartEncoder {
   /** Returns the result for the next document of the last batch. */
   Result next() {
     if (denial != null) {
-      return new Result(null, denial);
+      return new Result(null, denial, "");
     }
     ConvertedValue result = results.next();
     String problem = result.problem();
     return new Result(
-        result.value(),
-        problem == null ? "" : "does not match the topic's schema: " + Terminal.printable(problem));
+        result.part(),
+        problem == null ? "" : "does not match the topic's schema: " + Terminal.printable(problem),
+        Terminal.printable(result.warning()));
   }
 }

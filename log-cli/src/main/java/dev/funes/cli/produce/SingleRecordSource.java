@@ -7,6 +7,7 @@ import dev.funes.cli.format.RecordSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the entire input as the value of one record, for {@code --whole}. */
@@ -29,7 +30,7 @@ final class SingleRecordSource implements RecordSource {
       throw new BadInputException(
           1, "the input exceeds the limit of " + LineSource.LINE_BYTES_MAX + " bytes");
     }
-    return new InputRecord(1, null, InputRecord.NOW, null, value, List.of(), false);
+    return new InputRecord(1, null, InputRecord.NOW, null, value, List.of(), false, Map.of());
   }
 
   @Override

@@ -89,8 +89,7 @@ final class DeadLettersCommand implements Callable<Integer> {
       for (DeadLetter letter : page.deadLetters()) {
         LogRecord record = letter.record() == null ? null : decoded.next().record();
         if (asJson) {
-          JsonOut.print(
-              out, json -> QueueJson.write(name, topic, letter, record, decode.isGiven(), json));
+          JsonOut.print(out, json -> QueueJson.write(name, topic, letter, record, decode, json));
         } else {
           addRow(table, letter, record);
         }

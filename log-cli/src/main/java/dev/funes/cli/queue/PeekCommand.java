@@ -117,7 +117,7 @@ final class PeekCommand implements Callable<Integer> {
                 out,
                 json -> {
                   JsonRecordFormat.writeFields(
-                      page.topic(), each.partition(), record, decode.isGiven(), json);
+                      page.topic(), each.partition(), record, decode, json);
                   json.writeFieldName(JsonRecordFormat.QUEUE_FIELD);
                   TraceJson.write(each.state(), json);
                 });

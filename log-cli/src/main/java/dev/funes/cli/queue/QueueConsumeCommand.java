@@ -137,7 +137,7 @@ final class QueueConsumeCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--format cannot be combined with --exec");
     }
     RecordFormat recordFormat =
-        RecordFormat.parse(format == null ? RecordFormat.DEFAULT : format, decode.isGiven());
+        RecordFormat.parse(format == null ? RecordFormat.DEFAULT : format, decode);
     QueueOptions options = options();
     ClientConfig config =
         connection.config().deliveryTimeout(connection.timeout(OUTAGE_MAX)).build();

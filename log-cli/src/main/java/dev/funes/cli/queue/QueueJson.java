@@ -2,6 +2,7 @@ package dev.funes.cli.queue;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.format.Decoding;
 import dev.funes.cli.format.JsonRecordFormat;
 import dev.funes.client.DeadLetter;
 import dev.funes.client.DeadLetterPolicy;
@@ -153,7 +154,7 @@ final class QueueJson {
       String topic,
       DeadLetter letter,
       @Nullable LogRecord record,
-      boolean decoded,
+      Decoding decoded,
       JsonGenerator json)
       throws IOException {
     JsonRecordFormat.writeFields(

@@ -6,6 +6,7 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DecodeOption;
 import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.KeyFormatOption;
 import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.common.StandardStreams;
 import dev.funes.cli.common.Terminal;
@@ -13,7 +14,6 @@ import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.PositionArgument;
 import dev.funes.cli.format.RecordFormat;
-import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.ErrorCode;
@@ -51,6 +51,7 @@ public final class GetKeyCommand implements Callable<Integer> {
 
   @Mixin private ConnectionOptions connection;
   @Mixin private DecodeOption decode;
+  @Mixin private KeyFormatOption keyFormat;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "Topic to search.")
   private String topic;
@@ -94,8 +95,7 @@ public final class GetKeyCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     PositionArgument position =
         OptionValues.parse("--at", at, text -> PositionArgument.parse(text, Clock.systemUTC()));
-    var sink =
-        new PrintSink(RecordFormat.parse(format, decode.isGiven()), new ByteSink(streams.out()));
+    var sink = new PrintSink(RecordFormat.parse(format, decode), new ByteSink(streams.out()));
     try (Admin admin = connection.admin()) {
       sink.accept(decode.apply(admin, List.of(find(admin, position))).getFirst());
       sink.flush();
@@ -114,7 +114,10 @@ public final class GetKeyCommand implements Callable<Integer> {
               .formatted(key, topic, position instanceof PositionArgument.End ? "" : " at " + at);
       return admin
           .get(query(admin, position))
-          .orElseThrow(() -> new CommandFailure(ExitCode.NOT_FOUND, Terminal.printable(absent)));
+          .orElseThrow(
+              () ->
+                  new CommandFailure(
+                      ExitCode.NOT_FOUND, Terminal.printable(absent), keyFormat.hint(key), null));
     } catch (FunesException e) {
       // Scripts must be able to tell an unknown value from an absent one.
       throw e.code() == ErrorCode.OFFSET_OUT_OF_RANGE
@@ -124,7 +127,7 @@ public final class GetKeyCommand implements Callable<Integer> {
   }
 
   private KeyQuery query(Admin admin, PositionArgument position) {
-    KeyQuery all = KeyQuery.of(topic, TypedBytes.encode(key));
+    KeyQuery all = KeyQuery.of(topic, keyFormat.bytes(key));
     KeyQuery query = partition == null ? all : all.withPartition(partition);
     return switch (position) {
       case PositionArgument.End _ -> query;

@@ -185,7 +185,7 @@ public final class ReplayCommand implements Callable<Integer> {
     end.check();
     validateOptions(where, begin, end);
     ReplaySpeed pace = OptionValues.parse("--speed", speed, ReplaySpeed::parse);
-    RecordFormat recordFormat = RecordFormat.parse(format, decode.isGiven());
+    RecordFormat recordFormat = RecordFormat.parse(format, decode);
     if (until != null) {
       StopExpression.check(until);
     }
