@@ -1,13 +1,11 @@
 package dev.funes.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
-import dev.funes.client.ClientConfig;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.TopicSettings;
 import dev.funes.client.TransactionalProducer;
@@ -16,28 +14,23 @@ import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code funes sql}. */
 @Tag("cluster")
-class SqlCommandTest {
+class SqlCommandTest extends SqlFixture {
+
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1);
 
-  private final Cli cli = new Cli(CLUSTER.addresses());
-  private final ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
-  @TempDir Path directory;
+  SqlCommandTest() {
+    super(CLUSTER);
+  }
 
   @Test
   void topicsAreGroupedJoinedAndRestricted() {
@@ -126,8 +119,8 @@ class SqlCommandTest {
             .succeeded();
     assertThat(result.lines()).endsWith("6,6");
     assertThat(result.err())
-        .hasLineCount(1)
-        .contains("4 values of mixed", "offset 0 of partition 0");
+        .hasLineCount(2)
+        .contains("3 values of mixed", "json.n in mixed include", "offset 0 of partition 0");
   }
 
   @Test
@@ -138,8 +131,9 @@ class SqlCommandTest {
             cli.run("sql", "select max(json.n), max(json.o.x), max(json.s) from stray")
                 .succeeded()
                 .err())
-        .hasLineCount(2)
-        .contains("json.n in stray have no common type", "json.o in stray");
+        .hasLineCount(1)
+        .contains("json.n in stray have no common type");
+    assertThat(rows("select max(json.o.x) from stray")).containsExactly("10");
     assertThat(rows("select json.* from stray")).hasSize(3);
   }
 
@@ -179,7 +173,7 @@ class SqlCommandTest {
             "DATE 1970-01-02",
             "TIMESTAMP WITH TIME ZONE 1970-01-01 00:00:01.5+00",
             "BLOB \\xFF\\x00",
-            "FLOAT null");
+            "FLOAT 0.0");
   }
 
   @Test
@@ -197,8 +191,15 @@ class SqlCommandTest {
         .containsExactly(
             "UBIGINT 18446744073709551615",
             "MAP(VARCHAR, INTEGER) {a=1}",
-            "TIMESTAMP_NS 2020-01-01 00:00:00.123456789",
-            "BIGINT 2");
+            "TIMESTAMP WITH TIME ZONE 2020-01-01 00:00:00.123457+00",
+            "UBIGINT 2");
+    assertThat(parquet("select json.at from nodes", "--exact"))
+        .containsExactly("TIMESTAMP_NS 2020-01-01 00:00:00.123456789");
+    assertThat(
+            cli.run("sql", "from nodes", "--output=" + directory.resolve("n.parquet"))
+                .succeeded()
+                .err())
+        .contains("--exact");
 
     run(
         "schema register note - --type json",
@@ -296,50 +297,5 @@ class SqlCommandTest {
     }
     assertThat(directory.toFile().list()).containsExactly("a.parquet");
     assertThat(file).hasContent("old");
-  }
-
-  private void topic(String nameAndOptions, String... lines) {
-    run("topic create " + nameAndOptions, "");
-    run("produce " + nameAndOptions.split(" ", 2)[0] + " -K =", String.join("\n", lines));
-  }
-
-  private String run(String command, String input) {
-    return cli.runWithInput(input.replace('\'', '"').getBytes(UTF_8), command.split(" ", -1))
-        .succeeded()
-        .text();
-  }
-
-  private List<String> rows(String... args) {
-    var result =
-        cli.run(Stream.concat(Stream.of("sql", "-f=csv"), Stream.of(args)).toArray(String[]::new))
-            .succeeded();
-    assertThat(result.err()).isEmpty();
-    return result.text().lines().skip(1).toList();
-  }
-
-  private List<String> json(String query) {
-    return cli.run("sql", query, "-f=json").succeeded().text().replace('"', '\'').lines().toList();
-  }
-
-  /** Exports one row, and returns the type and the value of each column in the file. */
-  private List<String> parquet(String query) throws SQLException {
-    Path file = directory.resolve("out.parquet");
-    cli.run("sql", query, "--output=" + file).succeeded();
-    try (Connection reader =
-            DriverManager.getConnection("jdbc:duckdb:;autoinstall_known_extensions=false");
-        Statement statement = reader.createStatement()) {
-      statement.execute("set TimeZone = 'UTC'");
-      ResultSet row =
-          statement.executeQuery(
-              "select typeof(columns(*)) || ' ' || ifnull(columns(*)::varchar, 'null') from '"
-                  + file
-                  + "'");
-      assertThat(row.next()).isTrue();
-      List<String> cells = new ArrayList<>();
-      for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-        cells.add(row.getString(i));
-      }
-      return cells;
-    }
   }
 }

@@ -18,11 +18,15 @@ final class Database implements AutoCloseable {
   /** Each thread needs memory of its own, and one thread reads each topic. */
   private static final int THREADS_MAX = 4;
 
+  private static final long EXTRA_BYTES_MAX = 2L << 30;
+
+  private final long memoryBytes;
   private final Connection connection;
   private final QueryMonitor monitor;
 
   Database(Path directory, long memoryBytes, QueryMonitor monitor) throws SQLException {
     this.monitor = monitor;
+    this.memoryBytes = memoryBytes;
     Properties settings = new Properties();
     settings.setProperty("autoinstall_known_extensions", "false");
     settings.setProperty("autoload_known_extensions", "false");
@@ -48,7 +52,13 @@ final class Database implements AutoCloseable {
     run("SET allow_persistent_secrets = false");
     run("SET allowed_directories = [" + SqlText.literal(directory.toString()) + "]");
     run("SET enable_external_access = false");
+    run("SET allowed_configs = ['memory_limit']");
     run("SET lock_configuration = true");
+  }
+
+  /** Sets the limit this far above the configured one. */
+  void allowExtraMemory(long bytes) throws SQLException {
+    run("SET memory_limit = '" + (memoryBytes + Math.min(bytes, EXTRA_BYTES_MAX)) + "B'");
   }
 
   Connection connection() {

@@ -1,6 +1,7 @@
 package dev.funes.cli.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -8,7 +9,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import dev.funes.schema.TypedValue;
+import dev.funes.schema.ValueType;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -19,22 +24,66 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes JSON without rounding. A tree consists of maps, lists, strings, booleans, {@link
- * BigDecimal} and null. Thread-safe.
+ * BigDecimal}, {@link Unreadable} and null. With a schema, it also has {@link DeclaredScalar} and
+ * {@link DeclaredMap}. Thread-safe.
  */
 final class JsonValues {
   private static final JsonFactory JSON =
       JsonFactory.builder()
+          .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .disable(JsonFactory.Feature.CHARSET_DETECTION)
           .streamReadConstraints(
               StreamReadConstraints.builder()
                   .maxStringLength(Integer.MAX_VALUE)
+                  .maxNumberLength(Integer.MAX_VALUE)
                   .maxNestingDepth(200)
                   .build())
           .build();
   private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
 
+  private static final int NUMBER_CHARS_MAX = 1_000;
+
+  /** A scalar that becomes NULL with a warning, such as NaN. */
+  enum Unreadable {
+    VALUE
+  }
+
+  /** An object that its schema declares as a map. */
+  record DeclaredMap(Map<?, ?> entries) {}
+
   private JsonValues() {}
+
+  /** Converts a typed tree of a schema. Of a top-level object, it keeps only the wanted fields. */
+  static @Nullable Object ofDecoded(@Nullable Object node, Predicate<String> wanted) {
+    return switch (node) {
+      case TypedValue(ValueType type, Object value) -> {
+        Object json = requireNonNull(ofDecoded(value, _ -> true));
+        yield type instanceof ValueType.MapOf
+            ? new DeclaredMap((Map<?, ?>) json)
+            : DeclaredScalar.of(type, json);
+      }
+      case Map<?, ?> all -> {
+        Map<Object, @Nullable Object> fields = new LinkedHashMap<>();
+        all.forEach(
+            (name, value) -> {
+              if (wanted.test((String) name)) {
+                fields.put(name, ofDecoded(value, _ -> true));
+              }
+            });
+        yield fields;
+      }
+      case List<?> all -> {
+        List<@Nullable Object> items = new ArrayList<>();
+        all.forEach(item -> items.add(ofDecoded(item, _ -> true)));
+        yield items;
+      }
+      case Long number -> BigDecimal.valueOf(number);
+      case Double number ->
+          Double.isFinite(number) ? BigDecimal.valueOf(number) : number.toString();
+      case null, default -> node;
+    };
+  }
 
   /** Parses one document. Of a top-level object, it keeps only the wanted fields. */
   static @Nullable Object read(byte[] bytes, Predicate<String> wanted) throws IOException {
@@ -51,7 +100,7 @@ final class JsonValues {
         throw new IOException("the value has several JSON documents");
       }
       return value;
-    } catch (JsonProcessingException | NumberFormatException e) {
+    } catch (JsonProcessingException e) {
       throw new IOException("the value is not JSON, or exceeds a limit of the parser", e);
     }
   }
@@ -64,7 +113,9 @@ final class JsonValues {
         for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
           in.nextToken();
           if (wanted.test(name)) {
-            fields.put(wellFormed(name), value(in, _ -> true));
+            fields.put(
+                isWellFormed(name) ? name : new String(name.getBytes(UTF_8), UTF_8),
+                value(in, _ -> true));
           } else {
             in.skipChildren();
           }
@@ -78,23 +129,30 @@ final class JsonValues {
         }
         yield items;
       }
-      case VALUE_STRING -> wellFormed(in.getText());
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> in.getDecimalValue();
+      case VALUE_STRING -> isWellFormed(in.getText()) ? in.getText() : Unreadable.VALUE;
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(in);
       case VALUE_TRUE, VALUE_FALSE -> in.getBooleanValue();
       default -> null;
     };
   }
 
-  private static String wellFormed(String text) throws IOException {
+  private static Object number(JsonParser in) throws IOException {
+    try {
+      return in.getTextLength() > NUMBER_CHARS_MAX
+          ? Unreadable.VALUE
+          : new BigDecimal(in.getTextCharacters(), in.getTextOffset(), in.getTextLength());
+    } catch (NumberFormatException _) {
+      return Unreadable.VALUE;
+    }
+  }
+
+  private static boolean isWellFormed(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (Character.isSurrogate(text.charAt(i))) {
-        if (UTF_8.newEncoder().canEncode(text)) {
-          break;
-        }
-        throw new IOException("a string has an unpaired surrogate");
+        return UTF_8.newEncoder().canEncode(text);
       }
     }
-    return text;
+    return true;
   }
 
   /** Writes one item of an array, whose name is empty, or one field of an object. */
@@ -135,6 +193,8 @@ final class JsonValues {
         out.append(']');
       }
       case String text -> quote(text, out);
+      case Unreadable _ -> out.append("null");
+      case DeclaredMap map -> write(map.entries(), out, members);
       case null, default -> out.append(value);
     }
   }

@@ -8,9 +8,12 @@ final class NumberRange {
   private static final int LONG_DIGITS = 18;
   private static final int DOUBLE_DIGITS = 15;
   private static final int DOUBLE_EXPONENT = 290;
+  private static final int DOUBLE_PRINTED_DIGITS = 17;
+  private static final int MONEY_SCALE_MAX = 4;
 
   private long integerDigits;
   private int scale;
+  private int precision;
   private boolean exceedsLong;
   private boolean exceedsDouble;
 
@@ -22,6 +25,7 @@ final class NumberRange {
     long digits = integerDigits(number);
     integerDigits = Math.max(integerDigits, digits);
     scale = Math.max(scale, number.scale());
+    precision = Math.max(precision, number.precision());
     if (!exceedsLong && digits > LONG_DIGITS) {
       exceedsLong = digits > LONG_DIGITS + 1 || number.toBigInteger().bitLength() >= Long.SIZE;
     }
@@ -37,6 +41,13 @@ final class NumberRange {
     return Double.isFinite(nearest) && BigDecimal.valueOf(nearest).compareTo(number) == 0;
   }
 
+  /** Whether the numbers are exact here, but look like the results of floating-point arithmetic. */
+  boolean looksFloating() {
+    return scale > MONEY_SCALE_MAX
+        && precision <= DOUBLE_PRINTED_DIGITS
+        && sql().startsWith("DECIMAL");
+  }
+
   String sql() {
     if (scale == 0 && !exceedsLong) {
       return "BIGINT";
@@ -45,5 +56,9 @@ final class NumberRange {
       return "DECIMAL(" + DIGITS_MAX + "," + scale + ")";
     }
     return exceedsDouble ? "VARCHAR" : "DOUBLE";
+  }
+
+  boolean fitsDouble() {
+    return !exceedsDouble;
   }
 }

@@ -1,17 +1,15 @@
 package dev.funes.cli.sql;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
-import java.io.IOException;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The topics and JSON fields that a query names, according to DuckDB's syntax tree. */
@@ -29,18 +27,21 @@ final class ParsedQuery {
   private final Set<String> words = new HashSet<>();
   private boolean usesAllFields;
 
-  ParsedQuery(Database database, String sql) throws SQLException, IOException {
-    JsonNode tree =
-        JsonMapper.builder()
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .build()
-            .readTree(
-                database
-                    .run(
-                        "SELECT json_serialize_sql(%s, skip_null := true, skip_empty := true)"
-                            .formatted(SqlText.literal(sql)))
-                    .getFirst()
-                    .getFirst());
+  private final boolean usesKeyFields;
+  private final Set<String> aliases = new HashSet<>();
+  private final Set<String> tableNames = new HashSet<>();
+  private final Set<String> distinguished = ConcurrentHashMap.newKeySet();
+  private final String parsedText;
+  private final boolean hasOpenPivot;
+  private final FieldUses uses;
+  private final long selects;
+
+  ParsedQuery(Database database, String sql) throws SQLException {
+    Syntax syntax = new Syntax(database);
+    JsonNode tree = syntax.parse(sql, /* isCompact= */ true);
+    hasOpenPivot = tree.path("error_type").asText().equals("not implemented");
+    parsedText = hasOpenPivot ? OpenPivots.close(sql) : sql;
+    tree = hasOpenPivot ? syntax.parse(parsedText, /* isCompact= */ true) : tree;
     if (tree.path("error_type").asText().equals("parser")) {
       throw new CommandFailure(
           ExitCode.USAGE,
@@ -54,6 +55,64 @@ final class ParsedQuery {
     }
     visit(tree, Set.of());
     usesAllFields |= columns.stream().anyMatch(wholeValues::contains);
+    uses = new FieldUses(tree);
+    List<JsonNode> nodes = Syntax.nodes(tree);
+    nodes.forEach(node -> aliases.add(SqlText.folded(Syntax.alias(node))));
+    selects = nodes.stream().filter(node -> node.has("select_list")).count();
+    usesKeyFields =
+        nodes.stream()
+            .anyMatch(node -> Syntax.is(node, "COLUMN_REF") && keyPosition(Syntax.path(node)) >= 0);
+  }
+
+  /** The query, in which {@link OpenPivots} are closed. */
+  String parsedText() {
+    return parsedText;
+  }
+
+  boolean hasOpenPivot() {
+    return hasOpenPivot;
+  }
+
+  FieldUses uses() {
+    return uses;
+  }
+
+  boolean expandsJson() {
+    return uses.isExpanded(JSON);
+  }
+
+  boolean usesKeyFields() {
+    return usesKeyFields;
+  }
+
+  /** Returns where a name such as {@code o.key.id} has the column {@code key}, or -1. */
+  int keyPosition(List<String> path) {
+    int position = tableNames.contains(SqlText.folded(path.getFirst())) ? 1 : 0;
+    return position + 1 < path.size()
+            && path.get(position).equalsIgnoreCase("key")
+            && !aliases.contains("key")
+            && !mayHideKey()
+        ? position
+        : -1;
+  }
+
+  /** An inner query can make a field of that name a column. */
+  private boolean mayHideKey() {
+    return selects > 1 && (expandsJson() || !uses.spellingsOf("key").isEmpty());
+  }
+
+  /** From now on, the query's spellings of these folded names mean different fields. */
+  void distinguish(Set<String> names) {
+    distinguished.addAll(names);
+  }
+
+  /** The name in SQL of a field, because SQL ignores case. */
+  String nameOf(String field) {
+    int rank =
+        uses.spells(field) && distinguished.contains(SqlText.folded(field))
+            ? uses.spellingsOf(field).tailSet(field, false).size()
+            : 0;
+    return rank == 0 ? field : field + "#" + rank;
   }
 
   List<String> topics() {
@@ -61,7 +120,7 @@ final class ParsedQuery {
   }
 
   boolean mentions(String name) {
-    return words.contains(SqlText.folded(name));
+    return words.contains(SqlText.folded(name)) || (name.contains(".") && uses.hasPair(name));
   }
 
   boolean usesJson() {
@@ -131,6 +190,7 @@ final class ParsedQuery {
     }
     if (!commonTables.contains(SqlText.folded(name))) {
       topics.add(name);
+      tableNames.add(SqlText.folded(table.path("alias").asText(name)));
       wholeValues.add(SqlText.folded(table.path("alias").asText(name)));
       usesAllFields |= table.has("column_name_alias");
     }

@@ -2,9 +2,12 @@ package dev.funes.cli.sql;
 
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Terminal;
 import java.io.PrintWriter;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -13,27 +16,40 @@ import java.util.regex.Pattern;
  * types of all values and starts again. Not thread-safe.
  */
 final class QueryRun implements AutoCloseable {
-  private static final int SAMPLE_CHUNKS = 5;
+  private static final int WARNINGS_MAX = 20;
 
-  /** Errors about a field that a later value may have, or may give a type. */
-  private static final Pattern UNKNOWN_FIELD =
-      Pattern.compile("Could not find key|Cannot extract field|\"NULL\"|VARIANT");
+  /** Errors that another type of a field may avoid. */
+  private static final Pattern TYPE_ERROR =
+      Pattern.compile("(Binder|Conversion|Invalid Input|Out of Range) Error|\"NULL\"|VARIANT");
 
-  /** Writes the result to a file, replacing that of an earlier attempt. */
+  private static final Pattern REJECTED = Pattern.compile("(Binder|Parser) Error");
+  private static final Pattern DECIMAL_OVERFLOW =
+      Pattern.compile("(?i)(Out of Range|Conversion) Error.*(DECIMAL|HUGEINT)");
+
+  /** Writes the rows of a table expression to a file, replacing that of an earlier attempt. */
   interface Attempt {
-    void run() throws SQLException;
+    void run(String table) throws SQLException;
   }
 
   private final Database database;
   private final QueryMonitor monitor;
   private final Map<String, TopicTable> tables = new LinkedHashMap<>();
 
-  QueryRun(Database database, QueryMonitor monitor) {
+  private final ParsedQuery query;
+  private boolean comparesAsText;
+
+  QueryRun(Database database, ParsedQuery query, QueryMonitor monitor) throws SQLException {
+    QueryRewrite.defineMacros(database);
+    this.query = query;
     this.database = database;
     this.monitor = monitor;
   }
 
-  void add(TopicSource source, ParsedQuery query) throws SQLException {
+  ParsedQuery query() {
+    return query;
+  }
+
+  void add(TopicSource source) throws SQLException {
     TopicTable table = new TopicTable(source, monitor);
     if (tables.putIfAbsent(SqlText.folded(source.topic()), table) != null) {
       throw new CommandFailure(
@@ -41,47 +57,102 @@ final class QueryRun implements AutoCloseable {
           "topic '" + source.topic() + "' differs only in case from another one in the query");
     }
     table.register(database);
-    if (query.usesJson()) {
-      // DuckDB may replace a field without a type by NULL, and never read its later values.
-      table.learnTypes(
-          chunks -> chunks >= SAMPLE_CHUNKS && !source.json().lacksType(query::mentions));
-    }
+    table.sample();
   }
 
   void execute(Attempt attempt) throws SQLException {
     while (true) {
+      layouts().forEach(layout -> query.distinguish(layout.collisions()));
       for (TopicTable table : tables.values()) {
         table.createView(database);
       }
+      Map<String, TextOrder> orders = new HashMap<>();
+      layouts()
+          .forEach(
+              layout ->
+                  layout
+                      .orders()
+                      .forEach((name, order) -> orders.merge(name, order, TextOrder::with)));
       try {
-        attempt.run();
+        attempt.run(
+            new QueryRewrite(new Syntax(database), query)
+                .apply(comparesAsText ? Map.of() : orders));
         monitor.throwIfCancelled();
-        return;
+        if (confirmTypes()) {
+          return;
+        }
       } catch (SQLException e) {
         monitor.throwIfCancelled();
         tables.values().forEach(TopicTable::throwIfFailed);
         if (!widenTypes(e)) {
-          throw e;
+          // DuckDB accepts the rewritten expressions in fewer places than a plain column.
+          if (comparesAsText
+              || orders.values().stream().noneMatch(TextOrder::needsMacro)
+              || !REJECTED.matcher(String.valueOf(e.getMessage())).find()) {
+            throw e;
+          }
+          comparesAsText = true;
         }
       }
     }
   }
 
-  /** Returns whether a type has changed, which happens at most once for each topic. */
-  private boolean widenTypes(SQLException failure) {
-    boolean lacksField =
-        UNKNOWN_FIELD.matcher(String.valueOf(Database.explain(failure).getMessage())).find();
-    for (TopicTable table : tables.values()) {
-      table.close();
-      if (lacksField || table.isViewOutdated()) {
-        table.learnTypes(_ -> false);
+  /** DuckDB may conclude from a sample's type that no value can match, and then skip the values. */
+  private boolean confirmTypes() {
+    if (query.mentions("json") || query.usesKeyFields()) {
+      for (TopicTable table : tables.values()) {
+        if (!query.mentions("SHOW_REF")
+            && !(query.mentions("LIMIT_MODIFIER") && table.hasReadFields())) {
+          table.learnAllTypes();
+        }
       }
     }
+    return !isOutdated();
+  }
+
+  /** Returns whether a type has changed, which happens at most twice for each topic. */
+  private boolean widenTypes(SQLException failure) {
+    String message = String.valueOf(Database.explain(failure).getMessage());
+    boolean isTypeError = !isOutdated() && TYPE_ERROR.matcher(message).find();
+    for (TopicTable table : tables.values()) {
+      table.close();
+      if (isTypeError || table.isViewOutdated()) {
+        table.learnAllTypes();
+      }
+    }
+    if (!isOutdated() && DECIMAL_OVERFLOW.matcher(message).find()) {
+      tables.values().forEach(TopicTable::useDoubles);
+    }
+    return isOutdated();
+  }
+
+  private boolean isOutdated() {
     return tables.values().stream().anyMatch(TopicTable::isViewOutdated);
   }
 
-  void warn(PrintWriter err, ParsedQuery query) {
-    tables.values().forEach(table -> table.warn(err, query));
+  private List<JsonLayout> layouts() {
+    return tables.values().stream().flatMap(table -> table.layouts().stream()).toList();
+  }
+
+  /** Whether a time has digits beyond microseconds. */
+  boolean hasNanos() {
+    return layouts().stream().anyMatch(JsonLayout::hasNanos);
+  }
+
+  void warn(PrintWriter err) {
+    if (comparesAsText) {
+      err.println(
+          "warning: this query compares times and durations as text; cast them with ::timestamptz or ::interval");
+    }
+    for (TopicTable table : tables.values()) {
+      List<String> warnings = table.warnings();
+      warnings.stream()
+          .limit(WARNINGS_MAX)
+          .forEach(warning -> err.println("warning: " + Terminal.printable(warning)));
+      if (warnings.size() > WARNINGS_MAX) {
+        err.println("warning: further warnings are omitted");
+      }
+    }
   }
 
   @Override

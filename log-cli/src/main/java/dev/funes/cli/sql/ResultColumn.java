@@ -13,10 +13,25 @@ record ResultColumn(String name, String type) {
   }
 
   /** DuckDB would write 128-bit integers, which every sum of integers is, as doubles. */
-  String asParquet() {
-    return replacing(SqlText.name(name), "U?HUGEINT", "DECIMAL(38,0)")
+  String asParquet(boolean isExact) {
+    String written = replaced(type, "U?HUGEINT", "DECIMAL(38,0)");
+    if (!isExact) {
+      written = replaced(written, "TIMESTAMP_NS", "TIMESTAMPTZ");
+      written = replaced(written, "(INTERVAL|UUID|TIME_NS|TIME WITH TIME ZONE)", "VARCHAR");
+    }
+    return SqlText.name(name)
+        + (written.equals(type) ? "" : "::" + written)
         + " AS "
         + SqlText.name(name);
+  }
+
+  boolean hasNanos() {
+    return !replaced(type, "TIMESTAMP_NS", "").equals(type);
+  }
+
+  /** An upper bound. */
+  long scalarCount() {
+    return 1 + type.chars().filter(each -> each == ',' || each == '[').count();
   }
 
   /** Through text, a FLOAT of 0.1 does not become 0.10000000149011612. */
@@ -33,10 +48,13 @@ record ResultColumn(String name, String type) {
 
   /** Casts a value to this type with one part replaced. Quoted names stay as they are. */
   private String replacing(String value, String part, String replacement) {
-    String other =
-        Pattern.compile("(\"[^\"]*\"|'[^']*')|\\b" + part + "(?=[,)\\[]|$)")
-            .matcher(type)
-            .replaceAll(match -> match.group(1) == null ? replacement : "$1");
+    String other = replaced(type, part, replacement);
     return other.equals(type) ? value : value + "::" + other;
+  }
+
+  private static String replaced(String type, String part, String replacement) {
+    return Pattern.compile("(\"[^\"]*\"|'[^']*')|\\b" + part + "(?=[,)\\[]|$)")
+        .matcher(type)
+        .replaceAll(match -> match.group(1) == null ? replacement : "$1");
   }
 }

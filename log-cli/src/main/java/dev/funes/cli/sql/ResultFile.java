@@ -28,20 +28,26 @@ final class ResultFile {
               StreamReadConstraints.builder().maxStringLength(Integer.MAX_VALUE).build())
           .build();
 
+  /** What DuckDB buffers for each scalar of a row, however few rows there are. */
+  private static final long SCALAR_BYTES = 128 << 10;
+
+  /** For all columns of a row group. DuckDB reserves the share of each one in advance. */
+  private static final long DICTIONARY_BYTES = 32 << 20;
+
   /** Receives the cells of a row. */
   interface RowHandler {
     void accept(List<@Nullable String> cells) throws IOException;
   }
 
   private final Database database;
-  private final String from;
+
   private final Path file;
   private final QueryMonitor monitor;
   private List<ResultColumn> columns = List.of();
 
-  ResultFile(Database database, String query, Path directory, QueryMonitor monitor) {
+  ResultFile(Database database, Path directory, QueryMonitor monitor) {
     this.database = database;
-    this.from = " FROM query(" + SqlText.literal(query) + ")";
+
     this.file = directory.resolve("result");
     this.monitor = monitor;
     // After Ctrl-C, the process may exit while it is blocked on a full pipe.
@@ -49,31 +55,46 @@ final class ResultFile {
     file.toFile().deleteOnExit();
   }
 
-  void writeParquet() throws SQLException {
-    copy(select(ResultColumn::asParquet), "parquet, COMPRESSION zstd, ROW_GROUP_SIZE_BYTES '32MB'");
+  /** Unless it is exact, the file has only types that Spark can read. */
+  void writeParquet(String table, boolean isExact) throws SQLException {
+    String select = select(table, column -> column.asParquet(isExact));
+    long dictionaryBytes = Math.clamp(DICTIONARY_BYTES / scalarCount(), 1 << 10, 1 << 20);
+    copy(
+        select,
+        table,
+        "parquet, COMPRESSION zstd, ROW_GROUP_SIZE_BYTES '32MB', STRING_DICTIONARY_PAGE_SIZE_LIMIT %d, DICTIONARY_SIZE_LIMIT %d"
+            .formatted(dictionaryBytes, dictionaryBytes / 64));
   }
 
   /** Runs the query for {@link #forEachRow}. */
-  void writeRows(ResultFormat format) throws SQLException {
+  void writeRows(String table, ResultFormat format) throws SQLException {
     copy(
         "["
-            + select(format == ResultFormat.JSON ? ResultColumn::asJson : ResultColumn::asText)
+            + select(
+                table, format == ResultFormat.JSON ? ResultColumn::asJson : ResultColumn::asText)
             + "] AS cells",
+        table,
         "json");
   }
 
-  private String select(Function<ResultColumn, String> expression) throws SQLException {
+  private String select(String table, Function<ResultColumn, String> expression)
+      throws SQLException {
     columns =
-        database.run("DESCRIBE SELECT *" + from).stream()
+        database.run("DESCRIBE SELECT * FROM " + table).stream()
             .map(row -> new ResultColumn(row.get(0), row.get(1)))
             .toList();
     return columns.stream().map(expression).collect(Collectors.joining(", "));
   }
 
-  private void copy(String select, String format) throws SQLException {
+  private long scalarCount() {
+    return columns.stream().mapToLong(ResultColumn::scalarCount).sum();
+  }
+
+  private void copy(String select, String table, String format) throws SQLException {
+    database.allowExtraMemory(SCALAR_BYTES * scalarCount());
     database.run(
-        "COPY (SELECT %s%s) TO %s (FORMAT %s)"
-            .formatted(select, from, SqlText.literal(file.toString()), format));
+        "COPY (SELECT %s FROM %s) TO %s (FORMAT %s)"
+            .formatted(select, table, SqlText.literal(file.toString()), format));
   }
 
   List<ResultColumn> columns() {

@@ -11,17 +11,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a result so that neither a terminal nor a spreadsheet acts on its text. */
-record ResultPrinter(ResultFile result, Writer out) {
+/**
+ * Prints a result so that neither a terminal nor a spreadsheet acts on its text, unless CSV is to
+ * be exact.
+ */
+record ResultPrinter(ResultFile result, Writer out, boolean isExact) {
   /** A longer cell is printed whole, but does not widen the other rows. */
   private static final int WIDTH_MAX = 80;
 
   private static final Pattern FORMULA =
       Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\p{C}]*[-=+@＝＋－＠]");
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+](\\d++[.,]?\\d*+|\\.\\d++)([eE][-+]?\\d++)?");
   private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^$");
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
   private static final Pattern STRING_OR_NOT_JSON =
-      Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")|(NaN|-?Infinity)|\\s+");
+      Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")|(NaN|-?Infinity)|((?<!\\d)\\.)|\\s+");
 
   void print(ResultFormat format) throws IOException {
     switch (format) {
@@ -88,11 +93,16 @@ record ResultPrinter(ResultFile result, Writer out) {
       JsonValues.quote(result.columns().get(i).name(), line.append(i == 0 ? "" : ","));
       line.append(':').append(cells.get(i));
     }
-    // DuckDB writes NaN and Infinity without quotes, and may keep the layout of a JSON value.
+    // DuckDB writes NaN and Infinity without quotes, may omit the zero before a point,
+    // and may keep the layout of a JSON value.
     String json =
         STRING_OR_NOT_JSON
             .matcher(line)
-            .replaceAll(match -> match.start(1) >= 0 ? "$1" : match.start(2) >= 0 ? "\"$2\"" : "");
+            .replaceAll(
+                match ->
+                    match.start(1) >= 0
+                        ? "$1"
+                        : match.start(2) >= 0 ? "\"$2\"" : match.start(3) >= 0 ? "0." : "");
     out.write(escaped(json) + "}\n");
   }
 
@@ -108,9 +118,11 @@ record ResultPrinter(ResultFile result, Writer out) {
     out.write(line.toString());
   }
 
-  private static String csvText(String cell) {
+  private String csvText(String cell) {
     String text =
-        (FORMULA.matcher(cell).lookingAt() ? "'" : "")
+        (!isExact && FORMULA.matcher(cell).lookingAt() && !NUMBER.matcher(cell).matches()
+                ? "'"
+                : "")
             + (Terminal.onStandardOutput() ? escaped(cell) : cell);
     return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
   }

@@ -33,7 +33,6 @@ import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
@@ -41,6 +40,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "sql",
+    preprocessor = QueryArgument.LeadingComment.class,
     description = {
       "Query topics with SQL.",
       "Each topic is a table of its committed records, with the columns partition, \"offset\","
@@ -63,8 +63,7 @@ public final class SqlCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
 
-  @Parameters(paramLabel = "QUERY", description = "One SELECT, DESCRIBE or SUMMARIZE statement.")
-  private String sql;
+  @Mixin private QueryArgument argument;
 
   @Option(
       names = "--from",
@@ -97,6 +96,12 @@ public final class SqlCommand implements Callable<Integer> {
   private @Nullable Path output;
 
   @Option(
+      names = "--exact",
+      description =
+          "Write CSV text unchanged, even if a spreadsheet would run it as a formula. In Parquet, keep nanoseconds and other types that Spark cannot read.")
+  private boolean isExact;
+
+  @Option(
       names = "--memory",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
@@ -118,14 +123,15 @@ public final class SqlCommand implements Callable<Integer> {
     begin.check();
     end.check();
     validateOptions();
+    String sql = argument.read(streams.in());
     ClientConfig config = connection.config().isolation(Isolation.READ_COMMITTED).build();
     try (QueryMonitor monitor = new QueryMonitor(spec.commandLine().getErr());
         Admin admin = Admin.open(config, connection.waiting());
         ScratchDirectory scratch = ScratchDirectory.in(scratchParent());
         Database database = new Database(scratch.path(), memoryBytes, monitor);
-        QueryRun run = new QueryRun(database, monitor)) {
-      ResultFile result = new ResultFile(database, sql, scratch.path(), monitor);
-      ParsedQuery query = new ParsedQuery(database, sql);
+        QueryRun run = new QueryRun(database, new ParsedQuery(database, sql), monitor)) {
+      ResultFile result = new ResultFile(database, scratch.path(), monitor);
+      ParsedQuery query = run.query();
       List<String> topics = query.topics();
       QueryCut cut = topics.isEmpty() ? null : cut(begin, end, admin, topics);
       if (cut != null) {
@@ -135,14 +141,13 @@ public final class SqlCommand implements Callable<Integer> {
               TopicSource.of(
                   topic,
                   range,
-                  query::usesField,
+                  query,
                   admin,
-                  part -> Replay.open(config, part, connection.waiting())),
-              query);
+                  part -> Replay.open(config, part, connection.waiting())));
         }
       }
       deliver(run, result, monitor);
-      run.warn(spec.commandLine().getErr(), query);
+      run.warn(spec.commandLine().getErr());
       if (cut != null) {
         cut.warn(spec.commandLine().getErr());
       }
@@ -191,14 +196,26 @@ public final class SqlCommand implements Callable<Integer> {
   private void deliver(QueryRun run, ResultFile result, QueryMonitor monitor)
       throws SQLException, IOException {
     ResultFormat printed = format == null ? ResultFormat.TABLE : format;
-    run.execute(output == null ? () -> result.writeRows(printed) : result::writeParquet);
+    run.execute(
+        output == null
+            ? table -> result.writeRows(table, printed)
+            : table -> result.writeParquet(table, isExact));
     monitor.endProgress();
     if (output != null) {
       result.moveTo(output);
+      if (!isExact
+          && run.hasNanos()
+          && result.columns().stream().anyMatch(ResultColumn::hasNanos)) {
+        spec.commandLine()
+            .getErr()
+            .println(
+                "warning: times are written with microseconds, as Spark requires; --exact keeps their nanoseconds");
+      }
       return;
     }
     try {
-      new ResultPrinter(result, new BufferedWriter(new OutputStreamWriter(streams.out(), UTF_8)))
+      new ResultPrinter(
+              result, new BufferedWriter(new OutputStreamWriter(streams.out(), UTF_8)), isExact)
           .print(printed);
     } catch (IOException e) {
       if (!CheckedOutput.isClosedPipe(e)) {

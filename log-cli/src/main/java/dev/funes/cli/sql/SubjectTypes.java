@@ -57,7 +57,7 @@ record SubjectTypes(List<ValueType> versions, boolean isJson) {
     return new SubjectTypes(types.reversed(), isJson);
   }
 
-  private static Schema parse(
+  static Schema parse(
       SchemaAdmin registry, dev.funes.client.Schema source, Map<SchemaReference, Schema> parsed) {
     Map<String, Schema> references = new HashMap<>();
     for (SchemaReference each : source.references()) {

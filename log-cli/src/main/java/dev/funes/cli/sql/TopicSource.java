@@ -5,36 +5,42 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.TopicFinder;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
+import dev.funes.client.LogPosition;
 import dev.funes.client.Replay;
 import dev.funes.client.ReplayRange;
 import dev.funes.client.SchemaAdmin;
-import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicDetails;
+import dev.funes.record.SchemaHeader;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The records of one topic that a query reads. Every scan reads the same range.
  *
- * @param decodesUnframed whether even a value without a frame needs the topic's schema
+ * @param recent gives the topic's last records, for the types of an empty range
  */
 record TopicSource(
     String topic,
     ReplayRange range,
-    boolean decodesUnframed,
-    JsonColumn json,
+    ParsedQuery query,
+    PartSource keys,
+    PartSource values,
     SchemaAdmin registry,
+    Supplier<ReplayRange> recent,
     Function<ReplayRange, Replay> replays) {
+  private static final int RECENT_RECORDS = 10_000;
+
   /** Takes the range of all topics of the query. */
   static TopicSource of(
       String topic,
       ReplayRange all,
-      Predicate<String> fields,
+      ParsedQuery query,
       Admin admin,
       Function<ReplayRange, Replay> replays) {
     TopicDetails details = TopicFinder.findDetails(admin, topic);
-    SubjectTypes types = SubjectTypes.read(admin.schemas(), details.valueSubject());
     return new TopicSource(
         topic,
         new ReplayRange(
@@ -42,10 +48,27 @@ record TopicSource(
             only(topic, all.to()),
             ReplayRange.Order.BY_PARTITION,
             all.filter()),
-        details.schema().mode() == SchemaMode.PLAIN && !types.isJson(),
-        new JsonColumn(types.versions(), fields),
+        query,
+        PartSource.of(SchemaHeader.KEY, details, admin.schemas(), query),
+        PartSource.of(SchemaHeader.VALUE, details, admin.schemas(), query),
         admin.schemas(),
+        () -> {
+          Cut end = admin.cut(List.of(topic), new LogPosition.End());
+          return ReplayRange.between(
+              admin.cutBefore(end, Math.ceilDiv(RECENT_RECORDS, end.offsets().size())), end);
+        },
         replays);
+  }
+
+  TopicSource withRecentRecords() {
+    return new TopicSource(topic, recent.get(), query, keys, values, registry, recent, replays);
+  }
+
+  /** The parts whose fields the query reads. */
+  List<PartSource> typedParts() {
+    return Stream.of(keys, values)
+        .filter(part -> part.which() == SchemaHeader.KEY ? query.usesKeyFields() : query.usesJson())
+        .toList();
   }
 
   private static Cut only(String topic, Cut cut) {

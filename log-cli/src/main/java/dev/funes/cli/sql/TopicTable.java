@@ -2,10 +2,10 @@ package dev.funes.cli.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cli.common.Terminal;
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.record.Header;
-import java.io.PrintWriter;
+import dev.funes.record.SchemaHeader;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicTable
     implements DuckDBTableFunction<String, TopicTable.Cursor, Object>, AutoCloseable {
   private static final int CHUNK_ROWS = 2048;
+  private static final int SAMPLE_CHUNKS = 5;
   private static final List<Column> COLUMNS = List.of(Column.values());
 
   enum Column {
@@ -38,7 +39,8 @@ final class TopicTable
     KEY(String.class),
     VALUE(String.class),
     HEADERS(String.class),
-    JSON(String.class);
+    JSON(String.class),
+    KEY_JSON(String.class);
 
     private final Class<?> type;
 
@@ -53,9 +55,10 @@ final class TopicTable
   private final QueryMonitor monitor;
   private final String function;
   private final List<TopicScan> scans = new CopyOnWriteArrayList<>();
-  private volatile String viewExpression = "";
+  private volatile List<String> viewTypes = List.of();
   private volatile @Nullable RuntimeException failure;
-  private boolean hasSeenAll;
+  private volatile boolean hasSeenAll;
+  private volatile boolean hasReadFields;
 
   TopicTable(TopicSource source, QueryMonitor monitor) {
     this.source = source;
@@ -73,37 +76,93 @@ final class TopicTable
     }
   }
 
-  /**
-   * Reads values from the start of the range, only to learn their types. The predicate gets the
-   * number of chunks read.
-   */
-  void learnTypes(LongPredicate isEnough) {
-    try (TopicScan scan = new TopicScan(source, monitor)) {
-      for (long chunks = 0; !hasSeenAll && !isEnough.test(chunks); chunks++) {
-        hasSeenAll = scan.next(CHUNK_ROWS).isEmpty();
-        scan.json();
+  /** Learns the types of the first values. */
+  void sample() {
+    ParsedQuery query = source.query();
+    List<PartSource> parts = source.typedParts();
+    hasSeenAll =
+        parts.isEmpty()
+            || learn(
+                source,
+                chunks -> {
+                  if (chunks == SAMPLE_CHUNKS) {
+                    parts.forEach(part -> part.declareRest(query));
+                  }
+                  // DuckDB may replace a field without a type by NULL, and never read its later
+                  // values.
+                  return chunks >= SAMPLE_CHUNKS
+                      && parts.stream().noneMatch(part -> part.column().lacksType());
+                });
+    if (query.expandsJson() && source.values().column().isUnknown()) {
+      var _ = learn(source.withRecentRecords(), _ -> false);
+    }
+    parts.forEach(part -> part.declareRest(query));
+  }
+
+  void learnAllTypes() {
+    if (!hasSeenAll) {
+      hasSeenAll = learn(source, _ -> false);
+    }
+  }
+
+  /** The predicate gets the number of chunks read. Returns whether the range has ended. */
+  private boolean learn(TopicSource records, LongPredicate isEnough) {
+    try (TopicScan scan = new TopicScan(records, monitor)) {
+      for (long chunks = 0; !isEnough.test(chunks); chunks++) {
+        if (scan.next(CHUNK_ROWS).isEmpty()) {
+          return true;
+        }
+        records.typedParts().forEach(part -> scan.part(part).learn());
       }
+      return false;
     }
   }
 
   /** Defines the view with the types that are known now, and forgets earlier scans. */
   void createView(Database database) throws SQLException {
     close();
-    viewExpression = source.json().expression();
+    source.typedParts().forEach(part -> part.column().refresh());
+    viewTypes = types();
+    hasReadFields = false;
     database.run(
         """
       CREATE OR REPLACE VIEW %s AS
       SELECT "partition"::INTEGER AS "partition", "offset",
         try(make_timestamptz("timestamp" * 1000)) AS "timestamp", key, value,
-        headers::JSON::MAP(VARCHAR, VARCHAR) AS headers, %s AS json
+        headers::JSON::MAP(VARCHAR, VARCHAR) AS headers, %s AS json%s
       FROM %s()
       """
-            .formatted(SqlText.name(source.topic()), viewExpression, SqlText.name(function)));
+            .formatted(
+                SqlText.name(source.topic()),
+                source.values().column().expression(),
+                source.query().usesKeyFields()
+                    ? ", " + source.keys().column().expression() + " AS " + QueryRewrite.KEY_JSON
+                    : "",
+                SqlText.name(function)));
   }
 
   /** Whether a value was read that the view's types cannot hold. */
   boolean isViewOutdated() {
-    return !viewExpression.equals(source.json().expression());
+    return !viewTypes.equals(types());
+  }
+
+  private List<String> types() {
+    return source.typedParts().stream()
+        .map(part -> part.column().expression() + part.column().layout().orders())
+        .toList();
+  }
+
+  List<JsonLayout> layouts() {
+    return source.typedParts().stream().map(part -> part.column().layout()).toList();
+  }
+
+  void useDoubles() {
+    source.typedParts().forEach(part -> part.column().useDoubles());
+  }
+
+  /** False if DuckDB has answered from the types alone. */
+  boolean hasReadFields() {
+    return hasReadFields;
   }
 
   @Override
@@ -132,13 +191,26 @@ final class TopicTable
     Cursor cursor = info.getInitData();
     try {
       List<ConsumedRecord> chunk = cursor.scan.next(out.capacity());
+      boolean readsFields =
+          source.typedParts().stream()
+              .allMatch(
+                  part ->
+                      cursor.columns.contains(
+                          part.which() == SchemaHeader.KEY ? Column.KEY_JSON : Column.JSON));
+      if (readsFields) {
+        hasReadFields = true;
+      }
       if (chunk.isEmpty()) {
+        if (readsFields) {
+          hasSeenAll = true;
+        }
         cursor.scan.close();
         return 0;
       }
       for (int i = 0; i < cursor.columns.size(); i++) {
         fill(out.vector(i), cursor.columns.get(i), cursor.scan, chunk);
       }
+      cursor.scan.countProblems();
       if (isViewOutdated()) {
         throw new SQLException("the types of " + source.topic() + " have changed");
       }
@@ -149,17 +221,18 @@ final class TopicTable
     }
   }
 
-  private static void fill(
+  private void fill(
       DuckDBWritableVector out, Column column, TopicScan scan, List<ConsumedRecord> chunk) {
     switch (column) {
       case PARTITION -> numbers(out, chunk, ConsumedRecord::partition);
       case OFFSET -> numbers(out, chunk, ConsumedRecord::offset);
       case TIMESTAMP -> numbers(out, chunk, each -> each.record().timestampMillis());
-      case KEY -> texts(out, scan.keys());
-      case VALUE -> texts(out, scan.values());
+      case KEY -> texts(out, scan.part(source.keys()).texts());
+      case VALUE -> texts(out, scan.part(source.values()).texts());
       case HEADERS ->
           out.setStringUtf8Batch(0, chunk.stream().map(TopicTable::headers).toArray(byte[][]::new));
-      case JSON -> out.setStringUtf8Batch(0, scan.json());
+      case JSON -> out.setStringUtf8Batch(0, scan.part(source.values()).json());
+      case KEY_JSON -> out.setStringUtf8Batch(0, scan.part(source.keys()).json());
     }
   }
 
@@ -196,18 +269,28 @@ final class TopicTable
   /**
    * Reports each problem of the values once, even if the query has read the topic several times.
    */
-  void warn(PrintWriter err, ParsedQuery query) {
-    source
-        .json()
-        .findUntypedNumbers(query::mentions)
-        .forEach(
-            path ->
-                err.printf(
-                    "warning: the values of %s in %s have no common type, so numbers there may compare as text or be rounded; use try_cast%n",
-                    Terminal.printable(path), source.topic()));
-    scans.stream()
-        .max(Comparator.comparingLong(TopicScan::undecodable))
-        .ifPresent(scan -> scan.warn(err));
+  List<String> warnings() {
+    List<String> warnings = new ArrayList<>();
+    for (PartSource part : List.of(source.values(), source.keys())) {
+      String form =
+          part.which() == SchemaHeader.KEY
+              ? "key is unchanged for %s record%s of %s whose key cannot be decoded, such as %s"
+              : "json is NULL for %s value%s of %s that cannot be decoded, such as %s";
+      scans.stream()
+          .flatMap(scan -> scan.problems(part.which()).stream())
+          .max(Comparator.comparingLong(TopicScan.Problems::count))
+          .ifPresent(
+              found ->
+                  warnings.add(
+                      form.formatted(
+                          SizeFormat.count(found.count()),
+                          found.count() == 1 ? "" : "s",
+                          source.topic(),
+                          found.first())));
+      warnings.addAll(part.schemas().warnings());
+    }
+    layouts().forEach(layout -> warnings.addAll(layout.warnings()));
+    return warnings;
   }
 
   @Override

@@ -43,21 +43,19 @@ class QueryRunTest {
         Producer producer = Producer.open(config);
         var monitor = new QueryMonitor(new PrintWriter(Writer.nullWriter()));
         var database = new Database(directory, 64 << 20, monitor);
-        var run = new QueryRun(database, monitor)) {
+        var run = new QueryRun(database, new ParsedQuery(database, sql), monitor)) {
       admin.createTopic("t", 1, TopicSettings.DEFAULTS);
       producer.send(record).join();
-      var query = new ParsedQuery(database, sql);
+      var query = run.query();
       Cut end = admin.cut(query.topics(), new LogPosition.End());
       var range = ReplayRange.between(admin.cut(query.topics(), new LogPosition.Start()), end);
-      run.add(
-          TopicSource.of("t", range, query::usesField, admin, part -> Replay.open(config, part)),
-          query);
+      run.add(TopicSource.of("t", range, query, admin, part -> Replay.open(config, part)));
 
       producer.send(record).join();
-      run.execute(() -> assertThat(database.run(sql)).containsExactly(List.of("1")));
+      run.execute(_ -> assertThat(database.run(sql)).containsExactly(List.of("1")));
 
       admin.trimTopic("t", new LogPosition.End(), /* dryRun= */ false);
-      assertThatThrownBy(() -> run.execute(() -> database.run(sql)))
+      assertThatThrownBy(() -> run.execute(_ -> database.run(sql)))
           .hasMessageStartingWith("offset 0 of t/0 was removed before the query read it");
     }
   }

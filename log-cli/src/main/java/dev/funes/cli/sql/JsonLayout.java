@@ -1,0 +1,215 @@
+package dev.funes.cli.sql;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.cli.sql.JsonShape.Kind;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the SQL types for a {@link JsonShape}. Where the values have no common type, the way in
+ * which the query uses the place decides, so that the regular ones behave as they would alone.
+ * Immutable.
+ */
+final class JsonLayout {
+  private static final SqlType NULL = new SqlType.Scalar("\"NULL\"");
+  private static final String REST = "#other";
+
+  /**
+   * @param isNamed whether the query has every name of the path
+   */
+  private record Place(String path, String parent, String name, boolean isNamed) {}
+
+  private final ParsedQuery query;
+  private final boolean usesDoubles;
+  private final String topic;
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Map<String, TextOrder> orders = new TreeMap<>();
+  private final Set<String> collisions = new TreeSet<>();
+  private final SqlType type;
+  private boolean lacksType;
+  private boolean hasNanos;
+
+  JsonLayout(String topic, String column, JsonShape shape, ParsedQuery query, boolean usesDoubles) {
+    this.topic = topic;
+    this.query = query;
+    this.usesDoubles = usesDoubles;
+    this.type = typeOf(shape, new Place(column, "", column, true));
+  }
+
+  SqlType type() {
+    return type;
+  }
+
+  Set<String> warnings() {
+    return warnings;
+  }
+
+  /** The order of each named scalar, by its folded name, and by that with its parent's. */
+  Map<String, TextOrder> orders() {
+    return orders;
+  }
+
+  /** The folded names that one object has in several spellings. */
+  Set<String> collisions() {
+    return collisions;
+  }
+
+  /** Whether a part that the query names has only been null or empty so far. */
+  boolean lacksType() {
+    return lacksType;
+  }
+
+  boolean hasNanos() {
+    return hasNanos;
+  }
+
+  private SqlType typeOf(JsonShape shape, Place place) {
+    Set<Kind> kinds = shape.kinds();
+    warnIf(
+        shape.hasUnreadable(), place, "include NaN or others that SQL cannot read, which are NULL");
+    if (shape.isTooDeep()
+        || kinds.size() > 1
+        || (kinds.contains(Kind.STRUCT) && (shape.omitsFields() || hasCollision(shape)))) {
+      return irregular(shape, place);
+    }
+    if (kinds.isEmpty() || (kinds.contains(Kind.STRUCT) && shape.fields().isEmpty())) {
+      lacksType |= query.mentions(place.name());
+      return kinds.isEmpty() ? NULL : new SqlType.MapOf(NULL);
+    }
+    return switch (kinds.iterator().next()) {
+      case SCALAR -> scalar(shape.scalars(), shape.scalarSql(), place);
+      case LIST -> new SqlType.ListOf(typeOf(shape.element(Kind.LIST), place));
+      case MAP -> new SqlType.MapOf(typeOf(shape.element(Kind.MAP), place));
+      case STRUCT -> struct(shape, place);
+    };
+  }
+
+  private SqlType irregular(JsonShape shape, Place place) {
+    FieldUses uses = query.uses();
+    Set<Kind> kinds = shape.kinds();
+    if (kinds.contains(Kind.LIST) && uses.isList(place.name())) {
+      warnIf(true, place, "include some that are no arrays, which are NULL");
+      return new SqlType.ListOf(typeOf(shape.element(Kind.LIST), place));
+    }
+    if (shape.fields().keySet().stream().anyMatch(field -> uses.readsField(place.name(), field))) {
+      return struct(shape, place);
+    }
+    if (kinds.contains(Kind.SCALAR) && uses.isOperand(place.name())) {
+      return scalar(shape.scalars(), "VARCHAR", place);
+    }
+    warnIf(
+        shape.anywhere(JsonShape::hasUnreadable),
+        place,
+        "include NaN or others that SQL cannot read, which are NULL");
+    warnAboutNumbers(shape.anywhere(each -> each.scalars().hasNumber() || each.isTooDeep()), place);
+    return new SqlType.Json();
+  }
+
+  private SqlType scalar(ScalarShape scalars, String sql, Place place) {
+    boolean isText = sql.equals("VARCHAR");
+    warnAboutNumbers(isText && scalars.hasNumber(), place);
+    warnIf(
+        scalars.hasNanos() && !isText && !sql.equals("TIMESTAMP_NS"),
+        place,
+        "have no common type with nanoseconds, so they have microseconds");
+    hasNanos |= scalars.hasNanos();
+    if (query.mentions(place.name())) {
+      TextOrder order = isText ? scalars.order() : TextOrder.NOT_TEXT;
+      orders.merge(SqlText.folded(place.name()), order, TextOrder::with);
+      orders.merge(SqlText.folded(place.parent() + "." + place.name()), order, TextOrder::with);
+    }
+    boolean isDouble =
+        usesDoubles && !isText && query.mentions(place.name()) && scalars.looksFloating();
+    warnIf(
+        isDouble, place, "are read as DOUBLE, because exact arithmetic needs more than 38 digits");
+    return new SqlType.Scalar(isDouble ? "DOUBLE" : sql);
+  }
+
+  /** Of the keys that differ only in case, the one that the query spells keeps its name. */
+  private SqlType struct(JsonShape shape, Place place) {
+    Set<String> keys = shape.fields().keySet();
+    Set<String> original = keys.stream().map(SqlText::folded).collect(Collectors.toSet());
+    Set<String> taken = new HashSet<>();
+    Map<String, String> names = new HashMap<>();
+    Set<String> visited = new HashSet<>();
+    for (String key :
+        keys.stream()
+            .sorted(
+                Comparator.comparing((String key) -> !query.uses().spells(key))
+                    .thenComparing(Comparator.reverseOrder()))
+            .toList()) {
+      names.put(key, unique(query.nameOf(key), taken, original));
+      if (!visited.add(SqlText.folded(key))) {
+        collisions.add(SqlText.folded(key));
+        warnIf(
+            !query.uses().spells(key),
+            place,
+            "have keys that differ only in case, so %s is the field %s"
+                .formatted(key, names.get(key)));
+      }
+    }
+    Map<String, SqlType.Field> fields = new LinkedHashMap<>();
+    shape
+        .fields()
+        .forEach(
+            (key, field) ->
+                fields.put(
+                    key,
+                    new SqlType.Field(
+                        requireNonNull(names.get(key)),
+                        typeOf(
+                            field,
+                            new Place(
+                                place.path() + "." + key,
+                                place.name(),
+                                key,
+                                place.isNamed() && query.mentions(key))))));
+    boolean hasRest =
+        shape.omitsFields()
+            || shape.kinds().stream()
+                .anyMatch(
+                    kind ->
+                        kind != Kind.STRUCT
+                            && (kind != Kind.SCALAR || !keys.contains(JsonShape.XML_TEXT)));
+    return new SqlType.Struct(
+        fields,
+        hasRest ? new SqlType.Field(unique(REST, taken, original), new SqlType.Json()) : null);
+  }
+
+  private static String unique(String wanted, Set<String> taken, Set<String> reserved) {
+    String name = wanted;
+    for (int suffix = 1;
+        (suffix > 1 && reserved.contains(SqlText.folded(name))) || !taken.add(SqlText.folded(name));
+        suffix++) {
+      name = wanted + "_" + suffix;
+    }
+    return name;
+  }
+
+  private static boolean hasCollision(JsonShape shape) {
+    return shape.fields().keySet().stream().map(SqlText::folded).distinct().count()
+        < shape.fields().size();
+  }
+
+  private void warnAboutNumbers(boolean hasNumbers, Place place) {
+    warnIf(
+        hasNumbers && place.isNamed(),
+        place,
+        "have no common type, so numbers there may compare as text or be rounded; use try_cast");
+  }
+
+  private void warnIf(boolean condition, Place place, String problem) {
+    if (condition) {
+      warnings.add("the values of %s in %s %s".formatted(place.path(), topic, problem));
+    }
+  }
+}
