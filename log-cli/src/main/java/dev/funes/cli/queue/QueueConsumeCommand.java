@@ -133,6 +133,11 @@ final class QueueConsumeCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "-n must be at least 1, was " + count);
     }
     exec.validate(spec);
+    if (exitWhenEmpty && !selector.isBlank()) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "-e cannot be combined with --selector, because the records that do not match stay in the queue; use -n");
+    }
     if (exec.isGiven() && format != null) {
       throw new ParameterException(spec.commandLine(), "--format cannot be combined with --exec");
     }
