@@ -45,7 +45,7 @@ class AvroEvolutionTest {
       Schema read = new Schema.Parser().parse(reader.text());
       assertThat(reader.problemsReading(writer)).as("seed " + seed).isEmpty();
       for (Object datum : new RandomData(written, 4, seed)) {
-        ByteBuffer value = encode(written, datum);
+        ByteBuffer value = ByteBuffer.wrap(encode(written, datum));
         Object expected =
             new GenericDatumReader<>(written, read, new GenericData().setFastReaderEnabled(false))
                 .read(
@@ -56,7 +56,7 @@ class AvroEvolutionTest {
                             null));
         assertThat(withoutRemoved(reader.resolve(writer, value, Resolution.PLAIN)))
             .as("seed " + seed)
-            .isEqualTo(reader.decode(encode(read, expected)));
+            .isEqualTo(reader.decode(ByteBuffer.wrap(encode(read, expected))));
         assertThat(
                 writer.fromJson(
                     writer.toJson(value).getBytes(UTF_8),
@@ -164,10 +164,10 @@ class AvroEvolutionTest {
     return AvroSchema.parse(text.replace('\'', '"'), Map.of());
   }
 
-  private static ByteBuffer encode(Schema type, Object datum) throws IOException {
+  private static byte[] encode(Schema type, Object datum) throws IOException {
     var out = new ByteArrayOutputStream();
     new GenericDatumWriter<>(type)
         .write(datum, EncoderFactory.get().directBinaryEncoder(out, null));
-    return ByteBuffer.wrap(out.toByteArray());
+    return out.toByteArray();
   }
 }
