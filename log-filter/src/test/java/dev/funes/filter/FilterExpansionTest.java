@@ -72,7 +72,14 @@ class FilterExpansionTest {
     var record = new LogRecord(0, 0, null, new byte[4], List.of());
     var variables =
         new RecordVariables(
-            "t", 0, record, null, Map.of(), budget, (_, _) -> Collections.nCopies(50_000, true));
+            "t",
+            0,
+            record,
+            null,
+            Map.of(),
+            budget,
+            ValueDecoder.NONE,
+            (_, _) -> Collections.nCopies(50_000, true));
 
     assertThatThrownBy(() -> IntStream.range(0, 3_000).forEach(_ -> variables.find("json")))
         .isInstanceOf(FilterCostException.class);
