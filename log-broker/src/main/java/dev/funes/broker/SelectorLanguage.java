@@ -29,6 +29,8 @@ public interface SelectorLanguage {
   Selector compile(String selector);
 
   /**
+   * Returns what a selector sees of a record.
+   *
    * @param deliveries how often the record has been delivered before
    */
   Fields decode(Record record, int deliveries);

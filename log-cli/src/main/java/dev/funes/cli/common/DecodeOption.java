@@ -80,7 +80,7 @@ public final class DecodeOption implements Decoding {
   }
 
   private byte @Nullable [] orStored(Optional<ConvertedValue> result, byte @Nullable [] stored) {
-    byte[] json = result.map(ConvertedValue::value).orElse(null);
+    byte[] json = result.isPresent() ? result.get().value() : null;
     if (json == null) {
       return stored;
     }

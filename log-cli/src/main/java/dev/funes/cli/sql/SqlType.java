@@ -104,6 +104,8 @@ sealed interface SqlType {
   record Field(String name, SqlType type) {}
 
   /**
+   * An object with known keys.
+   *
    * @param fields by their keys in the values
    * @param rest takes the other keys, and values that are no objects; null if there are none
    */

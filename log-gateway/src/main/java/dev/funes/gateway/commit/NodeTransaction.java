@@ -13,7 +13,6 @@ import dev.funes.concurrent.Futures;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.commit.TransactionalIds.Id;
 import dev.funes.proto.v1.EndTransactionRequest;
 import dev.funes.proto.v1.ExtendTransactionRequest;
 import dev.funes.proto.v1.SettleResponse;
@@ -51,7 +50,7 @@ final class NodeTransaction {
   private volatile boolean ended;
 
   // Guarded by this.
-  private @Nullable CompletableFuture<Id> id;
+  private @Nullable CompletableFuture<TransactionalIds.Id> id;
   private Scheduler.@Nullable Task extensions;
   private boolean extended;
 
@@ -144,7 +143,7 @@ final class NodeTransaction {
         .exceptionallyCompose(NodeTransaction::explained);
   }
 
-  private synchronized CompletableFuture<Id> id() {
+  private synchronized CompletableFuture<TransactionalIds.Id> id() {
     if (ended) {
       return CompletableFuture.failedFuture(unavailable("the commit has ended"));
     }
@@ -154,7 +153,7 @@ final class NodeTransaction {
     return id;
   }
 
-  private synchronized Id keepAlive(Id own) {
+  private synchronized TransactionalIds.Id keepAlive(TransactionalIds.Id own) {
     long startNanos = System.nanoTime();
     if (!ended) {
       extensions =
@@ -165,7 +164,7 @@ final class NodeTransaction {
     return own;
   }
 
-  private void extend(Id own, long startNanos) {
+  private void extend(TransactionalIds.Id own, long startNanos) {
     synchronized (this) {
       if (ended) {
         return;
@@ -200,7 +199,8 @@ final class NodeTransaction {
         .exceptionallyCompose(NodeTransaction::explained);
   }
 
-  private CompletableFuture<Void> decide(Id own, boolean commit, boolean isReusable) {
+  private CompletableFuture<Void> decide(
+      TransactionalIds.Id own, boolean commit, boolean isReusable) {
     var request =
         EndTransactionRequest.newBuilder()
             .setTransactionalId(own.name())
@@ -227,7 +227,7 @@ final class NodeTransaction {
               if (failure == null
                   && isReusable
                   && System.nanoTime() - startNanos < SLOW_END_NANOS) {
-                node.ids.release(new Id(own.name(), response.getProducer()));
+                node.ids.release(new TransactionalIds.Id(own.name(), response.getProducer()));
               } else {
                 node.ids.discard(own);
               }

@@ -104,6 +104,8 @@ public final class ClientPublisher {
   }
 
   /**
+   * Returns the writer for the messages of one commit.
+   *
    * @param nodeBytes limits the copies that wait in the commits of all clients
    */
   public CommitCopies newCopies(

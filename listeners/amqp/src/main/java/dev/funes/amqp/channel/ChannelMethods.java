@@ -275,18 +275,18 @@ final class ChannelMethods {
                   ? gateway.newCommit().run(target -> replay(open, target))
                   : replay(open, gateway);
           return committed
-              .handleAsync(
-                  (_, failure) -> {
+              .handle((_, failure) -> failure == null)
+              .thenComposeAsync(
+                  succeeded -> {
                     if (failed) {
                       return AmqpSession.DONE; // The cause has closed the channel.
-                    } else if (failure != null) {
+                    } else if (!succeeded) {
                       return committed;
                     }
                     entries.forEach(consumers::settled);
                     return responder.ok(AmqpMethod.TX_COMMIT_OK);
                   },
-                  session.loop())
-              .thenCompose(result -> result);
+                  session.loop());
         });
   }
 
