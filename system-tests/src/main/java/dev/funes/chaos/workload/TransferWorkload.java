@@ -162,8 +162,11 @@ public final class TransferWorkload implements ExtraWorkload {
         while (!isStopped()) {
           try {
             session.accept(this::isStopped);
-          } catch (FunesException | JMSRuntimeException e) {
+          } catch (FunesException e) {
             recover(e);
+          } catch (JMSRuntimeException _) {
+            // A lost connection or a rollback. C28 reports a queue that does not empty.
+            pause(TransferMover.POLL.toMillis());
           }
         }
       }
