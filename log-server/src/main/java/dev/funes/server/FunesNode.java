@@ -105,7 +105,7 @@ public final class FunesNode implements AutoCloseable {
       boolean waitsForFounders,
       UnaryOperator<RaftSettings> raft) {
     NodeEndpoint endpoint = config.endpoint();
-    NodeSecurity security = config.security() == null ? null : config.security().load();
+    NodeSecurity security = config.loadSecurity();
     NodeTls tls = security == null ? null : security.tls();
     PeerDialer anonymous = PeerDialer.of(security);
     DataDirectory directory = DataDirectory.open(config.data());

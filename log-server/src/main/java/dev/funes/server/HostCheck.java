@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.PeerClient;
+import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.diagnostics.FoundingRule;
 import dev.funes.broker.diagnostics.LocalChecks;
 import dev.funes.cluster.BuildInfo;
@@ -23,7 +24,7 @@ public final class HostCheck {
    * @throws StartException if the node's TLS files cannot be used
    */
   public static List<Finding> run(NodeConfig config) {
-    NodeSecurity security = config.security() == null ? null : config.security().load();
+    NodeSecurity security = config.loadSecurity();
     try (PeerClient peers =
         new GrpcPeerClient(new PeerChannels(config::placement, PeerDialer.of(security)))) {
       LocalChecks checks = new LocalChecks(config.placement(), config.self(), peers);
@@ -33,6 +34,9 @@ public final class HostCheck {
       checks.checkLimits();
       checkOwnPorts(config, checks);
       checks.checkPeers();
+      if (security != null) {
+        checks.reportSecurity(new SecurityStatus(config.self(), security, null).warnings());
+      }
       checks.checkVersion(BuildInfo.version());
       return Stream.concat(
               checks.results().stream(),

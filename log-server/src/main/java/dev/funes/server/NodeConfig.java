@@ -2,8 +2,11 @@ package dev.funes.server;
 
 import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.ListenerAddress;
+import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.QueueRetention;
 import dev.funes.broker.TopicAutoCreation;
+import dev.funes.broker.cluster.SecurityStatus;
+import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -28,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,6 +233,30 @@ public record NodeConfig(
                 ConfigFile.read(file, new ConfigVariables(environment, nodeId)),
                 nodeId,
                 join));
+  }
+
+  /** Reads the certificates, or returns null without security. Throws {@link StartException}. */
+  @Nullable NodeSecurity loadSecurity() {
+    return security == null
+        ? null
+        : security.load(
+            Stream.concat(
+                    Stream.of(apiAddresses.clientAddress(endpoint())),
+                    listeners.stream().map(ListenerAddress::advertised))
+                .map(HostPort::host)
+                .filter(host -> !HostPort.isWildcard(host))
+                .map(host -> host.replaceAll("[\\[\\]]|%.*", ""))
+                .distinct()
+                .toList());
+  }
+
+  /**
+   * Returns the warnings that the node would have about its certificates. Throws {@link
+   * StartException}.
+   */
+  public List<String> checkCertificates() {
+    NodeSecurity loaded = loadSecurity();
+    return loaded == null ? List.of() : loaded.tls().warnings(SecurityStatus.EXPIRY_NOTICE);
   }
 
   /** Reads the configuration of every node, in the order of the file. */

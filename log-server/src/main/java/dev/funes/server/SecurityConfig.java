@@ -9,6 +9,7 @@ import dev.funes.security.token.JwksUrl;
 import dev.funes.security.token.TokenVerifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,13 @@ public record SecurityConfig(
    * @throws StartException if a file cannot be used
    */
   public NodeSecurity load() {
+    return load(List.of());
+  }
+
+  NodeSecurity load(List<String> advertisedHosts) {
     try {
       return new NodeSecurity(
-          NodeTls.load(tls),
+          NodeTls.load(tls, advertisedHosts),
           superUsers,
           tokens == null ? null : verifier(tokens).withAudienceClaim(audienceClaim),
           auditLog);

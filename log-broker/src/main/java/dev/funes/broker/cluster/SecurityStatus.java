@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Reports a node's TLS state and security warnings, which do not affect the cluster's health. */
@@ -51,10 +50,7 @@ public final class SecurityStatus {
           "node %s has tls-mode %s, so plaintext clients have full access; finish the migration to 'required'"
               .formatted(node, mode(tls)));
     }
-    expiryWarning("certificate", tls.expiresAt()).ifPresent(warnings::add);
-    tls.serverExpiresAt()
-        .flatMap(expiry -> expiryWarning("server certificate", expiry))
-        .ifPresent(warnings::add);
+    warnings.addAll(tls.warnings(EXPIRY_NOTICE));
     security
         .tokenKeyProblem()
         .map(problem -> "node %s cannot refresh its token keys: %s".formatted(node, problem))
@@ -62,14 +58,11 @@ public final class SecurityStatus {
     return warnings;
   }
 
-  private Optional<String> expiryWarning(String certificate, Instant expiry) {
-    Duration left = Duration.between(Instant.now(), expiry);
-    if (left.compareTo(EXPIRY_NOTICE) >= 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "the %s of node %s %s at %s; renew it"
-            .formatted(certificate, node, left.isNegative() ? "expired" : "expires", expiry));
+  /** Whether the node can serve no new client, because of its certificate. */
+  public boolean rejectsAllClients() {
+    return security != null
+        && !security.tls().mode().acceptsPlaintext()
+        && security.tls().isExpiredForClients();
   }
 
   void describe(Node.Builder described) {

@@ -84,6 +84,9 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
         findings);
     ports(id, findings);
     version(node, probed, findings);
+    if (node.hasCertificateExpiryMillis()) {
+      HostRules.security(node.getWarningsList(), findings);
+    }
     ReplicaRules.progress(raftGroups, id, Severity.SEVERITY_PROBLEM, findings);
     ReplicaRules.corruption(node, Severity.SEVERITY_PROBLEM, findings);
     return findings.list();

@@ -181,4 +181,15 @@ final class HostRules {
     }
     return value > warning ? Severity.SEVERITY_WARNING : Severity.SEVERITY_OK;
   }
+
+  /** Takes the warnings of a node that has security. */
+  static void security(List<String> warnings, FindingCollector findings) {
+    for (String warning : warnings) {
+      findings.warning("security", FindingPhrases.capitalized(warning) + ".");
+    }
+    if (warnings.isEmpty()) {
+      findings.ok(
+          "security", "The certificates have every advertised name, and none expires soon.");
+    }
+  }
 }

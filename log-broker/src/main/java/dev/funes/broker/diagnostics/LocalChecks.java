@@ -198,6 +198,10 @@ public final class LocalChecks {
     }
   }
 
+  public void reportSecurity(List<String> warnings) {
+    HostRules.security(warnings, findings);
+  }
+
   public List<Finding> results() {
     return findings.list();
   }

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   private final PrometheusMeterRegistry registry;
   private final Replica replica;
   private final InstantSource clock;
+  private final BooleanSupplier isCertificateExpired;
   private final Runnable beforeScrape;
   private final StageTimers stages;
   private final MirrorMeters mirrors;
@@ -47,7 +49,9 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   /**
    * @param beforeScrape updates further meters; one thread at a time runs it
    */
-  public NodeMetrics(MonitoredNode node, Runnable beforeScrape) {
+  public NodeMetrics(
+      MonitoredNode node, BooleanSupplier isCertificateExpired, Runnable beforeScrape) {
+    this.isCertificateExpired = isCertificateExpired;
     this.beforeScrape = beforeScrape;
     this.registry = node.registry();
     this.replica = node.routing().replica();
@@ -123,6 +127,9 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
     }
     if (replica.monitor().speeds().cannotServe()) {
       return new Readiness(List.of("the node is too slow to serve clients"));
+    }
+    if (isCertificateExpired.getAsBoolean()) {
+      return new Readiness(List.of("the node's certificate has expired"));
     }
     Placement placement = replica.placement();
     return ReadinessRules.check(

@@ -320,6 +320,7 @@ public final class BrokerParts {
     this.metrics =
         new NodeMetrics(
             monitored,
+            securityStatus::rejectsAllClients,
             () -> {
               queueMeters.update(queueEngine.figures(), replica.view());
               activity.updateGauges();

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -118,11 +117,10 @@ public final class ServerCommand implements Callable<Integer> {
           id == null ? NodeConfig.loadAll(file, join) : List.of(NodeConfig.load(file, id, join));
       List<String> variables = ConfigVariables.names(System.getenv());
       if (onlyChecks) {
-        nodes.stream()
-            .map(NodeConfig::security)
-            .filter(Objects::nonNull)
-            .forEach(SecurityConfig::load);
+        List<String> warnings =
+            nodes.stream().flatMap(each -> each.checkCertificates().stream()).toList();
         print(nodes);
+        warnings.forEach(warning -> spec.commandLine().getErr().println("warning: " + warning));
         printOverrides(variables, id != null);
         warnOfJwksUrl(nodes.getFirst().security());
       } else {

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.bouncycastle.asn1.ASN1String;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -32,13 +33,17 @@ public final class CertificateNames {
 
   /** Returns empty if the certificate does not name a node of this cluster. */
   static OptionalInt nodeId(X509Certificate certificate, String cluster) {
+    return nodeIds(certificate, cluster).findFirst();
+  }
+
+  /** Nodes that mount one secret share a certificate with all their ids. */
+  static IntStream nodeIds(X509Certificate certificate, String cluster) {
     String prefix = nodePrefix(cluster);
     return uris(certificate).stream()
         .filter(uri -> uri.startsWith(prefix))
         .map(uri -> uri.substring(prefix.length()))
         .filter(id -> id.matches("[0-9]{1,10}") && Long.parseLong(id) <= Integer.MAX_VALUE)
-        .mapToInt(Integer::parseInt)
-        .findFirst();
+        .mapToInt(Integer::parseInt);
   }
 
   /**

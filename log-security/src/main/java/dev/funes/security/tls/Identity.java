@@ -8,13 +8,44 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 
-/** A certificate, any intermediate ones, and its private key. */
-record Identity(List<X509Certificate> chain, PrivateKey key) {
+/**
+ * A certificate, any intermediate ones, and its private key.
+ *
+ * @param firstToExpire the certificate itself, or one of its authorities
+ * @param usableUntil when every client starts to reject it. Many accept an expired root
+ */
+record Identity(
+    List<X509Certificate> chain,
+    PrivateKey key,
+    X509Certificate firstToExpire,
+    Instant usableUntil) {
+  /** Throws {@link TlsFileException} if a file cannot be read. */
+  static Identity read(Path file, Path keyFile, List<X509Certificate> authorities) {
+    List<X509Certificate> chain = Pem.certificates(file);
+    Instant end = ChainExpiry.end(chain.getFirst());
+    // Clients that work although an intermediate has already expired have another copy of it.
+    Instant usableUntil =
+        ChainExpiry.issuer(chain.getFirst(), chain)
+            .filter(
+                issuer -> !authorities.contains(issuer) && !ChainExpiry.hasSigned(issuer, issuer))
+            .map(ChainExpiry::end)
+            .filter(Instant.now()::isBefore)
+            .filter(end::isAfter)
+            .orElse(end);
+    return new Identity(
+        chain, Pem.privateKey(keyFile), ChainExpiry.first(chain, authorities), usableUntil);
+  }
+
+  List<String> missingNames(List<String> hosts) {
+    return hosts.stream()
+        .filter(host -> !CertificateNames.coversHost(certificate(), host))
+        .toList();
+  }
 
   /** Throws {@link TlsFileException} unless the certificate is valid now and has this key. */
   void validate(Path file, Path keyFile) {
     Instant start = certificate().getNotBefore().toInstant();
-    Instant end = expiresAt();
+    Instant end = ChainExpiry.end(certificate());
     if (Instant.now().isAfter(end)) {
       throw new TlsFileException(file, "expired at " + end);
     }
@@ -35,7 +66,7 @@ record Identity(List<X509Certificate> chain, PrivateKey key) {
   }
 
   Instant expiresAt() {
-    return certificate().getNotAfter().toInstant();
+    return ChainExpiry.end(firstToExpire);
   }
 
   private boolean keyMatches() {

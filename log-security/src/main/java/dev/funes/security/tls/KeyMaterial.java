@@ -7,7 +7,6 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import javax.net.ssl.X509TrustManager;
 
 /** One validated reading of a node's TLS files. */
@@ -27,7 +26,7 @@ record KeyMaterial(
     KeyMaterial material =
         new KeyMaterial(
             settings.cluster(),
-            new Identity(Pem.certificates(settings.certificate()), Pem.privateKey(settings.key())),
+            Identity.read(settings.certificate(), settings.key(), authorities),
             Authorities.trusting(authorities),
             Authorities.trusting(forClients));
     material.validate(settings);
@@ -48,8 +47,8 @@ record KeyMaterial(
 
   private void validate(TlsSettings settings) {
     Path file = settings.certificate();
-    if (!CertificateNames.nodeId(identity.certificate(), cluster)
-        .equals(OptionalInt.of(settings.nodeId()))) {
+    if (CertificateNames.nodeIds(identity.certificate(), cluster)
+        .noneMatch(id -> id == settings.nodeId())) {
       throw new TlsFileException(
           file,
           "is not the certificate of this node: it lacks the subject alternative name URI:"

@@ -1,10 +1,13 @@
 package dev.funes.security.tls;
 
 import dev.funes.security.Principal;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -56,12 +59,14 @@ public final class NodeTls {
   public static final String NODE_PROTOCOL = "funes-node-h2";
 
   private final TlsSettings settings;
+  private final List<String> hosts;
   private final WatchedFiles<KeyMaterial> material;
   private final @Nullable WatchedFiles<Identity> server;
   private final ReloadingKeyManager keys;
   private final ReloadingKeyManager clientPortKeys;
 
-  private NodeTls(TlsSettings settings) {
+  private NodeTls(TlsSettings settings, List<String> hosts) {
+    this.hosts = List.copyOf(hosts);
     this.settings = settings;
     this.material =
         new WatchedFiles<>(
@@ -81,7 +86,12 @@ public final class NodeTls {
 
   /** Reads and validates the files. Throws {@link TlsFileException} if one cannot be used. */
   public static NodeTls load(TlsSettings settings) {
-    return new NodeTls(settings);
+    return load(settings, List.of());
+  }
+
+  /** Also takes the hosts that the node advertises to clients, for {@link #warnings}. */
+  public static NodeTls load(TlsSettings settings, List<String> hosts) {
+    return new NodeTls(settings, hosts);
   }
 
   /**
@@ -89,8 +99,18 @@ public final class NodeTls {
    * renewal, the node keeps what it has. Open connections are not affected.
    */
   public synchronized void reloadIfChanged() {
-    boolean ownChanged = material.reloadIfChanged();
-    boolean serverChanged = server != null && server.reloadIfChanged();
+    ServerCertificate files = settings.server();
+    boolean ownChanged =
+        material.reloadIfChanged(
+            next -> {
+              if (files == null) {
+                requireSameNames(next.identity(), settings.certificate());
+              }
+            });
+    boolean serverChanged =
+        server != null
+            && files != null
+            && server.reloadIfChanged(next -> requireSameNames(next, files.certificate()));
     if (ownChanged || serverChanged) {
       keys.use(own(), own());
       clientPortKeys.use(own(), forClients());
@@ -103,16 +123,77 @@ public final class NodeTls {
     }
   }
 
+  /**
+   * Rejects a renewal that would lock out clients, for as long as the previous certificate works.
+   */
+  private void requireSameNames(Identity renewed, Path file) {
+    List<String> lost = new ArrayList<>(renewed.missingNames(hosts));
+    lost.removeAll(forClients().missingNames(hosts));
+    if (!lost.isEmpty() && !isExpiredForClients()) {
+      throw new TlsFileException(
+          file,
+          "has no subject alternative name for %s, unlike the certificate that it replaces"
+              .formatted(String.join(", ", lost)));
+    }
+  }
+
+  /** Whether no client can complete a handshake any longer. */
+  public boolean isExpiredForClients() {
+    return Instant.now().isAfter(forClients().usableUntil());
+  }
+
+  /** Returns what is wrong with the certificates, or will be within the notice, one line each. */
+  public List<String> warnings(Duration notice) {
+    List<String> warnings = new ArrayList<>();
+    String ofNode = "certificate of node " + settings.nodeId();
+    String ofClients = (server == null ? "" : "server ") + ofNode;
+    expiryWarning(ofNode, own(), notice).ifPresent(warnings::add);
+    if (server != null) {
+      expiryWarning(ofClients, forClients(), notice).ifPresent(warnings::add);
+    }
+    forClients()
+        .missingNames(hosts)
+        .forEach(
+            host ->
+                warnings.add(
+                    "the %s lacks the advertised name %s, so clients that use it fail; renew it with that name"
+                        .formatted(ofClients, host)));
+    material
+        .problem()
+        .or(() -> server == null ? Optional.empty() : server.problem())
+        .ifPresent(
+            problem ->
+                warnings.add(
+                    "node %d keeps its previous certificate only until it restarts: %s"
+                        .formatted(settings.nodeId(), problem)));
+    return warnings;
+  }
+
+  private static Optional<String> expiryWarning(String name, Identity identity, Duration notice) {
+    Duration left = Duration.between(Instant.now(), identity.expiresAt());
+    if (left.compareTo(notice) >= 0) {
+      return Optional.empty();
+    }
+    X509Certificate first = identity.firstToExpire();
+    String what =
+        first.equals(identity.certificate())
+            ? name
+            : "authority %s of the %s".formatted(first.getSubjectX500Principal().getName(), name);
+    return Optional.of(
+        "the %s %s at %s; renew it"
+            .formatted(what, left.isNegative() ? "expired" : "expires", identity.expiresAt()));
+  }
+
   public TlsMode mode() {
     return settings.mode();
   }
 
-  /** When the node's own certificate expires. */
+  /** When the node's own certificate or one of its authorities expires. */
   public Instant expiresAt() {
     return own().expiresAt();
   }
 
-  /** When the server certificate expires; empty if the node has none. */
+  /** The same for the server certificate; empty if the node has none. */
   public Optional<Instant> serverExpiresAt() {
     return Optional.ofNullable(server).map(files -> files.content().expiresAt());
   }

@@ -22,7 +22,8 @@ public record ServerCertificate(Path certificate, Path key, @Nullable Path ca, L
 
   /** Throws {@link TlsFileException} if clients would reject the result. */
   Identity read() {
-    Identity identity = new Identity(Pem.certificates(certificate), Pem.privateKey(key));
+    List<X509Certificate> authorities = ca == null ? List.of() : Pem.certificates(ca);
+    Identity identity = Identity.read(certificate, key, authorities);
     identity.validate(certificate, key);
     requireServerUsage(identity.certificate());
     for (String host : hosts) {
@@ -35,7 +36,7 @@ public record ServerCertificate(Path certificate, Path key, @Nullable Path ca, L
     }
     if (ca != null) {
       try {
-        Authorities.trusting(Pem.certificates(ca))
+        Authorities.trusting(authorities)
             .checkServerTrusted(identity.chainArray(), Authorities.AUTH_TYPE);
       } catch (CertificateException e) {
         throw new TlsFileException(

@@ -7,6 +7,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +22,7 @@ final class WatchedFiles<T> {
   private final List<Path> files;
   private volatile T content;
   private List<String> stamps;
-  private String lastProblem = "";
+  private volatile String lastProblem = "";
 
   /**
    * The reader throws {@link TlsFileException} if a file cannot be used. Null files are skipped.
@@ -36,15 +38,22 @@ final class WatchedFiles<T> {
     return content;
   }
 
-  /** Returns true if the content was replaced. */
-  synchronized boolean reloadIfChanged() {
+  /** Why the files are not in use, unless they are. */
+  Optional<String> problem() {
+    return Optional.of(lastProblem).filter(problem -> !problem.isEmpty());
+  }
+
+  /** Returns true if the content was replaced. The check may reject it like the reader. */
+  synchronized boolean reloadIfChanged(Consumer<T> check) {
     List<String> current = stamps();
     if (current.equals(stamps) && lastProblem.isEmpty()) {
       return false;
     }
     stamps = current;
     try {
-      content = reader.get();
+      T next = reader.get();
+      check.accept(next);
+      content = next;
       lastProblem = "";
       return true;
     } catch (TlsFileException e) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -117,6 +118,53 @@ final class NodeTlsTest {
     install(renewed);
     tls.reloadIfChanged();
     assertThat(presented(tls)).isEqualTo(renewed.certificate());
+  }
+
+  @Test
+  void theAuthorityThatHasSignedCountsTowardsTheExpiry() throws IOException {
+    var unrelated = CertificateAuthority.create(Instant.now().plusSeconds(60));
+    Files.writeString(
+        settings.ca(), Pem.encode(unrelated.own().certificate()), StandardOpenOption.APPEND);
+    install(authority.issueNode(CLUSTER, 1, List.of(), tomorrow.plus(Duration.ofDays(90))));
+    NodeTls tls = NodeTls.load(settings);
+
+    assertThat(tls.expiresAt().getEpochSecond()).isEqualTo(tomorrow.getEpochSecond());
+    assertThat(tls.warnings(Duration.ofDays(30)))
+        .singleElement()
+        .asString()
+        .startsWith("the authority CN=Funes CA");
+    assertThat(tls.warnings(Duration.ofHours(1))).isEmpty();
+  }
+
+  @Test
+  void anExpiredRootOnlyCausesAWarning() throws IOException {
+    var old = CertificateAuthority.create(Instant.now().minusSeconds(60));
+    Files.writeString(settings.ca(), Pem.encode(old.own().certificate()));
+    install(node(old, CLUSTER, 1));
+    NodeTls tls = NodeTls.load(settings);
+
+    assertThat(tls.warnings(Duration.ZERO)).singleElement().asString().contains("expired at");
+    assertThat(tls.isExpiredForClients()).isFalse();
+  }
+
+  @Test
+  void aMissingNameWarnsAtTheStartAndRejectsARenewal() throws IOException {
+    NodeTls tls = NodeTls.load(settings, List.of("localhost", "funes.example.com"));
+    X509Certificate first = presented(tls);
+    assertThat(tls.warnings(Duration.ZERO))
+        .singleElement()
+        .asString()
+        .contains("funes.example.com");
+
+    install(authority.issueNode(CLUSTER, 1, List.of("funes.example.com"), tomorrow));
+    tls.reloadIfChanged();
+    assertThat(presented(tls)).isEqualTo(first);
+    assertThat(tls.warnings(Duration.ZERO).getLast())
+        .contains("until it restarts", "for localhost");
+
+    install(authority.issueNode(CLUSTER, 1, List.of("localhost", "*.example.com"), tomorrow));
+    tls.reloadIfChanged();
+    assertThat(tls.warnings(Duration.ZERO)).isEmpty();
   }
 
   private void rejected(CertifiedKey identity, String cause) throws IOException {
