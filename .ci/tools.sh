@@ -84,6 +84,7 @@ install_tools() {
   need kcat kcat
   need mosquitto_sub mosquitto-clients
   need /usr/sbin/mosquitto mosquitto
+  need /usr/sbin/haproxy haproxy
   need /usr/bin/aws awscli
   need chromium chromium
   need systemd-analyze systemd

@@ -354,7 +354,7 @@ public record NodeConfig(
         raftGroupsGiven,
         self.entriesPort(),
         self.bindHost(),
-        new ApiAddresses(List.of(self.bindHost()), configured.advertised()),
+        new ApiAddresses(List.of(self.bindHost()), configured.advertised(), self.proxies()),
         self.listeners(),
         autoCreation,
         initialRebalanceDelayMillis,

@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.quota.PendingLogins;
+import dev.funes.security.proxy.ProxyHeader;
 import dev.funes.security.tls.NodeTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,6 +18,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -67,7 +69,7 @@ public final class ConnectionAcceptor {
       return;
     }
     Arrival arrival = new Arrival(channel);
-    if (tlsContext == null) {
+    if (tlsContext == null && !ProxyHeader.isAwaited(channel)) {
       protocol.serve(arrival.client(null));
     } else {
       channel.pipeline().addLast(arrival);
@@ -88,13 +90,13 @@ public final class ConnectionAcceptor {
   /** A new connection. As a handler, it waits for the first byte. */
   private final class Arrival extends ChannelInboundHandlerAdapter {
     private final SocketChannel channel;
-    private final String host;
+    private InetSocketAddress remote;
     private final PendingLogins.Login login;
     private @Nullable AcceptedClient client;
 
     Arrival(SocketChannel channel) {
       this.channel = channel;
-      this.host = channel.remoteAddress().getAddress().getHostAddress();
+      this.remote = channel.remoteAddress();
       this.login = pending.add(channel.eventLoop(), this::overdue);
       var _ = channel.closeFuture().addListener(_ -> login.release());
     }
@@ -102,6 +104,7 @@ public final class ConnectionAcceptor {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
       ByteBuf bytes = (ByteBuf) message;
+      remote = ProxyHeader.client(channel).orElse(remote);
       if (tlsContext != null && bytes.getByte(bytes.readerIndex()) == NodeTls.HANDSHAKE_BYTE) {
         queueHandshake(context, tlsContext, bytes);
         return;
@@ -155,11 +158,9 @@ public final class ConnectionAcceptor {
 
     AcceptedClient client(@Nullable SslHandler tls) {
       int connectionsMax = broker.limits().connectionsMax();
-      BrokerConnection connection = broker.connect(listener, host);
+      BrokerConnection connection = broker.connect(listener, host());
       Runnable remove =
-          broker
-              .sockets()
-              .add(connection, channel.remoteAddress().getPort(), tls != null, this::closeSocket);
+          broker.sockets().add(connection, remote.getPort(), tls != null, this::closeSocket);
       var _ = channel.closeFuture().addListener(_ -> remove.run());
       // Operators need the console and the metrics of a full node.
       Supplier<Optional<BrokerError>> heapShortage =
@@ -170,8 +171,12 @@ public final class ConnectionAcceptor {
     }
 
     void close(String reason) {
-      log.closed(host, "", reason, null);
+      log.closed(host(), "", reason, null);
       closeSocket();
+    }
+
+    private String host() {
+      return remote.getAddress().getHostAddress();
     }
 
     private void closeSocket() {

@@ -5,6 +5,7 @@ import dev.funes.broker.ListenerContext;
 import dev.funes.broker.PendingPorts;
 import dev.funes.cluster.HostPort;
 import dev.funes.io.DescriptorBudget;
+import dev.funes.security.proxy.TrustedProxies;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelFuture;
@@ -63,6 +64,7 @@ public final class ServerPort implements AutoCloseable {
       Consumer<SocketChannel> acceptor)
       throws IOException {
     ServerPort port = new ServerPort(address.listener());
+    var proxies = new TrustedProxies(address.setting(TrustedProxies.SETTING));
     ServerBootstrap bootstrap =
         new ServerBootstrap()
             .group(port.loops)
@@ -78,6 +80,7 @@ public final class ServerPort implements AutoCloseable {
                   @Override
                   protected void initChannel(SocketChannel channel) {
                     port.channels.add(channel);
+                    proxies.prepare(channel);
                     acceptor.accept(channel);
                   }
                 });

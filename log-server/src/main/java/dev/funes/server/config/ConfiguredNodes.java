@@ -5,6 +5,7 @@ import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.security.proxy.TrustedProxies;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +41,8 @@ public final class ConfiguredNodes {
       int entriesPort,
       String bindHost,
       @Nullable HostPort advertised,
-      List<ListenerAddress> listeners) {}
+      List<ListenerAddress> listeners,
+      List<String> proxies) {}
 
   private final List<Node> nodes = new ArrayList<>();
 
@@ -112,6 +114,7 @@ public final class ConfiguredNodes {
             .toList();
     Map<ListenerAddress, ConfigSection> further =
         furtherKafkaListeners(section, bindHost, advertised.host());
+    List<String> proxies = ListenerSettings.proxies(section, "proxies");
     section.rejectUnknownKeys();
 
     Integer sameId = ids.putIfAbsent(id, nodes.size());
@@ -141,7 +144,8 @@ public final class ConfiguredNodes {
             entriesPort,
             bindHost,
             advertised.equals(internal) ? null : advertised,
-            Stream.concat(listeners.stream(), further.keySet().stream()).toList()));
+            Stream.concat(listeners.stream(), further.keySet().stream()).toList(),
+            proxies));
   }
 
   /** Returns the key that sets the port of a listener, for messages. */
@@ -181,9 +185,15 @@ public final class ConfiguredNodes {
       int port = own.integer("port", 1, PORT_MAX);
       String bind = optionalHost(own, "bind");
       HostPort advertised = advertised(own, "", new HostPort(clientHost, port));
+      Map<String, List<String>> settings =
+          own.has("proxies")
+              ? Map.of(TrustedProxies.SETTING, ListenerSettings.proxies(own, "proxies"))
+              : Map.of();
       own.rejectUnknownKeys();
       List<String> bindHosts = List.of(bind == null ? bindHost : bind);
-      listeners.put(new ListenerAddress("kafka." + name, bindHosts, port, advertised), own);
+      listeners.put(
+          new ListenerAddress("kafka." + name, bindHosts, port, advertised, List.of(), settings),
+          own);
     }
     return listeners;
   }

@@ -2,6 +2,7 @@ package dev.funes.server.config;
 
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.host.VirtualHosts;
+import dev.funes.security.proxy.TrustedProxies;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +70,11 @@ public final class ListenerSettings {
         settings.put(setting.name, list(node, setting.key(), setting.isValid, setting.expected));
       }
     }
+    String proxiesKey = listener + "-" + TrustedProxies.SETTING;
+    if (node.has(proxiesKey)) {
+      requirePort(node, listener, proxiesKey);
+      settings.put(TrustedProxies.SETTING, proxies(node, proxiesKey));
+    }
     String timeout = listener + "-" + CONSUMER_TIMEOUT;
     if (List.of("amqp", "stomp").contains(listener) && node.has(timeout)) {
       requirePort(node, listener, timeout);
@@ -95,6 +101,11 @@ public final class ListenerSettings {
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("no setting " + listener + "-" + name));
     return setting.isValid.test(entry) ? null : "accepts " + setting.expected;
+  }
+
+  static List<String> proxies(ConfigSection section, String key) {
+    return list(
+        section, key, TrustedProxies::isValid, "IP addresses, or networks such as 10.0.0.0/8");
   }
 
   /** Returns a list whose entries are all valid; an empty one if the key is absent. */

@@ -11,8 +11,10 @@ import java.util.Map;
  *
  * @param bindHosts local addresses of the client port; at least one
  * @param advertised addresses for clients, for the nodes that are configured with one
+ * @param proxies the addresses and networks that may send PROXY headers
  */
-public record ApiAddresses(List<String> bindHosts, Map<NodeId, HostPort> advertised) {
+public record ApiAddresses(
+    List<String> bindHosts, Map<NodeId, HostPort> advertised, List<String> proxies) {
 
   public ApiAddresses {
     if (bindHosts.isEmpty()) {
@@ -20,6 +22,12 @@ public record ApiAddresses(List<String> bindHosts, Map<NodeId, HostPort> adverti
     }
     bindHosts = List.copyOf(bindHosts);
     advertised = Map.copyOf(advertised);
+    proxies = List.copyOf(proxies);
+  }
+
+  /** Creates addresses without proxies. */
+  public ApiAddresses(List<String> bindHosts, Map<NodeId, HostPort> advertised) {
+    this(bindHosts, advertised, List.of());
   }
 
   /** Binds and advertises the node's own host. */

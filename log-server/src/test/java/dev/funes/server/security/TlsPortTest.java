@@ -15,6 +15,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
+import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.Pem;
 import dev.funes.server.grpc.tls.TlsPort;
@@ -259,7 +260,8 @@ class TlsPortTest {
     NodeTls tls = Objects.requireNonNull(nodes.config(1, 1, section).security()).load().tls();
     return NettyServerBuilder.forAddress(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            TlsPort.credentials(tls, new PendingLogins(CONNECTIONS_MAX, lifetime)))
+            TlsPort.credentials(
+                tls, new PendingLogins(CONNECTIONS_MAX, lifetime), TrustedProxies.NONE))
         .build()
         .start();
   }

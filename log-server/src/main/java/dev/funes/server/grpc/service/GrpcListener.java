@@ -10,6 +10,7 @@ import dev.funes.identity.LocalIdentity;
 import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.replication.node.Replica;
+import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.DiskService;
@@ -88,7 +89,8 @@ public final class GrpcListener implements Listener {
                 addresses.bindHosts(),
                 replica.endpoint().clientPort(),
                 context.component(ApiLimits.class),
-                security)
+                security,
+                new TrustedProxies(addresses.proxies()))
             .executor(context.executor())
             .callExecutor(produceOnEventLoop())
             .addTransportFilter(ClientConnection.filter(broker, newPeers))
@@ -159,12 +161,16 @@ public final class GrpcListener implements Listener {
   }
 
   static NettyServerBuilder transport(
-      List<String> hosts, int port, ApiLimits limits, @Nullable NodeSecurity security) {
+      List<String> hosts,
+      int port,
+      ApiLimits limits,
+      @Nullable NodeSecurity security,
+      TrustedProxies proxies) {
     InetSocketAddress first = new InetSocketAddress(hosts.getFirst(), port);
     NettyServerBuilder builder =
         security == null
-            ? NettyServerBuilder.forAddress(first, TransportSockets.plaintext())
-            : SecurePort.builder(first, security.tls(), limits);
+            ? NettyServerBuilder.forAddress(first, TransportSockets.plaintext(proxies))
+            : SecurePort.builder(first, security.tls(), limits, proxies);
     hosts.stream()
         .skip(1)
         .forEach(host -> builder.addListenAddress(new InetSocketAddress(host, port)));

@@ -2,6 +2,7 @@ package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.quota.PendingLogins;
+import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.tls.PendingConnections;
@@ -22,9 +23,10 @@ final class SecurePort {
   private SecurePort() {}
 
   /** The interceptors that are added to the result run before a call counts as authenticated. */
-  static NettyServerBuilder builder(InetSocketAddress address, NodeTls tls, ApiLimits limits) {
+  static NettyServerBuilder builder(
+      InetSocketAddress address, NodeTls tls, ApiLimits limits, TrustedProxies proxies) {
     PendingLogins pending = PendingLogins.of(limits.connectionsMax());
-    return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending))
+    return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending, proxies))
         .intercept(new ConfirmConnection());
   }
 

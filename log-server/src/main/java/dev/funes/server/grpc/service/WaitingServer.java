@@ -3,6 +3,7 @@ package dev.funes.server.grpc.service;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.proto.v1.IdentityServiceGrpc;
+import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.IdentityService;
@@ -40,7 +41,7 @@ public final class WaitingServer implements AutoCloseable {
       IdentityService service)
       throws IOException {
     server =
-        GrpcListener.transport(hosts, port, limits, security)
+        GrpcListener.transport(hosts, port, limits, security, TrustedProxies.NONE)
             .addService(service)
             .fallbackHandlerRegistry(
                 new HandlerRegistry() {

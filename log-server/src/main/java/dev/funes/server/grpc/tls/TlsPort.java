@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.tls;
 
 import dev.funes.broker.quota.PendingLogins;
+import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.security.tls.NodeTls;
 import io.grpc.Attributes;
 import io.grpc.ServerCredentials;
@@ -34,8 +35,10 @@ public final class TlsPort implements ProtocolNegotiator {
   }
 
   /** The server must reject calls without a TLS session if the node's mode requires TLS. */
-  public static ServerCredentials credentials(NodeTls node, PendingLogins pending) {
-    return InternalNettyServerCredentials.create(new TransportSockets(new TlsPort(node, pending)));
+  public static ServerCredentials credentials(
+      NodeTls node, PendingLogins pending, TrustedProxies proxies) {
+    return InternalNettyServerCredentials.create(
+        new TransportSockets(new TlsPort(node, pending), proxies));
   }
 
   @Override

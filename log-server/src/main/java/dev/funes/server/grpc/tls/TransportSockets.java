@@ -1,7 +1,10 @@
 package dev.funes.server.grpc.tls;
 
 import dev.funes.io.DescriptorBudget;
+import dev.funes.security.proxy.ProxyHeader;
+import dev.funes.security.proxy.TrustedProxies;
 import io.grpc.Attributes;
+import io.grpc.Grpc;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
@@ -15,22 +18,35 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.util.AsciiString;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the socket of each gRPC connection available, because gRPC has no API to close one. */
 public final class TransportSockets implements ProtocolNegotiator {
   private static final Attributes.Key<Channel> SOCKET = Attributes.Key.create("funes-socket");
 
   private final ProtocolNegotiator next;
+  private final TrustedProxies proxies;
 
-  TransportSockets(ProtocolNegotiator next) {
+  TransportSockets(ProtocolNegotiator next, TrustedProxies proxies) {
+    this.proxies = proxies;
     this.next = next;
   }
 
   /** The credentials of a port without security. */
-  public static ServerCredentials plaintext() {
+  public static ServerCredentials plaintext(TrustedProxies proxies) {
     return InternalNettyServerCredentials.create(
-        new TransportSockets(InternalProtocolNegotiators.serverPlaintext()));
+        new TransportSockets(InternalProtocolNegotiators.serverPlaintext(), proxies));
+  }
+
+  /** Returns the address of the client, even if it is behind a proxy. */
+  public static @Nullable SocketAddress client(Attributes transport) {
+    Optional<InetSocketAddress> proxied =
+        ProxyHeader.client(Objects.requireNonNull(transport.get(SOCKET)));
+    return proxied.isPresent() ? proxied.get() : transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
   }
 
   /** Closes the connection that has these transport attributes. Any thread. */
@@ -59,6 +75,7 @@ public final class TransportSockets implements ProtocolNegotiator {
       public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ProtocolNegotiationEvent start) {
           checkDescriptors(context.channel().parent().pipeline());
+          proxies.prepare(context.channel());
           Attributes attributes =
               InternalProtocolNegotiationEvent.getAttributes(start).toBuilder()
                   .set(SOCKET, context.channel())

@@ -34,7 +34,7 @@ public record ClientConnection(
     return new ServerTransportFilter() {
       @Override
       public Attributes transportReady(Attributes attributes) {
-        SocketAddress remote = attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        SocketAddress remote = TransportSockets.client(attributes);
         String host =
             remote instanceof InetSocketAddress address && address.getAddress() != null
                 ? address.getAddress().getHostAddress()

@@ -3,6 +3,7 @@ package dev.funes.server.grpc.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.server.grpc.tls.TransportSockets;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
@@ -43,7 +44,8 @@ class IncompleteRequestsTest {
   void onlyBytesAboveTheLimitCloseAConnection() throws Exception {
     var server =
         NettyServerBuilder.forAddress(
-                new InetSocketAddress("localhost", 0), TransportSockets.plaintext())
+                new InetSocketAddress("localhost", 0),
+                TransportSockets.plaintext(TrustedProxies.NONE))
             .addStreamTracerFactory(new IncompleteRequests(100_000, TransportSockets::abort))
             .addService(new HealthGrpc.HealthImplBase() {})
             .build()
