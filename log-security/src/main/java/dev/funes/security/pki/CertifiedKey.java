@@ -16,7 +16,10 @@ import java.security.cert.X509Certificate;
 /** A certificate and its private key. */
 public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
 
-  /** Creates or atomically replaces two PEM files. Only the owner can read the key. */
+  /**
+   * Creates or atomically replaces two PEM files. Only the owner can read the key. Root keeps the
+   * owner of a file that it replaces, because the node could not read it otherwise.
+   */
   public void write(Path certificateFile, Path keyFile) throws IOException {
     replace(keyFile, Pem.encode(key), "rw-------");
     replace(certificateFile, Pem.encode(certificate), "rw-r--r--");
@@ -35,6 +38,9 @@ public record CertifiedKey(X509Certificate certificate, PrivateKey key) {
         channel.force(true);
       }
       Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(permissions));
+      if (Files.exists(file) && Files.getAttribute(temporary, "unix:uid").equals(0)) {
+        Files.setOwner(temporary, Files.getOwner(file));
+      }
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(temporary);

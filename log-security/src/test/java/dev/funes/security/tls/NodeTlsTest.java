@@ -2,6 +2,7 @@ package dev.funes.security.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.funes.security.Principal;
 import dev.funes.security.pki.CertificateAuthority;
@@ -165,6 +166,14 @@ final class NodeTlsTest {
     install(authority.issueNode(CLUSTER, 1, List.of("localhost", "*.example.com"), tomorrow));
     tls.reloadIfChanged();
     assertThat(tls.warnings(Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void aRenewalByRootKeepsTheOwnerOfTheKey() throws IOException {
+    assumeTrue(Files.getAttribute(settings.key(), "unix:uid").equals(0), "needs root");
+    Files.setAttribute(settings.key(), "unix:uid", 10_001);
+    install(node(authority, CLUSTER, 1));
+    assertThat(Files.getAttribute(settings.key(), "unix:uid")).isEqualTo(10_001);
   }
 
   private void rejected(CertifiedKey identity, String cause) throws IOException {
