@@ -7,14 +7,12 @@ x-node: &node
   image: funes:local
   # Only init builds the image, because concurrent builds of one tag collide.
   pull_policy: never
-  restart: on-failure
+  restart: unless-stopped
   stop_grace_period: 60s
   # The heap is 40% of this limit.
   mem_limit: 2g
   # gRPC, HTTP, Kafka, AMQP, SQS and SNS, MQTT, STOMP
   expose: ["7070", "7090", "9092", "5672", "9324", "1883", "61613"]
-  ulimits:
-    nofile: 1048576
   configs: [cluster.yaml]
   depends_on:
     init: {condition: service_completed_successfully}
@@ -26,7 +24,7 @@ services:
     build:
       context: ..
       dockerfile: deploy/Dockerfile
-    user: root
+    user: "0"
     network_mode: none
     configs: [cluster.yaml]
     environment:
