@@ -14,8 +14,8 @@ x-node: &node
   aws-port: 9324
   mqtt-port: 1883
   stomp-port: 61613
-  # The name of the service for clients. The certificates contain it too.
-  http-allowed-hosts: &service [funes.funes.svc]
+  # The names of the service for clients. The certificates contain them too.
+  http-allowed-hosts: &service [funes, funes.funes, funes.funes.svc, funes.funes.svc.cluster.local]
   aws-allowed-hosts: *service
   mqtt-allowed-hosts: *service
   stomp-allowed-hosts: *service
