@@ -19,6 +19,6 @@ public final class Suggestions {
         bestDistance = distance;
       }
     }
-    return best;
+    return typed.equals(best) ? null : best;
   }
 }

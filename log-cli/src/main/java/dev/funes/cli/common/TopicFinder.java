@@ -39,7 +39,7 @@ public final class TopicFinder {
         "topic '"
             + topic
             + "' does not exist"
-            + (closest == null || closest.equals(topic) ? "" : "; did you mean '" + closest + "'?"),
+            + (closest == null ? "" : "; did you mean '" + closest + "'?"),
         names.isEmpty()
             ? "the cluster has no topics; create one with: funes topic create " + topic
             : "funes topic list",
