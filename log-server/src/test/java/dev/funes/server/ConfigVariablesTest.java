@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.NodeEndpoint;
+import dev.funes.server.config.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,5 +114,19 @@ class ConfigVariablesTest {
     }
     Path file = Files.writeString(directory.resolve("cluster.yaml"), yaml);
     return NodeConfig.load(file, 7, false, environment);
+  }
+
+  @Test
+  void variablesAloneConfigureANode() {
+    var variables =
+        Map.of(
+            "FUNES_CONFIG_CLUSTER",
+            "bare",
+            "FUNES_CONFIG_DATA",
+            "data",
+            "FUNES_CONFIG_NODES",
+            "[{id: 1, host: localhost, port: 7070, raft-port: 7080}]");
+    assertThat(NodeConfig.load(ConfigFile.NONE, 1, false, variables).placement().clusterId())
+        .isEqualTo("bare");
   }
 }

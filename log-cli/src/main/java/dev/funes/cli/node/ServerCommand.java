@@ -14,6 +14,7 @@ import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.SecurityConfig;
 import dev.funes.server.StartException;
+import dev.funes.server.config.ConfigFile;
 import dev.funes.server.config.ConfigVariables;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public final class ServerCommand implements Callable<Integer> {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The cluster configuration file (YAML).")
+      description = "The cluster configuration file (YAML). Optional if variables set every key.")
   private @Nullable Path config;
 
   @Option(
@@ -142,6 +143,9 @@ public final class ServerCommand implements Callable<Integer> {
       throw usage("name the file after --config or after --check-config, not after both");
     }
     Path file = isNamed ? checkedConfig : config;
+    if (file == null && !ConfigVariables.names(System.getenv()).isEmpty()) {
+      return ConfigFile.NONE;
+    }
     if (file == null) {
       throw usage("Missing required option: '--config=FILE'");
     }

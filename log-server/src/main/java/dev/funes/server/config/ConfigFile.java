@@ -16,20 +16,28 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Map;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /** Reads and decodes a configuration file. Every error is one line that starts with its name. */
 public final class ConfigFile {
   private static final int FILE_BYTES_MAX = 1 << 20;
 
+  /** Stands for the file of a node that only variables configure. */
+  public static final Path NONE = Path.of("FUNES_CONFIG_*");
+
   private ConfigFile() {}
 
   public static ConfigSection read(Path file, ConfigVariables variables) {
-    return parse(file, bytes(file), variables);
+    return parse(file, file.equals(NONE) ? new byte[0] : bytes(file), variables);
   }
 
   public static ConfigSection parse(Path file, byte[] content, ConfigVariables variables) {
-    if (!(YamlTree.parse(file, decode(file, content)) instanceof YamlValue.Mapping top)) {
+    YamlValue tree = YamlTree.parse(file, decode(file, content));
+    if (tree == null && !variables.isEmpty()) {
+      tree = new YamlValue.Mapping(1, Map.of());
+    }
+    if (!(tree instanceof YamlValue.Mapping top)) {
       throw new ConfigException(file + ": must be a mapping with the keys cluster, data and nodes");
     }
     return new ConfigSection(file, variables, variables.applyTo(top));

@@ -57,6 +57,10 @@ public final class ConfigVariables {
         .toList();
   }
 
+  boolean isEmpty() {
+    return names(environment).isEmpty();
+  }
+
   Mapping applyTo(Mapping file) {
     Mapping merged = file;
     for (String variable : names(environment)) {
