@@ -64,6 +64,12 @@ class SqlIrregularDataTest extends SqlFixture {
             "bc",
             "json.at > (select min(json.at) from times)",
             "bc",
+            "json.at >= all (select json.at from times)",
+            "c",
+            "json.at in (select '2026-05-01 07:00')",
+            "a",
+            "(json->>'at') < '2026-05-01 07:30'",
+            "a",
             "json.at::date = '2026-05-01'",
             "abc")
         .forEach(
@@ -87,6 +93,12 @@ class SqlIrregularDataTest extends SqlFixture {
           .as(query)
           .map(row -> row.substring(0, 1))
           .containsExactly("a", "b", "c");
+    }
+    for (String query :
+        List.of(
+            "summarize select json.at from times",
+            "with x as (select json.at t from times) from x join x y using (t)")) {
+      assertThat(cli.run("sql", query).succeeded().err()).contains("as text");
     }
     assertThat(rows("select distinct json.at from times order by all"))
         .startsWith("2026-05-01T09:00:00+02:00");
@@ -187,6 +199,13 @@ class SqlIrregularDataTest extends SqlFixture {
             });
       }
     }
+  }
+
+  @Test
+  void aListStaysAListBesideOtherValues() {
+    topic("tagged", "a={'tags':['debug','x']}", "b={'tags':'x'}");
+    assertThat(lenientRows("select len(json.tags), 'bug' in json.tags from tagged"))
+        .containsExactly("2,false", ",");
   }
 
   @Test

@@ -58,7 +58,7 @@ record DeclaredScalar(ValueType type, String sql, Object value, Object json) {
         Instant time = Instant.parse(json.toString());
         // 64 bits of nanoseconds cover only the years 1678 to 2261.
         boolean fits = Math.abs(time.getEpochSecond()) < Long.MAX_VALUE / 1_000_000_000 - 86_400;
-        return new DeclaredScalar(type, fits ? sql : "TIMESTAMP", json, json);
+        return new DeclaredScalar(type, fits ? sql : "TIMESTAMPTZ", json, json);
       }
       if (type.unitNanos() > 0 && json instanceof BigDecimal number) {
         return time(type, sql, number);
@@ -94,7 +94,7 @@ record DeclaredScalar(ValueType type, String sql, Object value, Object json) {
               .replace("+", "");
     }
     boolean overflows = sql.equals("TIMESTAMP_NS") && Math.abs(nanos.doubleValue()) > 9.2e18;
-    return new DeclaredScalar(type, overflows ? "TIMESTAMP" : sql, text, number);
+    return new DeclaredScalar(type, overflows ? "TIMESTAMPTZ" : sql, text, number);
   }
 
   boolean isInstant() {

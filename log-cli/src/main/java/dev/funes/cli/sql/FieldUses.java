@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  */
 final class FieldUses {
   private static final Pattern LIST_FUNCTION =
-      Pattern.compile("unnest|flatten|(list|array)_(?!agg|value).*");
+      Pattern.compile("unnest|flatten|len|contains|(list|array)_(?!agg|value).*");
   private static final Pattern TAKES_ANY_TYPE =
       Pattern.compile(
           "->>|.*json.*|count|typeof|any_value|first|last|arg_m.*|list|array_agg|struct_pack");
@@ -44,6 +44,7 @@ final class FieldUses {
 
   private void visit(JsonNode node) {
     addPath(Syntax.path(node));
+    node.path("using_columns").forEach(name -> operands.add(SqlText.folded(name.asText())));
     String function = Syntax.function(node);
     List<JsonNode> arguments = Syntax.operands(node);
     List<String> receiver =
@@ -61,9 +62,7 @@ final class FieldUses {
     } else if (LIST_FUNCTION.matcher(function).matches()
         || (Syntax.isExtraction(node) && !Syntax.isString(arguments.getLast()))) {
       lists.add(name(arguments.getFirst()));
-      if (function.equals("unnest")) {
-        expanded.add(name(arguments.getFirst()));
-      }
+      (function.equals("unnest") ? expanded : operands).add(name(arguments.getFirst()));
     } else if (!Syntax.isExtraction(node)
         && !TAKES_ANY_TYPE.matcher(function).matches()
         && !node.path("type").asText().matches("LAMBDA|OPERATOR_IS_.*")

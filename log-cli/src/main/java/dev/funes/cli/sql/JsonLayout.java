@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses the SQL types for a {@link JsonShape}. Where the values have no common type, the way in
@@ -104,6 +105,7 @@ final class JsonLayout {
       return struct(shape, place);
     }
     if (kinds.contains(Kind.SCALAR) && uses.isOperand(place.name())) {
+      warnIf(true, place, "include objects or arrays, which count as JSON text");
       return scalar(shape.scalars(), "VARCHAR", place);
     }
     warnIf(
@@ -180,6 +182,12 @@ final class JsonLayout {
                     kind ->
                         kind != Kind.STRUCT
                             && (kind != Kind.SCALAR || !keys.contains(JsonShape.XML_TEXT)));
+    warnIf(
+        hasRest
+            && Stream.of("->>", "SINGLE_ARROW", "json_extract", "json_extract_string")
+                .anyMatch(query::mentions),
+        place,
+        "are partly in the field #other; apply ->> to the column value instead");
     return new SqlType.Struct(
         fields,
         hasRest ? new SqlType.Field(unique(REST, taken, original), new SqlType.Json()) : null);

@@ -10,7 +10,7 @@ import java.util.Map;
 /**
  * Adapts a query to what DuckDB's types cannot express. A query that needs nothing keeps its text.
  */
-record QueryRewrite(Syntax syntax, ParsedQuery query) {
+record QueryRewrite(Syntax syntax, ParsedQuery query, Runnable onTextComparison) {
   /** The column with the fields of keys. Only a query that reads them has it. */
   static final String KEY_JSON = "key_json";
 
@@ -31,7 +31,9 @@ record QueryRewrite(Syntax syntax, ParsedQuery query) {
     JsonNode tree = syntax.parse(query.parsedText(), /* isCompact= */ false);
     JsonNode original = tree.deepCopy();
     List<JsonNode> columns = columns(tree);
-    new TimeComparisons(syntax, orders).apply(tree);
+    if (!new TimeComparisons(syntax, orders).apply(tree)) {
+      onTextComparison.run();
+    }
     for (JsonNode node : Syntax.nodes(tree)) {
       rewrite(node);
     }

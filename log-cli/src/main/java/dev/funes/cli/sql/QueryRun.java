@@ -37,6 +37,7 @@ final class QueryRun implements AutoCloseable {
 
   private final ParsedQuery query;
   private boolean comparesAsText;
+  private boolean hasTextComparison;
 
   QueryRun(Database database, ParsedQuery query, QueryMonitor monitor) throws SQLException {
     QueryRewrite.defineMacros(database);
@@ -75,7 +76,7 @@ final class QueryRun implements AutoCloseable {
                       .forEach((name, order) -> orders.merge(name, order, TextOrder::with)));
       try {
         attempt.run(
-            new QueryRewrite(new Syntax(database), query)
+            new QueryRewrite(new Syntax(database), query, () -> hasTextComparison = true)
                 .apply(comparesAsText ? Map.of() : orders));
         monitor.throwIfCancelled();
         if (confirmTypes()) {
@@ -140,9 +141,9 @@ final class QueryRun implements AutoCloseable {
   }
 
   void warn(PrintWriter err) {
-    if (comparesAsText) {
+    if (comparesAsText || hasTextComparison) {
       err.println(
-          "warning: this query compares times and durations as text; cast them with ::timestamptz or ::interval");
+          "warning: this query compares some times or durations as text; cast them with ::timestamptz or ::interval");
     }
     for (TopicTable table : tables.values()) {
       List<String> warnings = table.warnings();

@@ -17,7 +17,7 @@ record ResultColumn(String name, String type) {
     String written = replaced(type, "U?HUGEINT", "DECIMAL(38,0)");
     if (!isExact) {
       written = replaced(written, "TIMESTAMP_NS", "TIMESTAMPTZ");
-      written = replaced(written, "(INTERVAL|UUID|TIME_NS|TIME WITH TIME ZONE)", "VARCHAR");
+      written = replaced(written, "(INTERVAL|UUID|TIME|TIME_NS|TIME WITH TIME ZONE)", "VARCHAR");
     }
     return SqlText.name(name)
         + (written.equals(type) ? "" : "::" + written)

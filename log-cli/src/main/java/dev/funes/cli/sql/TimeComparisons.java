@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,10 @@ final class TimeComparisons {
     this.fields = fields;
   }
 
-  void apply(JsonNode tree) throws SQLException {
+  /** Returns false if some comparison still uses the text. */
+  boolean apply(JsonNode tree) throws SQLException {
     if (fields.values().stream().noneMatch(TextOrder::needsMacro)) {
-      return;
+      return true;
     }
     List<JsonNode> nodes = Syntax.nodes(tree);
     for (JsonNode node : nodes) {
@@ -51,6 +53,25 @@ final class TimeComparisons {
     for (JsonNode node : Syntax.nodes(tree)) {
       compare(node);
     }
+    return nodes.stream().noneMatch(this::staysText);
+  }
+
+  private boolean staysText(JsonNode node) {
+    return node.path("show_type").asText().equals("SUMMARY")
+        || node.path("using_columns")
+            .valueStream()
+            .anyMatch(name -> orderOf(SqlText.folded(name.asText())).needsMacro())
+        || (Syntax.function(node)
+                .matches("greatest|least|median|quantile(_disc)?|list_(sort|min|max)")
+            && Syntax.operands(node).stream().anyMatch(each -> orderOf(each).needsMacro()));
+  }
+
+  private TextOrder orderOf(String name) {
+    return aliases.getOrDefault(
+        name,
+        COLUMNS.contains(name)
+            ? TextOrder.NOT_TEXT
+            : fields.getOrDefault(name, TextOrder.NOT_TEXT));
   }
 
   private TextOrder orderOf(JsonNode node) {
@@ -59,18 +80,16 @@ final class TimeComparisons {
       String name = path.getLast();
       TextOrder ofField =
           path.size() > 1 ? fields.get(path.get(path.size() - 2) + "." + name) : null;
-      return ofField != null
-          ? ofField
-          : aliases.getOrDefault(
-              name,
-              COLUMNS.contains(name)
-                  ? TextOrder.NOT_TEXT
-                  : fields.getOrDefault(name, TextOrder.NOT_TEXT));
+      return ofField != null ? ofField : orderOf(name);
     }
     if (node.path("subquery_type").asText().equals("SCALAR")) {
       return orderOf(node.at("/subquery/node/select_list/0"));
     }
     List<JsonNode> operands = Syntax.operands(node);
+    if (Syntax.function(node).equals("->>") && Syntax.path(operands.getFirst()).contains("json")) {
+      return fields.getOrDefault(
+          SqlText.folded(operands.getLast().at("/literal/text").asText()), TextOrder.NOT_TEXT);
+    }
     boolean isTopList = Syntax.function(node).matches("min|max") && operands.size() > 1;
     return !operands.isEmpty()
             && !isTopList
@@ -81,14 +100,22 @@ final class TimeComparisons {
   }
 
   private void compare(JsonNode node) throws SQLException {
-    List<JsonNode> operands = Syntax.operands(node);
+    List<JsonNode> operands = new ArrayList<>(Syntax.operands(node));
+    JsonNode candidates = node.at("/subquery/node/select_list/0");
+    boolean isQuantified =
+        node.path("subquery_type").asText().equals("ANY")
+            && candidates.isObject()
+            && !Syntax.is(candidates, "STAR");
+    if (isQuantified) {
+      operands.add(candidates);
+    }
     String function = Syntax.function(node);
     TextOrder order =
         operands.stream().map(this::orderOf).filter(TextOrder::needsMacro).findFirst().orElse(null);
     if (order == null) {
       return;
     }
-    if (node.path("type").asText().startsWith("COMPARE_")) {
+    if (isQuantified || node.path("type").asText().startsWith("COMPARE_")) {
       // A comparison with a number stays an error.
       if (operands.stream()
           .noneMatch(each -> each.at("/literal/kind").asText().matches("INTEGER|NUMERIC"))) {
