@@ -182,6 +182,22 @@ class SchemaEvolutionTest extends SqlFixture {
     assertThat(rows("select sum(json.amount.\"#text\") from bills")).containsExactly("15.50");
   }
 
+  @Test
+  void aJsonKeyThatLosesItsLayoutCausesAWarning() {
+    run("schema register spaced-key - --type json", "{'type':'object'}");
+    topic("spaced", "{'id': 1}=a", "{'id':2}=b");
+    assertThat(
+            cli.runWithInput(
+                    run("replay spaced --decode -f json", "").getBytes(UTF_8),
+                    "produce",
+                    "spaced",
+                    "-f=json")
+                .succeeded()
+                .err())
+        .contains("key of record 1")
+        .doesNotContain("record 2");
+  }
+
   private void avro(String subject, String fields) {
     run(
         "schema register " + subject + " - --type avro",

@@ -112,7 +112,7 @@ public interface Schema {
   /** Encodes and validates a value given as UTF-8 JSON. For XSD, the input is the XML itself. */
   byte[] fromJson(byte[] json);
 
-  /** Like the other method, but follows the details, and warns if it has to guess or drop data. */
+  /** Like the other method, but follows the details, and warns if it has to guess. */
   default byte[] fromJson(byte[] json, ValueDetails details, Consumer<String> warnings) {
     return fromJson(json);
   }

@@ -7,8 +7,9 @@ import java.util.Map;
  *
  * @param branches the chosen type of each Avro union that has a choice besides null, by JSON
  *     Pointer
- * @param hasUnknownFields whether a Protobuf value has fields that its schema does not declare
+ * @param isInexact whether encoding cannot restore it, as with fields that its schema does not
+ *     declare
  */
-public record ValueDetails(Map<String, String> branches, boolean hasUnknownFields) {
+public record ValueDetails(Map<String, String> branches, boolean isInexact) {
   public static final ValueDetails NONE = new ValueDetails(Map.of(), false);
 }

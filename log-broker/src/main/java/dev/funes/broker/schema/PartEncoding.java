@@ -92,6 +92,10 @@ final class PartEncoding {
         request.getKeys()
             ? KeyEncoding.encode(schema, json, origin.details(), result::setWarning)
             : schema.fromJson(json, origin.details(), result::setWarning);
+    if (origin.details().isInexact()) {
+      result.setWarning(
+          "it differs from the original, which had undeclared fields or another layout; to keep the bytes, copy without decoding");
+    }
     if (origin.isInHeader()) {
       result.setSchemaHeader(
           ByteString.copyFrom(

@@ -1,5 +1,7 @@
 package dev.funes.broker.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.funes.broker.BrokerErrors;
@@ -15,8 +17,12 @@ import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.record.EncodedPart;
 import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.KeyEncoding;
 import dev.funes.schema.Schema;
+import dev.funes.schema.SchemaType;
+import dev.funes.schema.ValueDetails;
 import dev.funes.schema.common.ValueOrigin;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,7 +87,7 @@ record ValueConversions(
             guids.computeIfAbsent(id, registry.guids()::of),
             writer.messageName(),
             decoded.isInHeader(),
-            writer.details(decoded.written().payload()));
+            details(which, decoded));
     int current = format.currentVersions().of(which, id, writer).id();
     return DecodedValue.newBuilder()
         .setJson(String.valueOf(decoded.value()))
@@ -89,6 +95,23 @@ record ValueConversions(
         .setOrigin(origin.toJson())
         .setCurrentSchemaId(current == id || isReadable(current) ? current : id)
         .build();
+  }
+
+  /** Partitioning and compaction use the bytes of a key, so even the layout of its JSON counts. */
+  private static ValueDetails details(RecordPart which, TopicFormat.Decoded decoded) {
+    Schema writer = decoded.written().schema();
+    ByteBuffer payload = decoded.written().payload();
+    if (which == RecordPart.VALUE || writer.type() != SchemaType.JSON) {
+      return writer.details(payload);
+    }
+    try {
+      byte[] again =
+          KeyEncoding.encode(
+              writer, String.valueOf(decoded.value()).getBytes(UTF_8), ValueDetails.NONE, _ -> {});
+      return new ValueDetails(Map.of(), !payload.equals(ByteBuffer.wrap(again)));
+    } catch (InvalidValueException _) {
+      return new ValueDetails(Map.of(), true);
+    }
   }
 
   private static String keyText(@Nullable Object tree) {

@@ -31,7 +31,7 @@ public record ValueOrigin(String guid, String message, boolean isInHeader, Value
         json.path("guid").asText(),
         json.path("message").asText(),
         json.path("header").asBoolean(),
-        new ValueDetails(branches, json.path("unknownFields").asBoolean()));
+        new ValueDetails(branches, json.path("inexact").asBoolean()));
   }
 
   public String toJson() {
@@ -40,7 +40,7 @@ public record ValueOrigin(String guid, String message, boolean isInHeader, Value
     json.put("message", message);
     json.put("header", isInHeader);
     json.put("branches", details.branches());
-    json.put("unknownFields", details.hasUnknownFields());
+    json.put("inexact", details.isInexact());
     json.values().removeAll(List.of("", false, Map.of()));
     return JsonOutput.write(json);
   }

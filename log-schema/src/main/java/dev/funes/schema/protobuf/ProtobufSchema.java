@@ -24,7 +24,6 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A Protobuf file, and the message type in it that describes values. */
@@ -217,14 +216,6 @@ public final class ProtobufSchema extends ParsedSchema {
   @Override
   public ValueDetails details(ByteBuffer value) {
     return new ValueDetails(Map.of(), ProtoReader.hasUnknownFields(message(), value));
-  }
-
-  @Override
-  public byte[] fromJson(byte[] json, ValueDetails details, Consumer<String> warnings) {
-    if (details.hasUnknownFields()) {
-      warnings.accept("it lacks the fields of the original that the schema does not declare");
-    }
-    return fromJson(json);
   }
 
   @Override

@@ -312,7 +312,7 @@ components:
         message: {type: string}
         header: {type: boolean, description: A header names the schema.}
         branches: {type: object, additionalProperties: {type: string}, description: By JSON Pointer.}
-        unknownFields: {type: boolean}
+        inexact: {type: boolean, description: Encoding cannot restore the original.}
     Produced:
       type: object
       required: [topic, records]
