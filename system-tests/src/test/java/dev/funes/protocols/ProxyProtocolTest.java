@@ -25,15 +25,6 @@ class ProxyProtocolTest {
   private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
   private static final String REQUEST =
       "GET /healthz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
-  private static final String CONFIG =
-      """
-    cluster: proxied
-    data: data
-    nodes:
-      - {id: 1, host: 127.0.0.1, port: %d, http-port: %d, amqp-port: %d, raft-port: %d,
-         proxies: [127.0.0.2], http-proxies: [127.0.0.2/31, "::/0"], amqp-proxies: [127.0.0.0/8]}
-    security: {ca: security/ca.pem, certificate: "security/{id}.pem", key: "security/{id}.key", super-users: [admin], tls-mode: allowed}
-    """;
   private static final String LISTENER =
       """
     listen port-%1$d
@@ -51,7 +42,15 @@ class ProxyProtocolTest {
     List<Integer> ports = FreePorts.pick(7);
     Files.writeString(
         directory.resolve("cluster.yaml"),
-        CONFIG.formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3)));
+        """
+    cluster: proxied
+    data: data
+    nodes:
+      - {id: 1, host: 127.0.0.1, port: %d, http-port: %d, amqp-port: %d, raft-port: %d,
+         proxies: [127.0.0.2], http-proxies: [127.0.0.2/31, "::/0"], amqp-proxies: [127.0.0.0/8]}
+    security: {ca: security/ca.pem, certificate: "security/{id}.pem", key: "security/{id}.key", super-users: [admin], tls-mode: allowed}
+    """
+            .formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3)));
     Path balancer =
         Files.writeString(
             directory.resolve("haproxy.cfg"),
@@ -66,7 +65,7 @@ class ProxyProtocolTest {
       funes.setEnvironment("FUNES_PROFILES_FILE", directory.resolve("profiles.json").toString());
       funes.run("security init --config cluster.yaml");
       funes.start("server --config cluster.yaml --node 1");
-      funes.run("cluster status --wait-healthy --timeout 2m");
+      funes.run("cluster status --wait-healthy --timeout 2m --server 127.0.0.1:" + ports.get(0));
 
       try (var _ = amqp(ports.get(6));
           var _ = amqp(ports.get(2))) {
