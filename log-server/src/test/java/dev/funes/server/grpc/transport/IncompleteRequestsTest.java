@@ -59,7 +59,8 @@ class IncompleteRequestsTest {
             .hasMessageStartingWith("UNIMPLEMENTED");
       }
       assertThatThrownBy(() -> health.check(request(200_000)))
-          .hasMessageStartingWith("UNAVAILABLE");
+          // gRPC reports UNKNOWN if a write notices the closed connection before a read does.
+          .hasMessageMatching("(?s)UNAVAILABLE.*|UNKNOWN: channel closed");
     } finally {
       channel.shutdownNow();
       server.shutdownNow();
