@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The checks of the queue workload, on a correct history and on faulty variants of it. */
 final class QueueChecksTest {
   private static final Checks QUEUES =
-      new Checks(List.of(new QueueRecordsKept(), new AcksKept(), new OneHolder()));
+      new Checks(
+          List.of(new QueueRecordsKept(), new AcksKept(), new OneHolder(), new TransferredOnce()));
   private static final long SECOND = 1_000_000_000L;
   private static final long NONE = QueueOp.UNKNOWN;
 
@@ -69,8 +70,8 @@ final class QueueChecksTest {
           new Ending(20 * SECOND, Queue.AMQP, 0, 0),
           new Ending(20 * SECOND, Queue.AMQP10, 0, 0));
 
-  record Fault(String check, String finding, List<QueueOp> added) {
-    Fault(String check, String finding, QueueOp... added) {
+  record Fault(String check, String finding, List<Op> added) {
+    Fault(String check, String finding, Op... added) {
       this(check, finding, List.of(added));
     }
   }
@@ -87,6 +88,7 @@ final class QueueChecksTest {
             new Settling(4, 9, 10, Action.NACK)),
         new Fault("C21", "never sent", new Delivered(3, "a", 9, 1, 10, true, true)),
         new Fault("C21", "never sent", new Delivered(40, "c", 4, NONE, NONE, false, false)),
+        new Fault("C28", "has 0 copies", new TransferOp.Offered(1, 7), new TransferOp.Stored(2, 7)),
         new Fault("C21", "1 unsettled", new Ending(21 * SECOND, Queue.WORK, 1, 0)),
         new Fault(
             "C22",
@@ -166,7 +168,7 @@ final class QueueChecksTest {
     assertThat(report.text()).contains(fault.finding());
   }
 
-  private static History history(List<QueueOp> added) {
+  private static History history(List<? extends Op> added) {
     return new KeyedHistory()
         .build()
         .with(Stream.<Op>concat(GOOD.stream(), added.stream()).toList());
