@@ -91,3 +91,4 @@ components:
               topic: {type: string}
               partitions: {type: array, items: {type: integer}}
         groups: {type: array, items: {type: string}, description: The consumer groups whose offsets are part of the transaction.}
+        queues: {type: array, items: {type: string}, description: The queues whose acknowledgements are part of the transaction.}
