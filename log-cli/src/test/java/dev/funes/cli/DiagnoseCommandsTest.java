@@ -149,8 +149,10 @@ class DiagnoseCommandsTest {
                     "disk",
                     "peer-ports",
                     "version",
+                    "security",
                     "client-ports");
-            assertThat(severities(node, "clock", "peer-ports", "version", "client-ports"))
+            assertThat(
+                    severities(node, "clock", "peer-ports", "version", "security", "client-ports"))
                 .containsOnly("ok");
           }
         });
