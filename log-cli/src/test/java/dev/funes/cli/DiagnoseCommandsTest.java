@@ -151,9 +151,11 @@ class DiagnoseCommandsTest {
                     "version",
                     "security",
                     "client-ports");
-            assertThat(
-                    severities(node, "clock", "peer-ports", "version", "security", "client-ports"))
+            assertThat(severities(node, "clock", "peer-ports", "version", "client-ports"))
                 .containsOnly("ok");
+            assertThat(severities(node, "security"))
+                .as("plaintext is allowed")
+                .containsExactly("warning");
           }
         });
   }
