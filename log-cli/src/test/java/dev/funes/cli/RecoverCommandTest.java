@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,23 +172,22 @@ class RecoverCommandTest {
               .withIdentity(recovered)
               .channelTo(NodeConfig.load(cluster.config, 3).endpoint())
               .build();
-      try {
-        var old =
-            ClusterServiceGrpc.newBlockingStub(channel)
-                .withWaitForReady()
-                .withDeadlineAfter(FileCluster.WAIT);
-        await()
-            .atMost(FileCluster.WAIT)
-            .untilAsserted(
-                () ->
-                    assertThatThrownBy(
-                            () -> old.describeCluster(DescribeClusterRequest.getDefaultInstance()))
-                        .hasMessageContaining(oldUuid));
+      // The node may exit before its response is sent, so only the exit counts.
+      try (var calls = Executors.newSingleThreadScheduledExecutor()) {
+        var old = ClusterServiceGrpc.newFutureStub(channel).withWaitForReady();
+        var _ =
+            calls.scheduleWithFixedDelay(
+                () -> {
+                  var _ = old.describeCluster(DescribeClusterRequest.getDefaultInstance());
+                },
+                0,
+                1,
+                TimeUnit.SECONDS);
+        assertThat(cluster.awaitExit(3, FatalHandler.EXIT_STATUS))
+            .contains(oldUuid, "has replaced");
       } finally {
         channel.shutdownNow();
       }
-
-      assertThat(cluster.awaitExit(3, FatalHandler.EXIT_STATUS)).contains(oldUuid, "has replaced");
     }
   }
 }
