@@ -4,8 +4,8 @@ kind: Kustomization
 # The hosts in cluster.yaml contain the namespace.
 namespace: funes
 
-# Not namespace.yaml: deleting the namespace would delete the volume claims.
 resources:
+  - namespace.yaml
   - services.yaml
   - statefulset.yaml
   - disruption-budget.yaml
