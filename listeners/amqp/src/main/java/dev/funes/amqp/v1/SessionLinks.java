@@ -232,7 +232,7 @@ final class SessionLinks {
   }
 
   private CompletableFuture<AttachedLink> resolve(Attach attach, Link<?> link) {
-    // The response lists no unsettled delivery, so a client that resumes a link starts anew.
+    // The response lists no unsettled delivery, so a client that resumes a link starts without any.
 
     link.setSenderSettleMode(attach.getSenderSettleMode());
     link.setReceiverSettleMode(attach.getReceiverSettleMode());
