@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import static dev.funes.server.config.YamlValue.visible;
 
+import dev.funes.cluster.HostPort;
 import dev.funes.security.PrincipalName;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.ServerCertificate;
@@ -69,7 +70,8 @@ final class SecuritySection {
             file("key"),
             TlsMode.valueOf(mode.toUpperCase(Locale.ROOT)),
             section.choice("tls-min-version", List.of("1.3", "1.2"), "1.3").equals("1.2"),
-            serverCertificate(hosts));
+            serverCertificate(hosts),
+            nodeDnsName());
     section.rejectEmpty("tokens", "set jwks and audience under it, or remove it");
     ConfigSection tokens = section.section("tokens");
     JwksUrl url = section.has("tokens") ? jwksUrl(tokens) : null;
@@ -97,6 +99,16 @@ final class SecuritySection {
     }
     Path ca = section.has("server-ca") ? file("server-ca") : null;
     return new ServerCertificate(file("server-certificate"), file("server-key"), ca, hosts);
+  }
+
+  private @Nullable String nodeDnsName() {
+    String name = section.optionalText("node-dns-name");
+    if (name != null && !HostPort.isHost(name)) {
+      throw section.problem(
+          "node-dns-name",
+          "must be a host name without a wildcard, was " + section.shown("node-dns-name"));
+    }
+    return name;
   }
 
   private Set<String> superUsers() {

@@ -76,6 +76,12 @@ public final class CertificateNames {
         .anyMatch(each -> each.equalsIgnoreCase(name) || each.equalsIgnoreCase(wildcard));
   }
 
+  /** Unlike in {@link #coversHost}, a wildcard matches nothing. */
+  static boolean hasDnsName(X509Certificate certificate, String name) {
+    return alternativeNames(certificate, GeneralName.dNSName).stream()
+        .anyMatch(name::equalsIgnoreCase);
+  }
+
   private static String nodePrefix(String cluster) {
     return URN + URLEncoder.encode(cluster, StandardCharsets.UTF_8) + ":node:";
   }

@@ -7,11 +7,15 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import javax.net.ssl.X509TrustManager;
+import org.jspecify.annotations.Nullable;
 
 /** One validated reading of a node's TLS files. */
 record KeyMaterial(
     String cluster,
+    @Nullable String nodeDnsName,
     Identity identity,
     X509TrustManager nodeAuthorities,
     X509TrustManager clientAuthorities) {
@@ -26,6 +30,7 @@ record KeyMaterial(
     KeyMaterial material =
         new KeyMaterial(
             settings.cluster(),
+            settings.nodeDnsName(),
             Identity.read(settings.certificate(), settings.key(), authorities),
             Authorities.trusting(authorities),
             Authorities.trusting(forClients));
@@ -33,12 +38,25 @@ record KeyMaterial(
     return material;
   }
 
-  /** Returns the id of the node that a peer's chain proves. */
-  int verifyNode(X509Certificate[] peer) throws CertificateException {
+  /** Returns the name of the node that a peer's chain proves. */
+  String verifyNode(X509Certificate[] peer) throws CertificateException {
     nodeAuthorities.checkClientTrusted(peer, AUTH_TYPE);
-    return CertificateNames.nodeId(peer[0], cluster)
+    return nodeName(peer[0])
         .orElseThrow(
             () -> new CertificateException("the certificate names no node of cluster " + cluster));
+  }
+
+  /** Returns empty unless the certificate claims to be that of a node. */
+  Optional<String> nodeName(X509Certificate certificate) {
+    OptionalInt id = CertificateNames.nodeId(certificate, cluster);
+    if (id.isPresent()) {
+      return Optional.of("node-" + id.getAsInt());
+    }
+    return isOfAnyNode(certificate) ? Optional.of("node") : Optional.empty();
+  }
+
+  private boolean isOfAnyNode(X509Certificate certificate) {
+    return nodeDnsName != null && CertificateNames.hasDnsName(certificate, nodeDnsName);
   }
 
   void verifyClient(X509Certificate[] peer) throws CertificateException {
@@ -47,12 +65,14 @@ record KeyMaterial(
 
   private void validate(TlsSettings settings) {
     Path file = settings.certificate();
-    if (CertificateNames.nodeIds(identity.certificate(), cluster)
-        .noneMatch(id -> id == settings.nodeId())) {
+    if (!isOfAnyNode(identity.certificate())
+        && CertificateNames.nodeIds(identity.certificate(), cluster)
+            .noneMatch(id -> id == settings.nodeId())) {
       throw new TlsFileException(
           file,
           "is not the certificate of this node: it lacks the subject alternative name URI:"
-              + CertificateNames.nodeUri(cluster, settings.nodeId()));
+              + CertificateNames.nodeUri(cluster, settings.nodeId())
+              + (nodeDnsName == null ? "" : " or DNS:" + nodeDnsName));
     }
     identity.validate(file, settings.key());
     X509Certificate[] own = identity.chainArray();

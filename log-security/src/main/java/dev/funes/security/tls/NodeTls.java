@@ -254,9 +254,9 @@ public final class NodeTls {
       return Optional.empty();
     }
     KeyMaterial current = material.content();
-    if (CertificateNames.nodeId(chain[0], settings.cluster()).isPresent()) {
+    if (current.nodeName(chain[0]).isPresent()) {
       // Connections between nodes outlive the certificate that opened them.
-      String name = "node-" + current.verifyNode(chain);
+      String name = current.verifyNode(chain);
       return Optional.of(new Principal(name, Principal.Kind.NODE, Principal.NEVER, 0));
     }
     current.verifyClient(chain);

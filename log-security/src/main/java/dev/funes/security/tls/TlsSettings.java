@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the node's certificate, followed by any intermediate ones
  * @param allowTls12 whether clients may use TLS 1.2. Nodes always use TLS 1.3.
  * @param server null if clients get the node's own certificate
+ * @param nodeDnsName if set, a certificate with this name stands for any node
  */
 public record TlsSettings(
     String cluster,
@@ -22,7 +23,8 @@ public record TlsSettings(
     Path key,
     TlsMode mode,
     boolean allowTls12,
-    @Nullable ServerCertificate server) {
+    @Nullable ServerCertificate server,
+    @Nullable String nodeDnsName) {
 
   /** Creates settings without a server certificate. */
   public TlsSettings(
@@ -34,6 +36,6 @@ public record TlsSettings(
       Path key,
       TlsMode mode,
       boolean allowTls12) {
-    this(cluster, nodeId, ca, clientCa, certificate, key, mode, allowTls12, null);
+    this(cluster, nodeId, ca, clientCa, certificate, key, mode, allowTls12, null, null);
   }
 }

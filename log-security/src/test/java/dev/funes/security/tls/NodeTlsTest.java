@@ -67,6 +67,42 @@ final class NodeTlsTest {
   }
 
   @Test
+  void aConfiguredDnsNameStandsForAnyNode() throws Exception {
+    List<String> names = List.of("nodes.example.com");
+    CertifiedKey shared = authority.issueNode("other", 7, names, tomorrow);
+    rejected(shared, "is not the certificate of this node");
+
+    NodeTls tls =
+        NodeTls.load(
+            new TlsSettings(
+                CLUSTER,
+                1,
+                settings.ca(),
+                settings.clientCa(),
+                settings.certificate(),
+                settings.key(),
+                TlsMode.REQUIRED,
+                false,
+                null,
+                "Nodes.example.com"));
+
+    assertThat(tls.principal(session(shared)))
+        .contains(new Principal("node", Principal.Kind.NODE, Principal.NEVER, 0));
+    assertThat(
+            tls.principal(session(authority.issueUser(names.getFirst(), tomorrow)))
+                .orElseThrow()
+                .isUnrestricted())
+        .isFalse();
+    for (CertifiedKey stranger :
+        List.of(
+            corporate.issueNode("other", 7, names, tomorrow),
+            authority.issueNode("other", 7, List.of("*.example.com"), tomorrow))) {
+      assertThatThrownBy(() -> tls.principal(session(stranger)))
+          .isInstanceOf(CertificateException.class);
+    }
+  }
+
+  @Test
   void anAuthorityForClientsCannotIssueANode() {
     NodeTls tls = NodeTls.load(settings);
     CertifiedKey forged = node(corporate, CLUSTER, 2);
