@@ -153,6 +153,7 @@ class UsageTest {
             "cluster remove-node",
             "cluster drain",
             "cluster replace-node",
+            "cluster reconcile",
             "cluster balance",
             "cluster moves",
             "cluster add-raft-groups",

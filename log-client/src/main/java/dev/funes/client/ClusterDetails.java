@@ -8,12 +8,13 @@ public final class ClusterDetails {
   private final ClusterDescription description;
   private final int featureLevel;
   private final String uuid;
+  private final List<Integer> removedNodes;
   private final List<NodeDetails> nodes;
   private final List<Integer> metadataListeners;
 
   /** Copies the list. */
   public ClusterDetails(ClusterDescription description, int featureLevel, List<NodeDetails> nodes) {
-    this(description, featureLevel, nodes, List.of(), "");
+    this(description, featureLevel, nodes, List.of(), "", List.of());
   }
 
   ClusterDetails(
@@ -21,7 +22,9 @@ public final class ClusterDetails {
       int featureLevel,
       List<NodeDetails> nodes,
       List<Integer> metadataListeners,
-      String uuid) {
+      String uuid,
+      List<Integer> removedNodes) {
+    this.removedNodes = List.copyOf(removedNodes);
     this.uuid = uuid;
     this.description = description;
     this.featureLevel = featureLevel;
@@ -58,5 +61,10 @@ public final class ClusterDetails {
   /** Returns the details of each node, in the order of {@link ClusterDescription#nodes}. */
   public List<NodeDetails> nodes() {
     return nodes;
+  }
+
+  /** Returns the ids of removed nodes, which cannot be used again. */
+  public List<Integer> removedNodes() {
+    return removedNodes;
   }
 }

@@ -104,7 +104,8 @@ final class FromProto {
             .filter(group -> group.getRaftGroup() == 0)
             .flatMap(group -> group.getListenersList().stream())
             .toList(),
-        response.getClusterUuid());
+        response.getClusterUuid(),
+        response.getRetiredNodesList());
   }
 
   private static NodeDetails nodeDetails(Node node) {

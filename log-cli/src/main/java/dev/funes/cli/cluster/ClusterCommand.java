@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       RemoveNodeCommand.class,
       DrainCommand.class,
       ReplaceNodeCommand.class,
+      ReconcileCommand.class,
       BalanceCommand.class,
       MovesCommand.class,
       AddRaftGroupsCommand.class,
