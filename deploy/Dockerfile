@@ -18,20 +18,18 @@ COPY --from=build /dist /opt/funes
 RUN /opt/funes/bin/funes cache status || /opt/funes/bin/funes cache rebuild
 
 FROM jdk
+# The volume is writable for any user id.
 RUN groupadd --system --gid 10001 funes \
- && useradd --system --uid 10001 --gid funes --home-dir /var/lib/funes --create-home funes
+ && useradd --system --uid 10001 --gid funes --home-dir /var/lib/funes --create-home funes \
+ && chmod 1777 /var/lib/funes
 COPY --from=caches /opt/funes /opt/funes
-ENV PATH=/opt/funes/bin:$PATH
+ENV PATH=/opt/funes/bin:$PATH FUNES_CONTAINER_VOLUME=/var/lib/funes FUNES_HEALTH_FILE=/dev/shm/funes-health
 # By number, so that Kubernetes can verify that it is not root.
 USER 10001:10001
 RUN funes cache status
 VOLUME /var/lib/funes
 # gRPC, Raft, Raft entries, HTTP, Kafka, AMQP, SQS and SNS, MQTT, STOMP
 EXPOSE 7070 7080 7081 7090 9092 5672 9324 1883 61613
-# Checks that the client port is open at the container's own address. That holds for a node whose
-# `host` is the container or whose `bind` is 0.0.0.0, and for `funes dev --bind 0.0.0.0`.
-# The funes command is not used because it would start a JVM and need credentials for every check.
-HEALTHCHECK --interval=10s --timeout=5s --start-period=30s \
-  CMD ["bash", "-c", "exec 3<>/dev/tcp/$HOSTNAME/7070"]
+HEALTHCHECK --interval=10s --timeout=5s --start-period=30s CMD ["funes-health"]
 ENTRYPOINT ["funes"]
 CMD ["--help"]

@@ -14,6 +14,7 @@ x-node: &node
   # gRPC, HTTP, Kafka, AMQP, SQS and SNS, MQTT, STOMP
   expose: ["7070", "7090", "9092", "5672", "9324", "1883", "61613"]
   configs: [cluster.yaml]
+  healthcheck: {test: [CMD, funes-health, --ready], interval: 10s, start_period: 2m}
   depends_on:
     init: {condition: service_completed_successfully}
 
@@ -82,6 +83,7 @@ services:
     image: funes:local
     pull_policy: never
     profiles: [cli]
+    configs: [cluster.yaml]
     environment:
       FUNES_PROFILES_FILE: /security/admin/profiles.json
     volumes:

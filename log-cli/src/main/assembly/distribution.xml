@@ -13,6 +13,11 @@
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>
+    <file>
+      <source>src/main/dist/bin/funes-health</source>
+      <outputDirectory>bin</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
   </files>
   <fileSets>
     <fileSet>
@@ -33,6 +38,8 @@
         <include>SECURITY.md</include>
         <include>docs/**</include>
         <include>deploy/README.md</include>
+        <include>deploy/helm/**</include>
+        <include>deploy/kustomize/*.yaml</include>
         <include>deploy/kubernetes/*.md</include>
         <include>deploy/kubernetes/*.yaml</include>
         <include>deploy/mirror-maker/**</include>

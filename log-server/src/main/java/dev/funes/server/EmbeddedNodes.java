@@ -83,4 +83,9 @@ public final class EmbeddedNodes {
     return new Definitions(node.broker(), () -> node.broker().service(DeclarationApi.class))
         .applyAsNode(file);
   }
+
+  /** Returns what {@code /readyz} would report. */
+  public static boolean isReady(FunesNode node) {
+    return node.broker().metrics().readiness().join().isReady();
+  }
 }

@@ -10,6 +10,7 @@ import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.concurrent.FatalErrors;
 import dev.funes.raft.FatalHandler;
+import dev.funes.server.EmbeddedNodes;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.SecurityConfig;
@@ -221,7 +222,9 @@ public final class ServerCommand implements Callable<Integer> {
   private static void run(NodeConfig config) throws InterruptedException {
     FatalHandler halt = FatalHandler.halt();
     Thread.setDefaultUncaughtExceptionHandler(new FatalErrors(halt::fatal));
+    HealthFile health = HealthFile.start(System.getenv(), /* needsPeers= */ true);
     FunesNode running = FunesNode.start(config, halt);
+    health.follow(() -> EmbeddedNodes.isReady(running));
     try (InterruptHandler _ = InterruptHandler.listen(running::close)) {
       NodeLog.reportStartupCache();
       running.awaitTermination();
