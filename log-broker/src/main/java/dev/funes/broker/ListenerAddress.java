@@ -22,6 +22,18 @@ public record ListenerAddress(
     HostPort advertised,
     List<String> otherHosts,
     Map<String, List<String>> settings) {
+  /**
+   * A setting of a further Kafka listener: the networks whose clients get its addresses, whichever
+   * port they connect to.
+   */
+  public static final String FOR_CLIENTS = "for-clients";
+
+  /** The exceptions to {@link #FOR_CLIENTS}. */
+  public static final String NOT_FOR_CLIENTS = "not-for-clients";
+
+  /** An option that makes every host name without a dot a name of the node. */
+  public static final String ANY_SHORT_HOST = "any-short-host";
+
   public ListenerAddress {
     if (bindHosts.isEmpty()) {
       throw new IllegalArgumentException("bindHosts must not be empty");

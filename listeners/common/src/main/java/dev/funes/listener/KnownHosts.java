@@ -12,8 +12,10 @@ import java.util.stream.Stream;
  */
 public final class KnownHosts {
   private final Set<String> names;
+  private final boolean hasAnyShortName;
 
   public KnownHosts(ListenerAddress address) {
+    hasAnyShortName = address.hasOption(ListenerAddress.ANY_SHORT_HOST);
     names =
         Stream.of(
                 List.of("localhost", address.advertised().host()),
@@ -26,6 +28,8 @@ public final class KnownHosts {
 
   /** Every IP address is known, because rebinding needs a name. */
   public boolean contains(HostAuthority authority) {
-    return authority.isIpAddress() || names.contains(authority.host());
+    return authority.isIpAddress()
+        || names.contains(authority.host())
+        || (hasAnyShortName && !authority.host().contains("."));
   }
 }

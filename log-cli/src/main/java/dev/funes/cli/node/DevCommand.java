@@ -9,7 +9,9 @@ import dev.funes.cli.common.WaitReason;
 import dev.funes.io.Directories;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.server.EmbeddedNodes;
+import dev.funes.server.FunesNode;
 import dev.funes.server.StartException;
+import dev.funes.server.config.ConfigVariables;
 import dev.funes.server.dev.DevCluster;
 import dev.funes.server.dev.DevSecurity;
 import dev.funes.store.StoreSettings;
@@ -20,6 +22,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +48,7 @@ import picocli.CommandLine.Spec;
       "  funes dev --data ~/funes-data",
       "  funes dev --secure",
       "  funes dev --apply funes.yaml",
-      "  funes dev --bind 0.0.0.0 --advertised-port 17070    (in a container)"
+      "  funes dev --kafka-advertised-port 19092    (in a container, with -p 19092:9092)"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class DevCommand implements Callable<Integer> {
@@ -57,7 +60,8 @@ public final class DevCommand implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description = "Data directory. Default: a temporary directory.")
+      description =
+          "Data directory. Default: a temporary directory, or the volume of a container without --bind.")
   private @Nullable Path data;
 
   @Option(
@@ -83,7 +87,15 @@ public final class DevCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     NodeLog.quieten();
+    Map<String, String> environment = Invocation.of(spec).environment();
+    DevContainer container = DevContainer.detect(environment);
+    if (container != null) {
+      data = network.adaptTo(container, data);
+    }
     network.validate();
+    ConfigVariables.names(environment)
+        .forEach(
+            name -> note("'funes dev' ignores " + name + "; use its options, or 'funes server'"));
     if (objectStore != null && !Files.isDirectory(objectStore)) {
       throw new ParameterException(
           spec.commandLine(), "--object-store must be an existing directory, was " + objectStore);
@@ -111,6 +123,8 @@ public final class DevCommand implements Callable<Integer> {
   private void run(Path directory, InterruptHandler interruption, CountDownLatch ended)
       throws IOException, InterruptedException {
     PrintWriter out = spec.commandLine().getOut();
+    HealthFile health =
+        HealthFile.start(Invocation.of(spec).environment(), /* needsPeers= */ false);
     try (DevCluster cluster = start(directory)) {
       NodeLog.reportStartupCache();
       if (!awaitLeaders(cluster) && !interruption.isRequested()) {
@@ -120,6 +134,9 @@ public final class DevCommand implements Callable<Integer> {
       if (!interruption.isRequested()) {
         applyDefinitions(cluster);
       }
+      List<FunesNode> nodes = cluster.nodes();
+      health.follow(() -> nodes.stream().allMatch(EmbeddedNodes::isReady));
+      network.notes(cluster).forEach(this::note);
       out.print(
           new DevWelcome(cluster, network.listeners(), security, Invocation.of(spec).environment())
               .text(directory, data == null));
@@ -129,11 +146,15 @@ public final class DevCommand implements Callable<Integer> {
   }
 
   private void applyDefinitions(DevCluster cluster) throws IOException {
-    PrintWriter err = spec.commandLine().getErr();
+
     for (Path file : definitions) {
-      EmbeddedNodes.applyDefinitions(cluster.nodes().getFirst(), file)
-          .forEach(note -> err.println("note: " + note));
+      EmbeddedNodes.applyDefinitions(cluster.nodes().getFirst(), file).forEach(this::note);
     }
+  }
+
+  private void note(String text) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println("note: " + text);
     err.flush();
   }
 

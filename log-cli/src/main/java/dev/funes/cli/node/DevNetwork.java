@@ -1,5 +1,6 @@
 package dev.funes.cli.node;
 
+import dev.funes.broker.ListenerAddress;
 import dev.funes.cli.node.DevListeners.ListenerOptions;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.Placement;
@@ -12,13 +13,16 @@ import dev.funes.server.dev.DevSecurity;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +35,7 @@ import picocli.CommandLine.Spec;
 final class DevNetwork {
   private static final int NODES_MAX = DevCluster.NODES_MAX;
   private static final int DEFAULT_PORT = 7070;
+  private static final int NEIGHBOR_KAFKA_PORT = 29_092;
   private static final int PORT_MAX = 65_515; // leaves room for the Raft ports
 
   @Spec(Spec.Target.MIXEE)
@@ -40,7 +45,10 @@ final class DevNetwork {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description = "Number of nodes, 1 to " + NODES_MAX + ". Default: ${DEFAULT-VALUE}.")
+      description =
+          "Number of nodes, 1 to "
+              + NODES_MAX
+              + ". Default: ${DEFAULT-VALUE}, or 1 in a container without --bind and --data.")
   private int nodes;
 
   @Option(
@@ -58,7 +66,7 @@ final class DevNetwork {
       names = "--bind",
       paramLabel = "ADDRESS",
       description =
-          "Also accept clients on this local address; 0.0.0.0 means all addresses. There is no authentication without --secure. Default: loopback only.")
+          "Also accept clients on this local address; 0.0.0.0 means all addresses. There is no authentication without --secure. Default: loopback only, or all addresses of a container's own network.")
   private @Nullable String bind;
 
   @Option(
@@ -76,6 +84,59 @@ final class DevNetwork {
           "Port that clients are told to use for the first node, if ports are mapped. The"
               + " other nodes advertise the following ports. Default: --port.")
   private @Nullable Integer advertisedPort;
+
+  @Option(
+      names = "--allowed-host",
+      paramLabel = "HOST",
+      description =
+          "A further name under which clients reach the nodes, for HTTP and the certificates. May be repeated.")
+  private List<String> allowedHosts = new ArrayList<>();
+
+  private @Nullable DevContainer container;
+
+  /** Adapts the defaults, and returns the directory for data; null for a temporary one. */
+  @Nullable Path adaptTo(DevContainer detected, @Nullable Path data) {
+    container = detected;
+    if (bind != null || detected.links().isEmpty()) {
+      return data;
+    }
+    bind = "0.0.0.0";
+    if (data != null) {
+      return data;
+    }
+    Path directory = detected.volume().resolve("dev");
+    if (!spec.commandLine().getParseResult().hasMatchedOption("--nodes")) {
+      nodes = 1;
+    }
+    return Files.isWritable(detected.volume()) ? directory : null;
+  }
+
+  /** Says what a container cannot find out about its published ports. */
+  List<String> notes(DevCluster cluster) {
+    if (container == null) {
+      return List.of();
+    }
+    if (bind == null) {
+      return List.of(
+          "the nodes listen only on loopback; for published ports and other containers, add --bind 0.0.0.0");
+    }
+    List<String> notes = new ArrayList<>();
+    if (hasKafka()) {
+      notes.add(
+          "Kafka clients on the host must reach %s. If you publish other ports, add --kafka-advertised-port PORT%s"
+              .formatted(
+                  String.join(", ", cluster.addresses(DevListeners.KAFKA)),
+                  nodes == 1 ? "" : "; to publish only one, add --nodes 1"));
+    }
+    if (cluster.nodes().getFirst().config().security() != null && allowedHosts.isEmpty()) {
+      notes.add("for TLS under the container's name, add --allowed-host NAME");
+    }
+    return notes;
+  }
+
+  private boolean hasKafka() {
+    return listeners().stream().anyMatch(each -> each.name().equals(DevListeners.KAFKA));
+  }
 
   /** Returns the listeners that are not disabled. */
   List<ListenerOptions> listeners() {
@@ -107,7 +168,15 @@ final class DevNetwork {
       }
     }
     DevAddresses addresses =
-        new DevAddresses(bind, advertisedHost, Objects.requireNonNullElse(advertisedPort, 0));
+        new DevAddresses(
+            bind,
+            advertisedHost,
+            Objects.requireNonNullElse(advertisedPort, 0),
+            List.of(),
+            Stream.concat(
+                    allowedHosts.stream(),
+                    container == null ? Stream.empty() : container.names().stream())
+                .toList());
     for (ListenerOptions listener : listeners()) {
       List<Integer> ports;
       if (listener.port() != null) {
@@ -125,9 +194,33 @@ final class DevNetwork {
                   listener.name(),
                   id -> ports.get(id - 1),
                   Objects.requireNonNullElse(listener.advertisedPort(), 0),
-                  listeners.settings(listener.name())));
+                  settings(listener.name())));
+    }
+    boolean advertisesLoopback =
+        advertisedHost == null || advertisedHost.matches("localhost|127\\.0\\.0\\.1");
+    if (container != null
+        && bind != null
+        && HostPort.isWildcard(bind)
+        && advertisesLoopback
+        && hasKafka()) {
+      for (DevContainer.Link link : container.links()) {
+        List<Integer> ports = DevPorts.preferring(NEIGHBOR_KAFKA_PORT, nodes, bind, reserved);
+        reserved.addAll(ports);
+        addresses = addresses.with(container.kafkaListener(link, ports));
+      }
     }
     return addresses;
+  }
+
+  /** A container does not know its aliases. They have no dot, unlike the name of a web site. */
+  private Map<String, List<String>> settings(String listener) {
+    Map<String, List<String>> settings = new HashMap<>(listeners.settings(listener));
+    if (container != null && !container.links().isEmpty()) {
+      List<String> options = new ArrayList<>(settings.getOrDefault("options", List.of()));
+      options.add(ListenerAddress.ANY_SHORT_HOST);
+      settings.put("options", options);
+    }
+    return settings;
   }
 
   private static boolean isBindFailure(@Nullable Throwable failure) {
@@ -144,6 +237,7 @@ final class DevNetwork {
     validateListeners();
     listeners.validateSettings(spec.commandLine());
     requireHost("--bind", bind);
+    allowedHosts.forEach(host -> requireHost("--allowed-host", host));
     requireHost("--advertised-host", advertisedHost);
     if (advertisedHost != null && HostPort.isWildcard(advertisedHost)) {
       throw new ParameterException(

@@ -3,12 +3,15 @@ package dev.funes.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.server.dev.DevAddresses;
 import dev.funes.server.dev.DevListener;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,6 +66,38 @@ class DevNetworkTest {
         .hasMessageStartingWith("--allowed-origin accepts origins such as");
     assertThatThrownBy(() -> parse("--aws-allowed-url=*"))
         .hasMessageStartingWith("--aws-allowed-url accepts URLs such as");
+  }
+
+  @Test
+  void aContainerServesItsNetworkFromItsVolume(@TempDir Path volume) throws IOException {
+    List<String> gateways =
+        DevContainer.gateways(
+            List.of(
+                "Iface\tDestination\tGateway",
+                "eth0\t00000000\t010011AC\t0003",
+                "eth0\t000011AC\t00000000\t0001"));
+    var container =
+        new DevContainer(volume, "box", List.of(new DevContainer.Link("172.17.0.2", 16)), gateways);
+    DevNetwork network = parse("--allowed-host=funes.example.com");
+
+    assertThat(network.adaptTo(container, null)).isEqualTo(volume.resolve("dev"));
+
+    DevAddresses addresses = network.addresses(true);
+    assertThat(addresses.bindHost()).isEqualTo("0.0.0.0");
+    assertThat(addresses.otherHosts()).contains("box", "172.17.0.2", "funes.example.com");
+    assertThat(addresses.listeners().getLast().settings())
+        .containsEntry("for-clients", List.of("172.17.0.2/16"))
+        .containsEntry("not-for-clients", List.of("172.17.0.1", "172.17.0.2"));
+    assertThat(parse("--bind=0.0.0.0").adaptTo(container, null)).isNull();
+  }
+
+  @Test
+  void aContainerOnTheNetworkOfItsMachineStaysOnLoopback(@TempDir Path volume) throws IOException {
+    DevNetwork network = parse();
+
+    assertThat(network.adaptTo(new DevContainer(volume, "box", List.of(), List.of()), null))
+        .isNull();
+    assertThat(network.addresses(true).bindHost()).isNull();
   }
 
   @Test

@@ -1,10 +1,6 @@
 package dev.funes.security.proxy;
 
 import io.netty.channel.Channel;
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
 
 /** The addresses whose connections to one port may start with a PROXY header. Immutable. */
@@ -14,41 +10,26 @@ public final class TrustedProxies {
 
   public static final TrustedProxies NONE = new TrustedProxies(List.of());
 
-  private record Network(Class<?> family, IpSubnetFilterRule rule) {}
-
-  private final List<Network> networks;
+  private final Networks networks;
 
   /** The entries must be {@linkplain #isValid valid}. */
   public TrustedProxies(List<String> entries) {
-    this.networks = entries.stream().map(TrustedProxies::parse).toList();
+    this.networks = new Networks(entries);
   }
 
   /** True for an IP address, or a network in CIDR notation. */
   public static boolean isValid(String entry) {
     try {
-      var _ = parse(entry);
+      var _ = new Networks(List.of(entry));
       return true;
     } catch (IllegalArgumentException _) {
       return false;
     }
   }
 
-  private static Network parse(String entry) {
-    String[] parts = entry.split("/", 2);
-    InetAddress address = InetAddress.ofLiteral(parts[0]);
-    int bits =
-        parts.length == 1 ? Byte.SIZE * address.getAddress().length : Integer.parseInt(parts[1]);
-    return new Network(
-        address.getClass(), new IpSubnetFilterRule(address, bits, IpFilterRuleType.ACCEPT));
-  }
-
   /** Lets a new connection have a header if it comes from a proxy. Call it on its event loop. */
   public void prepare(Channel channel) {
-    if (channel.remoteAddress() instanceof InetSocketAddress remote
-        && networks.stream()
-            .anyMatch(
-                each ->
-                    each.family().isInstance(remote.getAddress()) && each.rule().matches(remote))) {
+    if (networks.contains(channel.remoteAddress())) {
       channel.pipeline().addFirst(new ProxyHeader());
     }
   }

@@ -25,18 +25,30 @@ import org.jspecify.annotations.Nullable;
  * @param advertisedFirstPort the port advertised for node 1; the other nodes use the following
  *     ports. 0 advertises the ports that the nodes listen on.
  * @param listeners the optional listeners, which use the same hosts as the client ports
+ * @param otherHosts further names of the nodes, for certificates and Host headers
  */
 public record DevAddresses(
     @Nullable String bindHost,
     @Nullable String advertisedHost,
     int advertisedFirstPort,
-    List<DevListener> listeners) {
+    List<DevListener> listeners,
+    List<String> otherHosts) {
 
   /** Listens on loopback and advertises it. */
   public static final DevAddresses LOOPBACK = new DevAddresses(null, null, 0);
 
   public DevAddresses {
     listeners = List.copyOf(listeners);
+    otherHosts = List.copyOf(otherHosts);
+  }
+
+  /** Creates addresses without further names. */
+  public DevAddresses(
+      @Nullable String bindHost,
+      @Nullable String advertisedHost,
+      int advertisedFirstPort,
+      List<DevListener> listeners) {
+    this(bindHost, advertisedHost, advertisedFirstPort, listeners, List.of());
   }
 
   /** Creates the addresses of a cluster without optional listeners. */
@@ -51,7 +63,8 @@ public record DevAddresses(
         bindHost,
         advertisedHost,
         advertisedFirstPort,
-        Stream.concat(listeners.stream(), Stream.of(listener)).toList());
+        Stream.concat(listeners.stream(), Stream.of(listener)).toList(),
+        otherHosts);
   }
 
   List<ListenerAddress> listenersOf(NodeEndpoint node) {
@@ -63,8 +76,10 @@ public record DevAddresses(
                   listener.name(),
                   bindHosts(node),
                   port,
-                  advertised(node, port, listener.advertisedFirstPort()),
-                  List.of(),
+                  listener.advertisedHost() == null
+                      ? advertised(node, port, listener.advertisedFirstPort())
+                      : new HostPort(listener.advertisedHost(), port),
+                  otherHosts,
                   listener.settings());
             })
         .toList();
@@ -79,6 +94,10 @@ public record DevAddresses(
       }
     }
     return new ApiAddresses(bindHosts(self), advertised);
+  }
+
+  List<String> clientHosts(NodeEndpoint node) {
+    return Stream.concat(Stream.of(clientAddress(node).host()), otherHosts.stream()).toList();
   }
 
   HostPort clientAddress(NodeEndpoint node) {

@@ -308,8 +308,7 @@ public final class DevCluster implements AutoCloseable {
         initialRebalanceDelayMillis,
         security == null
             ? null
-            : security.node(
-                known.clusterId(), self, addresses.clientAddress(self).host(), directory(node)),
+            : security.node(known.clusterId(), self, addresses.clientHosts(self), directory(node)),
         CompactionLimits.DEFAULTS,
         objectStore,
         TierLimits.DEFAULTS,

@@ -16,12 +16,23 @@ import org.jspecify.annotations.Nullable;
  * @param advertisedFirstPort the port advertised for node 1; the other nodes use the following
  *     ports. 0 advertises the ports that the nodes listen on.
  * @param settings see {@link ListenerAddress#setting}
+ * @param advertisedHost if set, it is advertised with the listener's own ports
  */
 public record DevListener(
     String name,
     IntUnaryOperator portOfNode,
     int advertisedFirstPort,
-    Map<String, List<String>> settings) {
+    Map<String, List<String>> settings,
+    @Nullable String advertisedHost) {
+  /** Creates a listener that advertises the cluster's host. */
+  public DevListener(
+      String name,
+      IntUnaryOperator portOfNode,
+      int advertisedFirstPort,
+      Map<String, List<String>> settings) {
+    this(name, portOfNode, advertisedFirstPort, settings, null);
+  }
+
   /** Creates a listener without settings. */
   public DevListener(String name, IntUnaryOperator portOfNode, int advertisedFirstPort) {
     this(name, portOfNode, advertisedFirstPort, Map.of());

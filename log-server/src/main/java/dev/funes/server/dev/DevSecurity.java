@@ -74,13 +74,11 @@ public final class DevSecurity {
     return directory.resolve(issueUser(user) + ".key");
   }
 
-  /**
-   * Returns the settings of a node whose certificate is valid for loopback and its advertised host.
-   */
-  SecurityConfig node(String cluster, NodeEndpoint node, String advertisedHost, Path data) {
+  /** Returns the settings of a node whose certificate is valid for loopback and the given hosts. */
+  SecurityConfig node(String cluster, NodeEndpoint node, List<String> hosts, Path data) {
     int id = node.id().value();
     Set<String> names = new LinkedHashSet<>(List.of(node.host(), "localhost", "127.0.0.1", "::1"));
-    names.add(advertisedHost);
+    names.addAll(hosts);
     String name = issue("node-" + id, () -> authority.issueNode(cluster, id, names, expiry()));
     Path certificate = directory.resolve(name + ".pem");
     Path key = directory.resolve(name + ".key");

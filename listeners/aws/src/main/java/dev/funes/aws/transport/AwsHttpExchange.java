@@ -157,7 +157,7 @@ final class AwsHttpExchange {
     }
     if (!transport.hosts().contains(authority)) {
       throw denied(
-          "%s is not a known name of this node; use its IP address, or add the name to the node's aws-allowed-hosts"
+          "%s is not a known name of this node; use its IP address, or add the name to the node's aws-allowed-hosts (--allowed-host for funes dev)"
               .formatted(authority.host()));
     }
     return "http://" + host;

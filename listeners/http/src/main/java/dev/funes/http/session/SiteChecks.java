@@ -44,7 +44,7 @@ public final class SiteChecks {
       throw new HttpProblem(
           403,
           "HOST_NOT_ALLOWED",
-          "%s is not a known name of this node; use its IP address, or add the name to the node's http-allowed-hosts"
+          "%s is not a known name of this node; use its IP address, or add the name to the node's http-allowed-hosts (--allowed-host for funes dev)"
               .formatted(authority.host()),
           "Host",
           0);

@@ -10,11 +10,14 @@ import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.ConnectionAcceptor;
 import dev.funes.listener.ServerPort;
 import dev.funes.security.Principal;
+import dev.funes.security.proxy.Networks;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Accepts Kafka connections on one or more ports, which share their memory limits. */
 public final class KafkaServer implements Listener.Running {
@@ -38,7 +41,7 @@ public final class KafkaServer implements Listener.Running {
     KafkaServer server = new KafkaServer();
     try {
       for (ListenerAddress address : addresses) {
-        server.ports.add(open(node, transport, address));
+        server.ports.add(open(node, transport, address, addresses));
       }
     } catch (IOException | RuntimeException e) {
       server.close();
@@ -48,13 +51,19 @@ public final class KafkaServer implements Listener.Running {
   }
 
   private static ServerPort open(
-      ListenerContext node, KafkaTransport transport, ListenerAddress address) throws IOException {
+      ListenerContext node,
+      KafkaTransport transport,
+      ListenerAddress address,
+      List<ListenerAddress> all)
+      throws IOException {
     ConnectionAcceptor acceptor =
         new ConnectionAcceptor(
             node.broker(),
             address.protocol(),
             transport.log(),
-            client -> serve(node, address.listener(), transport, client));
+            client ->
+                serve(
+                    node, advertisedTo(client, all).orElse(address).listener(), transport, client));
     return ServerPort.open(
         PROTOCOL,
         node,
@@ -63,6 +72,18 @@ public final class KafkaServer implements Listener.Running {
           channel.config().setMessageSizeEstimator(KafkaResponseEncoder.SIZES);
           acceptor.accept(channel);
         });
+  }
+
+  private static Optional<ListenerAddress> advertisedTo(
+      AcceptedClient client, List<ListenerAddress> all) {
+    SocketAddress remote = client.channel().remoteAddress();
+    return all.stream()
+        .filter(
+            each ->
+                new Networks(each.setting(ListenerAddress.FOR_CLIENTS)).contains(remote)
+                    && !new Networks(each.setting(ListenerAddress.NOT_FOR_CLIENTS))
+                        .contains(remote))
+        .findFirst();
   }
 
   /** The reason to log for a connection that was not admitted. */
