@@ -1,0 +1,22 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "funes.metadata" (list . "-check") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-upgrade,pre-rollback
+    helm.sh/hook-weight: "-1"
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+{{ include "funes.jobFiles" . }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "funes.metadata" (list . "-check") | nindent 2 }}
+  annotations:
+    helm.sh/hook: pre-upgrade,pre-rollback
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
+spec:
+  backoffLimit: 0
+  template:
+    {{- include "funes.toolPod" (dict "root" . "component" "check" "config" "-check" "command" (list "bash" "/etc/funes/config/check")) | nindent 4 }}

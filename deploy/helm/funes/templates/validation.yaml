@@ -1,0 +1,30 @@
+{{- $name := include "funes.name" . -}}
+{{- if not (regexMatch "^[a-z][a-z0-9-]{0,39}$" $name) -}}
+  {{- fail (printf "the name %s must start with a letter, and have no dot and at most 40 characters" $name) -}}
+{{- end -}}
+{{- if lt (int .Values.replicas) (include "funes.founders" . | int) -}}
+  {{- fail "replicas must be at least replicationFactor and restore.nodes" -}}
+{{- end -}}
+{{- range keys .Values.nodeIds .Values.zones -}}
+  {{- if not (regexMatch (print "^" $name "-[0-9]+$") .) -}}
+    {{- fail (printf "the keys of nodeIds and zones are pods, such as %s-0, but one is %s" $name .) -}}
+  {{- end -}}
+{{- end -}}
+{{- if ne (len .Values.nodeIds) (values .Values.nodeIds | toStrings | uniq | len) -}}
+  {{- fail "nodeIds has an id twice" -}}
+{{- end -}}
+{{- if and .Values.restore.backup .Values.nodeIds -}}
+  {{- fail "a new cluster takes no nodeIds; to replace a volume of a restored one, also pass --set restore.backup=" -}}
+{{- end -}}
+{{- if and (or .Values.restore.backup .Values.backup.schedule) (not (get .Values.config "object-store")) -}}
+  {{- fail "backup.schedule and restore.backup need config.object-store" -}}
+{{- end -}}
+{{- if and .Values.external.enabled (not .Values.external.domain) -}}
+  {{- fail "external.enabled needs external.domain" -}}
+{{- end -}}
+{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+  {{- $source := dig "metadata" "annotations" "funes/tls-source" $.Values.tls.source . -}}
+  {{- if ne $source $.Values.tls.source -}}
+    {{- fail (printf "tls.source must stay %s, because the running nodes trust only that authority" $source) -}}
+  {{- end -}}
+{{- end -}}
