@@ -99,8 +99,8 @@ install_tools() {
   if ! command -v promtool >/dev/null && refresh_apt && (cd "$tools" && apt-get download -qq prometheus); then
     dpkg-deb -x "$tools"/prometheus_*.deb "$tools/prometheus"
   fi
-  hash weed kubectl docker-compose actionlint 2>/dev/null ||
-    conda_tools ops seaweedfs=4.18 kubernetes-client=1.34 docker-compose=5.5 actionlint=1.7
+  hash weed helm kubectl docker-compose actionlint 2>/dev/null ||
+    conda_tools ops seaweedfs=4.18 kubernetes-client=1.34 kubernetes-helm=4.2 docker-compose=5.5 actionlint=1.7
   hash ruff mypy 2>/dev/null || conda_tools ruff ruff=0.16 mypy=2.3
   # Debian's Celery is too old for quorum queues.
   [[ -x $tools/celery/bin/celery ]] || conda_tools celery python=3.12 celery=5.6
