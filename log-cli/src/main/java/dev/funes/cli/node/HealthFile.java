@@ -33,7 +33,7 @@ final class HealthFile {
     if (!file.isEmpty()) {
       Thread.ofPlatform()
           .daemon()
-          .name("funes-health")
+          .name("funes-health-file")
           .start(() -> health.run(Path.of(file), needsPeers));
     }
     return health;
