@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from .cluster import Cluster, Failed
+from .comparison import Load
 from .settings import Places
 from .side_by_side import CLIENT_TIMEOUT_S, ROOT, FunesNodes, KafkaNodes, places_of
 
@@ -141,6 +142,21 @@ def shared_nodes(system: str, places: Places, heap: str, size: int, tls: bool) -
     nodes = SharedKafka(own, heap, size) if system == "kafka" else SharedFunes(own, heap, size)
     nodes.tls = tls
     return nodes
+
+
+def run_on(client: Client, nodes: SharedNodes, load: Load, seconds: int) -> Figures:
+    return client(
+        {
+            **nodes.addresses(),
+            "node_pids": [node.pid for node in nodes.nodes.values()],
+            "events": str(nodes.places.work / "events.json"),
+            "partitions": load.partitions,
+            "flush": load.kafka_fsyncs and nodes.system == "kafka",
+            "seconds": seconds,
+            "traffic": load.traffic._asdict(),
+            "neighbor": load.neighbor,
+        }
+    )
 
 
 @contextmanager
