@@ -98,8 +98,10 @@ class Pod(threading.Thread):
             if exited.poll() is None:
                 self.stop(container)
             code = exited.communicate()[0].strip()
-        log = podman("logs", "--tail=30", self.container)
-        print(f"-- {self.name} exited with {code}\n{started.stderr}{log.stdout}{log.stderr}")
+        # With --tail, Podman 4.3 drops lines that were written in parts.
+        log = podman("logs", self.container)
+        print(f"-- {self.name} exited with {code}")
+        print(started.stderr + log.stdout[-9_000:] + log.stderr[-9_000:])
         podman("rm", "-fv", self.container)
         return code == "0"
 
