@@ -32,6 +32,7 @@ class ReconcileTest {
       reconcile("13", "").failedWith(4, "'replication-factor' is 2");
 
       cluster.stop(2);
+      reconcile("124", "").failedWith(4, "node 2 is down");
       assertThat(reconcile("1345", " --dry-run -f json").succeeded().lines().toString())
           .contains("replace node 2 with node 4", "add node 5");
       reconcile("134", " --no-wait").succeeded();

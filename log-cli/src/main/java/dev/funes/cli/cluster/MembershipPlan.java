@@ -53,9 +53,7 @@ record MembershipPlan(
         } else if (!unused.isEmpty() && !responds(cluster, id)) {
           replacements.put(id, unused.removeFirst());
         } else {
-          throw conflict(
-              "node %d is not listed, but may still have replicas; run 'funes cluster drain %1$d' first, or stop it and list a new node to replace it"
-                  .formatted(id));
+          throw conflict(whyNeeded(cluster, id));
         }
       }
     }
@@ -70,6 +68,20 @@ record MembershipPlan(
     removals.forEach(id -> lines.add("remove node " + id));
     additions.forEach(node -> lines.add("add node " + node.nodeId()));
     return lines;
+  }
+
+  private static String whyNeeded(ClusterDescription cluster, int id) {
+    String advice =
+        cluster.nodes().stream()
+            .filter(node -> !node.reachable())
+            .map(node -> node.address().nodeId())
+            .findFirst()
+            .map(
+                down ->
+                    "node %d is down; if its data is lost, list a new node in its place"
+                        .formatted(down))
+            .orElse("run 'funes cluster drain %d' first".formatted(id));
+    return "node %d is not listed, but may still have replicas; %s".formatted(id, advice);
   }
 
   private static boolean isUnused(ClusterDescription cluster, int id) {
