@@ -18,6 +18,9 @@ spec:
   isCA: true
   commonName: Funes CA {{ $name }}
   secretName: {{ $name }}-ca-certificate
+  secretTemplate:
+    labels:
+      {{- include "funes.labels" $ | nindent 6 }}
   duration: 87600h
   # With the same key, certificates from before and after its renewal trust each other.
   privateKey: {algorithm: ECDSA, size: 256, rotationPolicy: Never}
@@ -39,6 +42,9 @@ metadata:
 spec:
   commonName: {{ $holder }}
   secretName: {{ include "funes.tlsSecret" (list $ $holder) }}
+  secretTemplate:
+    labels:
+      {{- include "funes.labels" $ | nindent 6 }}
   # Before the nodes start to warn, 30 days ahead.
   duration: 2160h
   renewBefore: 1080h

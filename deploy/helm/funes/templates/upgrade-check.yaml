@@ -7,16 +7,18 @@ metadata:
     helm.sh/hook-weight: "-1"
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 {{ include "funes.jobFiles" . }}
+{{- range $action := list "upgrade" "rollback" }}
 ---
 apiVersion: batch/v1
 kind: Job
 metadata:
-  {{- include "funes.metadata" (list . "-check") | nindent 2 }}
+  {{- include "funes.metadata" (list $ (print "-check-" $action)) | nindent 2 }}
   annotations:
-    helm.sh/hook: pre-upgrade,pre-rollback
+    helm.sh/hook: pre-{{ $action }}
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
     helm.sh/hook-output-log-policy: hook-failed
 spec:
   backoffLimit: 0
   template:
-    {{- include "funes.toolPod" (dict "root" . "component" "check" "config" "-check" "command" (list "bash" "/etc/funes/config/check")) | nindent 4 }}
+    {{- include "funes.toolPod" (dict "root" $ "component" "check" "config" "-check" "command" (list "bash" "/etc/funes/config/check" $action)) | nindent 4 }}
+{{- end }}

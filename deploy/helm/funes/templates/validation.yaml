@@ -6,7 +6,7 @@
   {{- fail "replicas must be at least replicationFactor and restore.nodes" -}}
 {{- end -}}
 {{- range keys .Values.nodeIds .Values.zones -}}
-  {{- if not (regexMatch (print "^" $name "-[0-9]+$") .) -}}
+  {{- if not (regexMatch (print "^" $name "-(0|[1-9][0-9]*)$") .) -}}
     {{- fail (printf "the keys of nodeIds and zones are pods, such as %s-0, but one is %s" $name .) -}}
   {{- end -}}
 {{- end -}}
@@ -15,6 +15,12 @@
 {{- end -}}
 {{- if and .Values.restore.backup .Values.nodeIds -}}
   {{- fail "a new cluster takes no nodeIds; to replace a volume of a restored one, also pass --set restore.backup=" -}}
+{{- end -}}
+{{- if and .Release.IsInstall .Values.nodeIds (lookup "v1" "ServiceAccount" .Release.Namespace "default") -}}
+  {{- $claims := (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items | toJson -}}
+  {{- if not (contains (printf `"data-%s-` $name) $claims) -}}
+    {{- fail "a new cluster takes no nodeIds; remove them from the values" -}}
+  {{- end -}}
 {{- end -}}
 {{- if and (or .Values.restore.backup .Values.backup.schedule) (not (get .Values.config "object-store")) -}}
   {{- fail "backup.schedule and restore.backup need config.object-store" -}}

@@ -5,6 +5,7 @@ export KUBECONFIG=$PWD/kubeconfig KUBECACHEDIR=$PWD/cache HELM_CACHE_HOME=$PWD/c
 stop_kubernetes() {
   (($1 == 0)) || { kubectl get pods -A; show_container_logs; } || true
   jobs -p | xargs -r kill -9 2>/dev/null || true
+  disown -a
   podman rm -afv -t 0 >/dev/null
 }
 trap 'stop_kubernetes $?' EXIT

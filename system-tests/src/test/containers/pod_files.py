@@ -12,7 +12,7 @@ VOLUMES = Path.cwd() / "volumes"
 
 def write_hosts(objects):
     """The name of a service leads directly to its pods."""
-    lines = [f"127.0.0.1 localhost {os.uname().nodename}"]
+    lines = [f"127.0.0.1 localhost kubernetes.default.svc {os.uname().nodename}"]
     for pod in objects["pods"].values():
         status, labels = pod["status"], pod["metadata"].get("labels", {})
         if "podIP" not in status:
