@@ -23,7 +23,7 @@ final class FunesContainer extends GenericContainer<FunesContainer> {
   @Override
   protected void containerIsStarting(InspectContainerResponse container) {
     String options =
-        "--advertised-host=%s --advertised-port=%d --kafka-advertised-port=%d"
+        "--nodes=1 --advertised-host=%s --advertised-port=%d --kafka-advertised-port=%d"
             .formatted(getHost(), getMappedPort(7070), getMappedPort(9092));
     copyFileToContainer(Transferable.of(options), "/tmp/options");
   }

@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
       "  funes dev --data ~/funes-data",
       "  funes dev --secure",
       "  funes dev --apply funes.yaml",
-      "  funes dev --kafka-advertised-port 19092    (in a container, with -p 19092:9092)"
+      "  funes dev --nodes 1 --kafka-advertised-port 19092    (in a container)"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class DevCommand implements Callable<Integer> {
@@ -60,8 +60,7 @@ public final class DevCommand implements Callable<Integer> {
   @Option(
       names = "--data",
       paramLabel = "DIR",
-      description =
-          "Data directory. Default: a temporary directory, or the volume of a container without --bind.")
+      description = "Data directory. Default: a temporary directory.")
   private @Nullable Path data;
 
   @Option(
@@ -90,7 +89,10 @@ public final class DevCommand implements Callable<Integer> {
     Map<String, String> environment = Invocation.of(spec).environment();
     DevContainer container = DevContainer.detect(environment);
     if (container != null) {
-      data = network.adaptTo(container, data);
+      network.adaptTo(container);
+      if (data == null) {
+        note("to keep the data in the volume, add --data " + container.volume().resolve("dev"));
+      }
     }
     network.validate();
     ConfigVariables.names(environment)

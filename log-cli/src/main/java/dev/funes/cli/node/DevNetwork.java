@@ -13,7 +13,6 @@ import dev.funes.server.dev.DevSecurity;
 import dev.funes.store.StoreSettings;
 import java.io.IOException;
 import java.net.BindException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,10 +44,7 @@ final class DevNetwork {
       names = "--nodes",
       paramLabel = "N",
       defaultValue = "3",
-      description =
-          "Number of nodes, 1 to "
-              + NODES_MAX
-              + ". Default: ${DEFAULT-VALUE}, or 1 in a container without --bind and --data.")
+      description = "Number of nodes, 1 to " + NODES_MAX + ". Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
   @Option(
@@ -94,21 +90,12 @@ final class DevNetwork {
 
   private @Nullable DevContainer container;
 
-  /** Adapts the defaults, and returns the directory for data; null for a temporary one. */
-  @Nullable Path adaptTo(DevContainer detected, @Nullable Path data) {
+  /** Published ports lead to a container's own address, not to its loopback interface. */
+  void adaptTo(DevContainer detected) {
     container = detected;
-    if (bind != null || detected.links().isEmpty()) {
-      return data;
+    if (bind == null && !detected.links().isEmpty()) {
+      bind = "0.0.0.0";
     }
-    bind = "0.0.0.0";
-    if (data != null) {
-      return data;
-    }
-    Path directory = detected.volume().resolve("dev");
-    if (!spec.commandLine().getParseResult().hasMatchedOption("--nodes")) {
-      nodes = 1;
-    }
-    return Files.isWritable(detected.volume()) ? directory : null;
   }
 
   /** Says what a container cannot find out about its published ports. */

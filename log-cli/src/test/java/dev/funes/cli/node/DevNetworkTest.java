@@ -69,7 +69,7 @@ class DevNetworkTest {
   }
 
   @Test
-  void aContainerServesItsNetworkFromItsVolume(@TempDir Path volume) throws IOException {
+  void aContainerServesItsNetworkWithThreeNodes(@TempDir Path volume) throws IOException {
     List<String> gateways =
         DevContainer.gateways(
             List.of(
@@ -80,7 +80,7 @@ class DevNetworkTest {
         new DevContainer(volume, "box", List.of(new DevContainer.Link("172.17.0.2", 16)), gateways);
     DevNetwork network = parse("--allowed-host=funes.example.com");
 
-    assertThat(network.adaptTo(container, null)).isEqualTo(volume.resolve("dev"));
+    network.adaptTo(container);
 
     DevAddresses addresses = network.addresses(true);
     assertThat(addresses.bindHost()).isEqualTo("0.0.0.0");
@@ -88,15 +88,17 @@ class DevNetworkTest {
     assertThat(addresses.listeners().getLast().settings())
         .containsEntry("for-clients", List.of("172.17.0.2/16"))
         .containsEntry("not-for-clients", List.of("172.17.0.1", "172.17.0.2"));
-    assertThat(parse("--bind=0.0.0.0").adaptTo(container, null)).isNull();
+    assertThat(IntStream.rangeClosed(1, 3).map(addresses.listeners().getFirst().portOfNode()))
+        .hasSize(3)
+        .doesNotHaveDuplicates();
   }
 
   @Test
   void aContainerOnTheNetworkOfItsMachineStaysOnLoopback(@TempDir Path volume) throws IOException {
     DevNetwork network = parse();
 
-    assertThat(network.adaptTo(new DevContainer(volume, "box", List.of(), List.of()), null))
-        .isNull();
+    network.adaptTo(new DevContainer(volume, "box", List.of(), List.of()));
+
     assertThat(network.addresses(true).bindHost()).isNull();
   }
 
