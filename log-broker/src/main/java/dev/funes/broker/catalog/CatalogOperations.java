@@ -45,6 +45,9 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   /** Leaves time to try the next leader if this one is cut off. */
   private static final int FORWARD_MILLIS_MAX = 5_000;
 
+  /** A committed change normally arrives within this time, which saves a read barrier. */
+  private static final int APPLY_MILLIS_MAX = 20;
+
   private final Routing routing;
   private final Replica replica;
   private final PeerClient peers;
@@ -174,9 +177,12 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   }
 
   private CompletableFuture<?> applied(long version) {
-    return replica.metadata().groupState().announcedCatalogVersion() >= version
+    var announced = replica.metadata().groupState().announcedCatalogVersion();
+    return announced.hasReached(version)
         ? completedFuture(null)
-        : sync();
+        : announced
+            .await(version, APPLY_MILLIS_MAX)
+            .thenComposeAsync(reached -> reached ? completedFuture(current()) : sync(), executor);
   }
 
   private CompletableFuture<Void> partitionsReady(CatalogChange change) {

@@ -178,8 +178,7 @@ public final class MetadataState implements GroupStateMachine {
     return published.catalog();
   }
 
-  /** The version of the catalog that all listeners have received. Thread-safe. */
-  public long announcedCatalogVersion() {
+  public AnnouncedVersion announcedCatalogVersion() {
     return published.announcedCatalogVersion();
   }
 

@@ -15,8 +15,8 @@ final class PublishedMetadata {
 
   private final List<Consumer<ClusterView>> viewListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<CatalogUpdate>> catalogListeners = new ArrayList<>();
+  private final AnnouncedVersion announcedCatalogVersion = new AnnouncedVersion();
   private volatile Current current;
-  private volatile long announcedCatalogVersion;
 
   PublishedMetadata(ClusterView view) {
     this.current = new Current(view, Catalog.EMPTY);
@@ -30,7 +30,7 @@ final class PublishedMetadata {
     return current.catalog;
   }
 
-  long announcedCatalogVersion() {
+  AnnouncedVersion announcedCatalogVersion() {
     return announcedCatalogVersion;
   }
 
@@ -56,7 +56,7 @@ final class PublishedMetadata {
       if (!update.keys().isEmpty()) {
         catalogListeners.forEach(listener -> listener.accept(update));
       }
-      announcedCatalogVersion = update.after().version();
+      announcedCatalogVersion.advanceTo(update.after().version());
     }
     if (viewChanged) {
       viewListeners.forEach(listener -> listener.accept(changed));
