@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,7 @@ public final class QueueDefinitions {
       Predicate<String> mayWrite,
       Author author) {
     return change(
+        () -> isPlainCreation(request),
         current -> {
           QueueRules.requireValid(request);
           Queue queue =
@@ -145,6 +147,12 @@ public final class QueueDefinitions {
               change.createTopic(
                   queue.getTopic(), partitions, topicSettings(queue), preferredLeader()));
         });
+  }
+
+  /** The result depends neither on an existing topic, nor on the policies of a stream. */
+  private boolean isPlainCreation(CreateQueueRequest request) {
+    String topic = request.getTopic().isEmpty() ? request.getName() : request.getTopic();
+    return routing.replica().view().topic(topic) == null && !request.getSettings().hasStream();
   }
 
   private LogSettings topicSettings(Queue queue) {
@@ -281,6 +289,7 @@ public final class QueueDefinitions {
   public CompletableFuture<Queue> alter(
       AlterQueueRequest request, Predicate<String> mayWrite, Author author) {
     return change(
+        () -> false,
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           Queue before = QueueCache.decode(entry);
@@ -327,6 +336,7 @@ public final class QueueDefinitions {
   public CompletableFuture<DeleteQueueResponse> delete(
       DeleteQueueRequest request, boolean mayDeleteTopic) {
     return change(
+        () -> request.getQueueId() != 0,
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
@@ -383,11 +393,31 @@ public final class QueueDefinitions {
     return CatalogChange.NONE.require(target.key(), target.version());
   }
 
-  private <T> CompletableFuture<T> change(Attempt<T> attempt) {
+  /**
+   * @param detectsStaleness true if the change would conflict with any newer state that matters to
+   *     it. Its first attempt then needs no read barrier
+   */
+  private <T> CompletableFuture<T> change(BooleanSupplier detectsStaleness, Attempt<T> attempt) {
     return routing
         .features()
         .require(FeatureLevel.QUEUES, "a queue")
-        .thenCompose(_ -> repeat(attempt, 1));
+        .thenCompose(_ -> attemptWithoutBarrier(detectsStaleness, attempt))
+        .thenCompose(
+            result -> result.isPresent() ? completedFuture(result.get()) : repeat(attempt, 1));
+  }
+
+  private <T> CompletableFuture<Optional<T>> attemptWithoutBarrier(
+      BooleanSupplier detectsStaleness, Attempt<T> attempt) {
+    // What is stored depends on the feature level, and only the highest cannot be stale.
+    if (routing.replica().view().featureLevel() < FeatureLevel.SUPPORTED
+        || !detectsStaleness.getAsBoolean()) {
+      return completedFuture(Optional.empty());
+    }
+    try {
+      return attempt.make(catalog.current());
+    } catch (BrokerException _) {
+      return completedFuture(Optional.empty()); // A rejection counts only after a barrier.
+    }
   }
 
   private <T> CompletableFuture<T> repeat(Attempt<T> attempt, int number) {
