@@ -26,13 +26,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the rows of owners whose catalog entries were deleted, one slice at a time. It deletes by
- * key, because range deletions slow down every later read. Runs on the maintenance thread.
+ * Deletes the rows of owners whose catalog entries were deleted, in slices. It deletes by key,
+ * because range deletions slow down every later read. Runs on the maintenance thread.
  */
 final class RowExpiry {
   private static final Logger LOG = LoggerFactory.getLogger(RowExpiry.class);
 
   static final int SLICE_ROWS = 1_000;
+
+  /** Their commands share Raft entries. */
+  private static final int CONCURRENT_OWNERS_MAX = 16;
 
   /** A change that was in flight when its queue was deleted can leave rows after the sweep. */
   private static final long RECHECK_MILLIS = 10 * 60_000;
@@ -68,9 +71,12 @@ final class RowExpiry {
                 || rows.get().version(owner) == OwnedRows.NO_VERSION);
     checked = catalog;
     swept = List.copyOf(orphans);
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    deleteNext(orphans, done);
-    sweep = done;
+    List<CompletableFuture<Void>> workers = new ArrayList<>();
+    while (!orphans.isEmpty() && workers.size() < CONCURRENT_OWNERS_MAX) {
+      workers.add(new CompletableFuture<>());
+      deleteNext(orphans, workers.getLast());
+    }
+    sweep = CompletableFuture.allOf(workers.toArray(CompletableFuture<?>[]::new));
   }
 
   /** Includes the owners of the last sweep, which may have been interrupted. */
@@ -94,18 +100,17 @@ final class RowExpiry {
   }
 
   private void deleteNext(Deque<Long> orphans, CompletableFuture<Void> done) {
-    Long owner = orphans.peek();
+    Long owner = orphans.poll();
     if (owner == null) {
       done.complete(null);
     } else {
-      deleteSlice(orphans, rows.get().version(owner), FIRST, done);
+      deleteSlice(orphans, owner, rows.get().version(owner), FIRST, done);
     }
   }
 
   /** While the versions follow each other, no row can have appeared before {@code from}. */
   private void deleteSlice(
-      Deque<Long> orphans, long version, byte[] from, CompletableFuture<Void> done) {
-    long owner = orphans.element();
+      Deque<Long> orphans, long owner, long version, byte[] from, CompletableFuture<Void> done) {
     List<byte[]> keys = new ArrayList<>();
     rows.get().scan(owner, FIRST, from, (key, _) -> keys.add(key) && keys.size() < SLICE_ROWS);
     Command command =
@@ -119,11 +124,8 @@ final class RowExpiry {
                 outcome -> {
                   switch (outcome) {
                     case Outcome.RowsChanged(long next) ->
-                        deleteSlice(orphans, next, keys.getLast(), done);
-                    case Outcome.Done _, Outcome.VersionConflict _ -> {
-                      orphans.remove();
-                      deleteNext(orphans, done);
-                    }
+                        deleteSlice(orphans, owner, next, keys.getLast(), done);
+                    case Outcome.Done _, Outcome.VersionConflict _ -> deleteNext(orphans, done);
                     default -> done.complete(null);
                   }
                 },

@@ -104,6 +104,17 @@ class RowExpiryTest {
     assertThat(rows().owners()).containsExactly(2L);
   }
 
+  @Test
+  void severalOwnersAreDeletedAtOnce() {
+    IntStream.rangeClosed(4, 40).forEach(owner -> put(owner, 0, 1));
+
+    expiry.run(CATALOG.withVersion(40), 0);
+    assertThat(proposed).hasSize(16);
+
+    sweep(0);
+    assertThat(rows().owners()).containsExactly(1L);
+  }
+
   private void sweep(long nowMillis) {
     expiry.run(CATALOG, nowMillis);
     while (!maintenance.isEmpty()) {
