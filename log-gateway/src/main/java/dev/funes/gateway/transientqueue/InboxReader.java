@@ -8,10 +8,12 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.BrokerCalls;
-import dev.funes.proto.v1.CreateTopicRequest;
-import dev.funes.proto.v1.TopicSettings;
+import dev.funes.log.LogSettings;
 import dev.funes.record.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * it. Confined to the thread of {@link TransientQueues}, on which its futures also complete.
  */
 final class InboxReader implements PartitionFollower.Reader {
-  private static final long RETENTION_MILLIS = TimeUnit.HOURS.toMillis(1);
-  private static final long RETENTION_BYTES = 1 << 30;
-  private static final long SEGMENT_BYTES = 16 << 20;
+  private static final LogSettings SETTINGS =
+      new LogSettings(
+          16 << 20, LogSettings.SEGMENT_MILLIS_DEFAULT, TimeUnit.HOURS.toMillis(1), 1 << 30);
   private static final int CHUNK_BYTES_MAX = 256 << 10;
   private static final long WAIT_MILLIS_MAX = 10_000;
 
@@ -36,6 +38,7 @@ final class InboxReader implements PartitionFollower.Reader {
   private final Broker broker;
   private final RequestContext context;
   private final ScheduledExecutorService thread;
+  private final NodeId self;
   private final String topic;
   private final PartitionFollower.Reader queues;
   private final List<Waiter> waiters = new ArrayList<>();
@@ -47,12 +50,13 @@ final class InboxReader implements PartitionFollower.Reader {
       Broker broker,
       RequestContext context,
       ScheduledExecutorService thread,
-      String topic,
+      int self,
       PartitionFollower.Reader queues) {
     this.broker = broker;
     this.context = context;
     this.thread = thread;
-    this.topic = topic;
+    this.self = new NodeId(self);
+    this.topic = InboxFormat.topic(self);
     this.queues = queues;
   }
 
@@ -132,17 +136,12 @@ final class InboxReader implements PartitionFollower.Reader {
     return waiter.reached.whenComplete((_, _) -> timeout.cancel(false));
   }
 
+  /** This node should lead the inbox, because a leader learns of a commit first. */
   private CompletableFuture<Boolean> create() {
-    var settings =
-        TopicSettings.newBuilder()
-            .setRetentionMillis(RETENTION_MILLIS)
-            .setRetentionBytes(RETENTION_BYTES)
-            .setSegmentBytes(SEGMENT_BYTES);
-    var request =
-        CreateTopicRequest.newBuilder().setName(topic).setPartitionCount(1).setSettings(settings);
+    NodeId leader = broker.view().featureLevel() < FeatureLevel.LOCAL_QUEUES ? null : self;
     return broker
-        .topics()
-        .create(context, request.build())
+        .catalog()
+        .change(CatalogChange.NONE.createTopic(topic, 1, SETTINGS, leader))
         .handle(
             (_, failure) -> {
               BrokerError error = failure == null ? null : BrokerErrors.from(failure);

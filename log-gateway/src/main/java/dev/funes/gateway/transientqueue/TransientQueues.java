@@ -58,8 +58,7 @@ public final class TransientQueues implements AutoCloseable {
     thread.setRemoveOnCancelPolicy(true);
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     var meters = new TransientQueueMeters(broker.metrics().registry(), queues::size, memory);
-    var inbox =
-        new InboxReader(broker, context, thread, InboxFormat.topic(self), new Distribution());
+    var inbox = new InboxReader(broker, context, thread, self, new Distribution());
     node =
         new TransientQueueContext(
             thread, clock, queues, inbox, new InboxRereads(inbox, memory, meters), memory, meters);
