@@ -2,19 +2,23 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import select
 import subprocess
-from collections.abc import Callable, Iterator, Mapping
+import time
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
+from . import machine
 from .cluster import Cluster, Failed
 from .comparison import Load
 from .settings import Places
 from .side_by_side import CLIENT_TIMEOUT_S, ROOT, FunesNodes, KafkaNodes, places_of
 
 MODULE = ROOT / "benchmarks" / "shared-load"
+WARM_UP_LOAD_SECONDS = 15
 CLIENT_FLAGS = ("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC")
 
 Figures = dict[str, float]
@@ -144,7 +148,9 @@ def shared_nodes(system: str, places: Places, heap: str, size: int, tls: bool) -
     return nodes
 
 
-def run_on(client: Client, nodes: SharedNodes, load: Load, seconds: int) -> Figures:
+def run_on(
+    client: Client, nodes: SharedNodes, load: Load, seconds: int, sync_at_end: bool = False
+) -> Figures:
     return client(
         {
             **nodes.addresses(),
@@ -153,10 +159,23 @@ def run_on(client: Client, nodes: SharedNodes, load: Load, seconds: int) -> Figu
             "partitions": load.partitions,
             "flush": load.kafka_fsyncs and nodes.system == "kafka",
             "seconds": seconds,
+            "sync_at_end": sync_at_end,
             "traffic": load.traffic._asdict(),
             "neighbor": load.neighbor,
         }
     )
+
+
+def warm_up(client: Client, nodes: SharedNodes, loads: Sequence[Load], node_seconds: int) -> None:
+    """The nodes' JIT compilers share the machine, so more nodes need longer."""
+    end = time.monotonic() + node_seconds * nodes.size
+    for load in itertools.cycle(loads):
+        seconds = min(WARM_UP_LOAD_SECONDS, round(end - time.monotonic()))
+        if seconds < 1:
+            break
+        run_on(client, nodes, load, seconds)
+    nodes.await_deleted()
+    machine.settle()
 
 
 @contextmanager

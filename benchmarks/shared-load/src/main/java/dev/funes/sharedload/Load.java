@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param amqpPort a loopback port, used only by {@link Neighbor#QUEUE}
  * @param rampSeconds how long the load runs before it is measured; at least 2 apply
  * @param startedFile is created when the ramp starts
+ * @param syncAtEnd whether all data reaches the disk before the topic is deleted
  */
 record Load(
     String servers,
@@ -24,6 +25,7 @@ record Load(
     int seconds,
     int rampSeconds,
     @Nullable String startedFile,
+    boolean syncAtEnd,
     Traffic traffic,
     Neighbor neighbor) {
 

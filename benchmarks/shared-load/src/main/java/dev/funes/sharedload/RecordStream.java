@@ -83,12 +83,20 @@ final class RecordStream implements Application {
     // A system must not gain from leaving its consumer behind.
     double perSecond = Math.min(acknowledged.perSecond(), consumed.perSecond());
     return Map.of(
-        "records_per_s", perSecond,
-        "mib_per_s", perSecond * meanBytes / (1 << 20),
-        "ack_p50", acknowledged.millisAt(50),
-        "ack_p99", acknowledged.millisAt(99),
-        "end_to_end_p50", consumed.millisAt(50),
-        "end_to_end_p99", consumed.millisAt(99));
+        "records_per_s",
+        perSecond,
+        "mib_per_s",
+        perSecond * meanBytes / (1 << 20),
+        "total_mib",
+        (double) acknowledged.total() * meanBytes / (1 << 20),
+        "ack_p50",
+        acknowledged.millisAt(50),
+        "ack_p99",
+        acknowledged.millisAt(99),
+        "end_to_end_p50",
+        consumed.millisAt(50),
+        "end_to_end_p99",
+        consumed.millisAt(99));
   }
 
   /** Each value starts with the time at which it was due, so a blocked producer hides no delay. */

@@ -49,6 +49,9 @@ public final class SharedLoad {
       Map<String, Double> figures = new TreeMap<>(main.run(period));
       figures.put("node_cores", cores.get());
       beside.get().forEach((name, figure) -> figures.put("neighbor_" + name, figure));
+      if (load.syncAtEnd() && new ProcessBuilder("sync").start().waitFor() != 0) {
+        throw new IllegalStateException("sync failed");
+      }
       return figures;
     }
   }
