@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>log-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

@@ -1,5 +1,0 @@
-/** Immutable maps whose versions share structure, so that they are cheap to change and compare. */
-@NullMarked
-package dev.funes.collect;
-
-import org.jspecify.annotations.NullMarked;
