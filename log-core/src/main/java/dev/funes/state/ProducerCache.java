@@ -1,6 +1,6 @@
 package dev.funes.state;
 
-import java.util.LinkedHashMap;
+import dev.funes.collect.LruCache;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class ProducerCache {
   private static final int ENTRIES_MAX = 4096;
 
-  private final Map<ProducerKey, ProducerState> recent = new LinkedHashMap<>(16, 0.75f, true);
+  private final LruCache<ProducerKey, ProducerState> recent = new LruCache<>(ENTRIES_MAX, _ -> 1);
 
   @Nullable ProducerState get(ProducerKey key) {
     return recent.get(key);
@@ -17,15 +17,12 @@ final class ProducerCache {
 
   void put(ProducerKey key, ProducerState state) {
     recent.put(key, state);
-    if (recent.size() > ENTRIES_MAX) {
-      recent.remove(recent.keySet().iterator().next());
-    }
   }
 
   /** Updates the cache after the changes were written to the database. */
   void wrote(StateChanges changes) {
     if (changes.dropsAny()) {
-      recent.keySet().removeIf(changes::drops);
+      recent.removeIf(changes::drops);
     }
     for (Map.Entry<ProducerKey, Optional<ProducerState>> changed : changes.producers().entrySet()) {
       if (changed.getValue().isPresent()) {

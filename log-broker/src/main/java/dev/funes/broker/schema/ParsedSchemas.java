@@ -1,5 +1,6 @@
 package dev.funes.broker.schema;
 
+import dev.funes.collect.LruCache;
 import dev.funes.proto.v1.StoredSchema;
 import dev.funes.proto.v1.SubjectVersion;
 import dev.funes.schema.InvalidSchemaException;
@@ -32,8 +33,8 @@ final class ParsedSchemas {
    */
   private record Entry(Cached parsed, long entryVersion, long catalogVersion) {}
 
-  private final LinkedHashMap<Integer, Entry> cache = new LinkedHashMap<>(16, 0.75f, true);
-  private long weight;
+  private final LruCache<Integer, Entry> cache =
+      new LruCache<>(WEIGHT_MAX, entry -> entry.parsed().weight());
 
   /** Parses the schema of an existing id unless it is cached, so it may take long. */
   Schema get(RegistrySnapshot registry, int id) {
@@ -121,10 +122,6 @@ final class ParsedSchemas {
   }
 
   private synchronized void add(int id, Entry entry) {
-    Entry replaced = cache.put(id, entry);
-    weight += entry.parsed().weight() - (replaced == null ? 0 : replaced.parsed().weight());
-    while (weight > WEIGHT_MAX) {
-      weight -= cache.pollFirstEntry().getValue().parsed().weight();
-    }
+    cache.put(id, entry);
   }
 }

@@ -1,10 +1,8 @@
 package dev.funes.replication.apply;
 
+import dev.funes.collect.LruCache;
 import dev.funes.group.StoredGroup;
 import dev.funes.state.KeyedState;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 
 /**
  * An LRU cache of decoded consumer group records. Decoding a record with 1,000 members takes longer
@@ -15,8 +13,8 @@ final class KnownGroups {
   static final int WEIGHT_MAX = 16_384;
 
   private final KeyedState keyed;
-  private final Map<String, KnownGroup> recent = new LinkedHashMap<>(16, 0.75f, true);
-  private int weight;
+  private final LruCache<String, KnownGroup> recent =
+      new LruCache<>(WEIGHT_MAX, KnownGroup::weight);
 
   KnownGroups(KeyedState keyed) {
     this.keyed = keyed;
@@ -34,13 +32,6 @@ final class KnownGroups {
   }
 
   void put(String group, KnownGroup known) {
-    KnownGroup before = recent.put(group, known);
-    weight += known.weight() - (before == null ? 0 : before.weight());
-    // Never evict the newest record, however large it is.
-    Iterator<KnownGroup> oldest = recent.values().iterator();
-    while (weight > WEIGHT_MAX && recent.size() > 1) {
-      weight -= oldest.next().weight();
-      oldest.remove();
-    }
+    recent.put(group, known);
   }
 }

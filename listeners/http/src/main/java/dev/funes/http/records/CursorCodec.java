@@ -1,11 +1,10 @@
 package dev.funes.http.records;
 
+import dev.funes.collect.LruCache;
 import dev.funes.http.web.HttpProblem;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.LinkedHashMap;
-import java.util.Objects;
 
 /**
  * Converts cursors to text that fits into a URL. The text contains the cursor if it is small. A
@@ -20,14 +19,11 @@ final class CursorCodec {
 
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
-  private final int storedBytesMax;
-
-  // Guarded by this. The least recently used entry is the first.
-  private final LinkedHashMap<String, byte[]> stored = new LinkedHashMap<>(16, 0.75f, true);
-  private long storedBytes;
+  // Guarded by this.
+  private final LruCache<String, byte[]> stored;
 
   CursorCodec(int storedBytesMax) {
-    this.storedBytesMax = storedBytesMax;
+    this.stored = new LruCache<>(storedBytesMax, bytes -> bytes.length);
   }
 
   String format(ReadCursor cursor) {
@@ -67,12 +63,7 @@ final class CursorCodec {
   }
 
   private synchronized void store(String name, byte[] bytes) {
-    if (stored.put(name, bytes) == null) {
-      storedBytes += bytes.length;
-    }
-    while (storedBytes > storedBytesMax) {
-      storedBytes -= Objects.requireNonNull(stored.pollFirstEntry()).getValue().length;
-    }
+    stored.put(name, bytes);
   }
 
   private synchronized byte[] load(String field, String name) {
