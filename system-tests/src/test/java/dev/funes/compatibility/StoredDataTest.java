@@ -90,7 +90,7 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14})
+  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 16})
   void tieredTopicsOpenWithIdenticalContent(int level) throws Exception {
     unpack("data-level-" + level + ".tar.gz");
     try (Distribution funes = new Distribution(directory)) {
