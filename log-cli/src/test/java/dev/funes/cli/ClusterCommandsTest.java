@@ -178,7 +178,7 @@ class ClusterCommandsTest {
         .allMatch(
             line ->
                 line.endsWith(
-                    ", commit " + Cli.builtCommit("unknown") + ", supports feature level 16"));
+                    ", commit " + Cli.builtCommit("unknown") + ", supports feature level 17"));
     String json = cli.run("cluster", "status", "--wait-healthy", "-f", "json").text();
     assertThat(new ObjectMapper().readTree(json).get("nodeList").findValuesAsText("commit"))
         .hasSize(3)
@@ -187,10 +187,10 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 16");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 17");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 16\n");
+        .endsWith("the cluster is already at feature level 17\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
         .startsWith(
             "{\"done\":false,\"previousFeatureLevel\":16,\"featureLevel\":16,\"nodeList\":[")

@@ -159,6 +159,7 @@ class MoveCommandsTest {
   void doctorReportsAStuckMoveUntilItContinues() {
     run("topic create stuck -p 2").succeeded();
     run("produce stuck a -p 0").succeeded();
+    run("produce stuck b -p 1").succeeded();
     int target = next("stuck");
     // Writes that never end take all of the node's free space.
     CompletableFuture<Void> freed = new CompletableFuture<>();

@@ -183,8 +183,14 @@ public final class FeatureLevel {
   /** Adds consumers of queues that have a selector. */
   public static final int QUEUE_SELECTORS = 16;
 
+  /** Adds the command that puts a stuck move behind the others. */
+  public static final int DEFERRED_MOVES = 17;
+
+  /** The metadata records which topics have been given more partitions. */
+  public static final int GROWN_TOPICS = 17;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = QUEUE_TRANSACTIONS;
+  public static final int SUPPORTED = DEFERRED_MOVES;
 
   private FeatureLevel() {}
 

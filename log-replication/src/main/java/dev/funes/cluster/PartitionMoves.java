@@ -3,6 +3,7 @@ package dev.funes.cluster;
 import dev.funes.collect.HashedTree;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,20 @@ public record PartitionMoves(List<PartitionMove> all, Map<Long, Long> epochs) {
   /** The one move of the cluster that may copy now, or null. */
   public @Nullable PartitionMove running() {
     return all.stream().filter(move -> !move.isDecided()).findFirst().orElse(null);
+  }
+
+  /** The moves that have begun, and were then put behind others. */
+  public List<PartitionMove> deferred() {
+    return waiting().filter(move -> move.phase() == PartitionMove.Phase.COPYING).toList();
+  }
+
+  /** True if any move waits for the running one. */
+  public boolean hasWaiting() {
+    return waiting().findAny().isPresent();
+  }
+
+  private Stream<PartitionMove> waiting() {
+    return all.stream().filter(move -> !move.isDecided()).skip(1);
   }
 
   public boolean isRunning(PartitionId partition) {

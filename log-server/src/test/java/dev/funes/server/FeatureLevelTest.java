@@ -119,7 +119,7 @@ class FeatureLevelTest {
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 16";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 17";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);

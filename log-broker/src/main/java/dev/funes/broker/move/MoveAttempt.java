@@ -187,7 +187,7 @@ final class MoveAttempt {
     }
     PartitionMove move = node.placement().moves().running();
     if (move == null || !move.partition().equals(id) || move.attempt() > attempt) {
-      throw MoveCalls.failure("the move was cancelled or taken over");
+      throw MoveCalls.failure("the move was cancelled, deferred or taken over");
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.PartitionMove.Phase;
+import dev.funes.replication.apply.MoveState;
 import dev.funes.replication.command.MoveCommand.Activate;
 import dev.funes.replication.command.MoveCommand.Remove;
 import dev.funes.replication.command.MoveCommand.Unseal;
@@ -15,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the moves that have switched or were cancelled, for the Raft groups that this node
- * leads. Every step can be repeated. One thread runs it, and blocks.
+ * Carries out the moves that have switched, or were cancelled or deferred, for the Raft groups that
+ * this node leads. Every step can be repeated. One thread runs it, and blocks.
  */
 final class MoveEndings {
   private static final Logger LOG = LoggerFactory.getLogger(MoveEndings.class);
@@ -36,6 +37,9 @@ final class MoveEndings {
     for (PartitionMove move : decided) {
       succeeded &= tried(move, this::activateHere);
     }
+    for (PartitionMove move : node.placement().moves().deferred()) {
+      succeeded &= tried(move, this::reopen);
+    }
     for (PartitionMove move : decided) {
       succeeded &= tried(move, this::finish);
     }
@@ -50,6 +54,18 @@ final class MoveEndings {
         && target.leads()
         && target.state().moves().isClosed(move.partition())) {
       node.apply(move.to(), new Activate(move.partition(), move.attempt()));
+    }
+  }
+
+  /** Also if the partition is open, because a seal may still be in flight. */
+  private void reopen(PartitionMove move) {
+    MoveNode.Group source = node.group(move.from());
+    if (source == null || !source.leads()) {
+      return;
+    }
+    MoveState state = source.state().moves().of(move.partition());
+    if (state == null || state.attempt() < move.attempt()) {
+      node.apply(move.from(), new Unseal(move.partition(), move.attempt()));
     }
   }
 

@@ -44,7 +44,7 @@ final class MoveStatuses {
                     move ->
                         move.equals(running)
                             ? withProgress(status(view, move), report)
-                            : withLeaderProblem(status(view, move), move))
+                            : withoutProgress(status(view, move), move))
                 .toList());
   }
 
@@ -66,10 +66,12 @@ final class MoveStatuses {
     return status.setProblem(report.getProblem()).build();
   }
 
-  /** A decided move needs only the leaders of both Raft groups to finish. */
-  private PartitionMoveStatus withLeaderProblem(
+  private PartitionMoveStatus withoutProgress(
       PartitionMoveStatus.Builder status, PartitionMove move) {
-    if (move.isDecided()) {
+    if (move.phase() == PartitionMove.Phase.COPYING) {
+      status.setPhase(PartitionMoveStatus.Phase.WAITING); // It was deferred.
+    } else if (move.isDecided()) {
+      // It needs only the leaders of both Raft groups to finish.
       Stream.of(move.to(), move.from())
           .filter(this::isLeaderless)
           .findFirst()

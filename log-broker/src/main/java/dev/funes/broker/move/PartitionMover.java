@@ -74,7 +74,9 @@ public final class PartitionMover implements MovePeerApi, AutoCloseable {
     this.endings = new MoveEndings(node);
   }
 
-  public void start() {
+  public void start(Scheduler timer) {
+    timer.every(
+        "defer a stuck move", StuckMoves.CHECK_MILLIS, new StuckMoves(replica, this)::check);
     replica.metadata().addListener(_ -> wake());
     replica.addLeadershipListener(_ -> wake());
     wake();

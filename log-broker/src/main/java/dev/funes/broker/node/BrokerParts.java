@@ -354,7 +354,7 @@ public final class BrokerParts {
     activity.start();
     transactions.start();
     queueEngine.start();
-    mover.start();
+    mover.start(threads.timer());
     queues.start(threads.timer());
     cluster.startTasks(threads.timer(), dataId, fatal);
   }

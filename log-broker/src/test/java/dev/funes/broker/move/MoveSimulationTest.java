@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs {@link MoveAttempt} and {@link MoveEndings} against the real apply code, with late, lost and
- * repeated commands. While a node waits, clients write, moves start and are cancelled, leaders
- * change, and other nodes run whole attempts. The seed decides all of it.
+ * repeated commands. While a node waits, clients write, moves start and are cancelled or deferred,
+ * leaders change, and other nodes run whole attempts. The seed decides all of it.
  */
 class MoveSimulationTest {
   private static final int ROUNDS = Integer.getInteger("funes.rounds", 40);
@@ -96,7 +96,7 @@ class MoveSimulationTest {
   private void event() {
     PartitionId id = any(SimulatedCluster.PARTITIONS);
     SimulatedNode node = any(nodes);
-    switch (random.nextInt(20)) {
+    switch (random.nextInt(21)) {
       case 0, 1, 2, 3 -> attempt(node);
       case 4, 5, 6 -> end(node);
       case 7, 8 -> cluster.deliverOne();
@@ -108,6 +108,7 @@ class MoveSimulationTest {
             new MoveMetadataCommand.Start(List.of(to), any(List.of(0, 64 << 10))));
       }
       case 13 -> disturb(id, node);
+      case 14 -> defer(node.placement().moves().running());
       default -> {
         // A leader serves only the queues that it knows.
         nodes.get(cluster.owner(id).leader).learnMetadata();
@@ -126,6 +127,12 @@ class MoveSimulationTest {
       group.term++;
       group.leader = nodes.indexOf(node);
       node.learnLeaders();
+    }
+  }
+
+  private void defer(PartitionMove move) {
+    if (move != null && random.nextBoolean()) {
+      cluster.metadata.apply(new MoveMetadataCommand.Defer(move.partition(), move.attempt()));
     }
   }
 
@@ -171,6 +178,14 @@ class MoveSimulationTest {
   private void recover() {
     cluster.faultPercent = 0;
     int failedBefore = failedAttempts;
+    for (SimulatedNode node : nodes) {
+      node.learnLeaders();
+      node.learnMetadata();
+      end(node);
+    }
+    assertThat(cluster.placement().moves().deferred())
+        .as("deferred moves accept writes")
+        .allMatch(move -> cluster.owner(move.partition()).accepts(move.partition()));
     for (int left = cluster.placement().moves().all().size(); left > 0; left--) {
       for (SimulatedNode node : nodes) {
         node.learnLeaders();

@@ -10,6 +10,7 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.replication.metadata.MoveMetadataCommand.BeginAttempt;
 import dev.funes.replication.metadata.MoveMetadataCommand.Cancel;
+import dev.funes.replication.metadata.MoveMetadataCommand.Defer;
 import dev.funes.replication.metadata.MoveMetadataCommand.Destination;
 import dev.funes.replication.metadata.MoveMetadataCommand.Finish;
 import dev.funes.replication.metadata.MoveMetadataCommand.Start;
@@ -39,6 +40,7 @@ final class MoveDecisions {
       case Cancel(List<PartitionId> partitions) -> decisions.cancel(Set.copyOf(partitions));
       case BeginAttempt begin -> decisions.begin(begin);
       case Switch change -> decisions.switchOver(change);
+      case Defer defer -> decisions.defer(defer);
       case Finish finish -> decisions.finish(finish);
     };
   }
@@ -128,6 +130,18 @@ final class MoveDecisions {
     return move == null || topic == null || move.phase() != Phase.COPYING
         ? outdated()
         : changed(view.placement().partitions().switched(topic, move));
+  }
+
+  /** The move gets an attempt that no node runs, so its source may lift a seal. */
+  private Result defer(Defer defer) {
+    PartitionMove move = find(defer.partition(), defer.attempt());
+    if (move == null || !move.equals(moves.running())) {
+      return outdated();
+    }
+    List<PartitionMove> all = new ArrayList<>(moves.all());
+    all.remove(move);
+    all.add(move.with(move.phase(), view.version() + 1));
+    return changed(moves.withAll(all));
   }
 
   private Result finish(Finish finish) {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The metadata commands that decide the moves of partitions; types 110 to 114. They require {@link
+ * The metadata commands that decide the moves of partitions; types 110 to 115. They require {@link
  * dev.funes.cluster.FeatureLevel#PARTITION_MOVES}. A command that names an attempt is invalid
  * unless that is the move's latest one.
  */
@@ -40,6 +40,12 @@ public sealed interface MoveMetadataCommand extends MetadataCommand {
 
   /** Puts the partition into the target, which must have all of it. */
   record Switch(PartitionId partition, long attempt) implements MoveMetadataCommand {}
+
+  /**
+   * Ends the attempt of the running move, and puts it behind the others. Requires {@link
+   * dev.funes.cluster.FeatureLevel#DEFERRED_MOVES}.
+   */
+  record Defer(PartitionId partition, long attempt) implements MoveMetadataCommand {}
 
   /** Removes a move that has switched or was cancelled. */
   record Finish(PartitionId partition, long attempt) implements MoveMetadataCommand {}

@@ -6,6 +6,7 @@ import dev.funes.cluster.PartitionMoves;
 import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.metadata.MoveMetadataCommand.BeginAttempt;
 import dev.funes.replication.metadata.MoveMetadataCommand.Cancel;
+import dev.funes.replication.metadata.MoveMetadataCommand.Defer;
 import dev.funes.replication.metadata.MoveMetadataCommand.Destination;
 import dev.funes.replication.metadata.MoveMetadataCommand.Finish;
 import dev.funes.replication.metadata.MoveMetadataCommand.Start;
@@ -24,6 +25,7 @@ final class MoveWire {
   private static final byte BEGIN_ATTEMPT = 112;
   private static final byte SWITCH = 113;
   private static final byte FINISH = 114;
+  private static final byte DEFER = 115;
 
   private static final int DESTINATION_BYTES = WireFormat.PARTITION_BYTES + Integer.BYTES;
   private static final int MOVE_BYTES =
@@ -33,7 +35,7 @@ final class MoveWire {
   private MoveWire() {}
 
   static boolean hasType(byte type) {
-    return type >= START && type <= FINISH;
+    return type >= START && type <= DEFER;
   }
 
   static ByteBuffer encode(MoveMetadataCommand command) {
@@ -58,6 +60,8 @@ final class MoveWire {
           header(BEGIN_ATTEMPT, partition, 2).putLong(attempt).putLong(next).flip();
       case Switch(PartitionId partition, long attempt) ->
           header(SWITCH, partition, 1).putLong(attempt).flip();
+      case Defer(PartitionId partition, long attempt) ->
+          header(DEFER, partition, 1).putLong(attempt).flip();
       case Finish(PartitionId partition, long attempt) ->
           header(FINISH, partition, 1).putLong(attempt).flip();
     };
@@ -79,6 +83,7 @@ final class MoveWire {
           new BeginAttempt(
               WireFormat.readPartition(in), WireFormat.readLong(in), WireFormat.readLong(in));
       case SWITCH -> new Switch(WireFormat.readPartition(in), WireFormat.readLong(in));
+      case DEFER -> new Defer(WireFormat.readPartition(in), WireFormat.readLong(in));
       case FINISH -> new Finish(WireFormat.readPartition(in), WireFormat.readLong(in));
       default -> throw new IllegalArgumentException("not a command of a move: type " + type);
     };

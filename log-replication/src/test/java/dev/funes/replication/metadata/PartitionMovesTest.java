@@ -76,6 +76,20 @@ class PartitionMovesTest {
   }
 
   @Test
+  void aDeferredMoveRunsLastAndItsAttemptCannotSwitch() {
+    start(FIRST, SECOND);
+    long attempt = begin(FIRST);
+
+    assertThat(apply(new MoveMetadataCommand.Defer(FIRST, attempt))).isEqualTo(new Done());
+
+    assertThat(apply(new Switch(FIRST, attempt))).isInstanceOf(Invalid.class);
+    assertThat(moves().running().partition()).isEqualTo(SECOND);
+    assertThat(moves().deferred()).containsExactly(moves().of(FIRST));
+    apply(new Switch(SECOND, begin(SECOND)));
+    assertThat(moves().running().partition()).isEqualTo(FIRST);
+  }
+
+  @Test
   void aCancelledMoveCannotSwitch() {
     start(FIRST);
     long attempt = begin(FIRST);
