@@ -19,13 +19,26 @@ import org.jspecify.annotations.Nullable;
  * @param partitionCount 1 or more; partitions count from 0
  * @param settings apply to each partition
  * @param configs the stored {@link TopicConfig} values; see {@link #explicitConfigs}
+ * @param hasGrown true if partitions were added at {@link FeatureLevel#GROWN_TOPICS}, so that a key
+ *     can be in several
  */
 public record Topic(
     String name,
     long topicId,
     int partitionCount,
     LogSettings settings,
-    Map<String, String> configs) {
+    Map<String, String> configs,
+    boolean hasGrown) {
+
+  /** A topic with its original partitions. */
+  public Topic(
+      String name,
+      long topicId,
+      int partitionCount,
+      LogSettings settings,
+      Map<String, String> configs) {
+    this(name, topicId, partitionCount, settings, configs, false);
+  }
 
   /** A topic without stored configs. */
   public Topic(String name, long topicId, int partitionCount, LogSettings settings) {
@@ -213,7 +226,11 @@ public record Topic(
 
   /** This topic with other settings and configs. */
   public Topic with(LogSettings newSettings, Map<String, String> newConfigs) {
-    return new Topic(name, topicId, partitionCount, newSettings, newConfigs);
+    return new Topic(name, topicId, partitionCount, newSettings, newConfigs, hasGrown);
+  }
+
+  public Topic asGrown() {
+    return new Topic(name, topicId, partitionCount, settings, configs, true);
   }
 
   private String valueOf(TopicConfig config) {

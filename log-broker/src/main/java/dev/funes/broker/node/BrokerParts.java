@@ -1,6 +1,7 @@
 package dev.funes.broker.node;
 
 import dev.funes.broker.AuditLog;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ConnectionApi;
 import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.GroupApi;
@@ -45,6 +46,7 @@ import dev.funes.broker.queue.NodeQueues;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.queue.engine.QueueEngine;
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.quota.PrincipalQuotas;
 import dev.funes.broker.quota.SpoolFile;
@@ -342,6 +344,13 @@ public final class BrokerParts {
     replica.scrubber().begin(network.batches());
     replica.checkpoints().copyFrom(network.checkpoints());
     replica.voters().connect(network.replicas());
+    replica
+        .compactor()
+        .readTopicsFrom(
+            traces.valueScan(
+                () ->
+                    new BrokerConnection(
+                        "compaction", "", new ConnectionQuota(load), network.newClient())));
     authenticator.start(threads.timer());
     load.start(threads.timer());
     threads.timer().every("close the connections of a slow node", 500, sockets::closeIfTooSlow);

@@ -18,12 +18,12 @@ import dev.funes.proto.v1.RecordSelector;
 import dev.funes.record.LogRecord;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
-import io.micrometer.core.instrument.Counter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.DoubleConsumer;
 import java.util.function.Predicate;
 
 /** The caller and the deadline of one request, and its blocking reads. One thread uses it. */
@@ -41,10 +41,10 @@ final class TraceCall {
 
   private final TraceSources sources;
   private final RequestContext context;
-  private final Counter scannedBytes;
+  private final DoubleConsumer scannedBytes;
   private final long startNanos = System.nanoTime();
 
-  TraceCall(TraceSources sources, RequestContext context, Counter scannedBytes) {
+  TraceCall(TraceSources sources, RequestContext context, DoubleConsumer scannedBytes) {
     this.sources = sources;
     this.context = context;
     this.scannedBytes = scannedBytes;
@@ -161,7 +161,7 @@ final class TraceCall {
     try {
       fetch.start();
       SpanReader.Result result = await(reader.result());
-      scannedBytes.increment((double) result.bytes());
+      scannedBytes.accept((double) result.bytes());
       return result;
     } finally {
       fetch.cancel();

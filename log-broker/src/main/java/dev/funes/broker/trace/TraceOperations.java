@@ -1,5 +1,6 @@
 package dev.funes.broker.trace;
 
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
@@ -9,6 +10,7 @@ import dev.funes.proto.v1.LookUpKeyRequest;
 import dev.funes.proto.v1.LookUpKeyResponse;
 import dev.funes.proto.v1.TraceMessagesRequest;
 import dev.funes.proto.v1.TraceMessagesResponse;
+import dev.funes.replication.compaction.RemainingValues;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import io.micrometer.core.instrument.Counter;
@@ -16,6 +18,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Admits traces and lookups by key, and runs each on a virtual thread. Thread-safe. */
 public final class TraceOperations implements TraceApi {
@@ -50,6 +53,10 @@ public final class TraceOperations implements TraceApi {
             .register(registry);
   }
 
+  public RemainingValues.Source valueScan(Supplier<BrokerConnection> connect) {
+    return new ValueScan(sources, connect);
+  }
+
   @Override
   public CompletableFuture<TraceMessagesResponse> trace(
       RequestContext context, TraceMessagesRequest request) {
@@ -77,7 +84,8 @@ public final class TraceOperations implements TraceApi {
     try {
       lookups.increment();
       LookUpKeyResponse response =
-          new KeyLookup(new TraceCall(sources, context, lookupBytes), topic, request).run();
+          new KeyLookup(new TraceCall(sources, context, lookupBytes::increment), topic, request)
+              .run();
       context.fetchThrottle().charge(response.getSerializedSize());
       return response;
     } finally {
@@ -116,7 +124,8 @@ public final class TraceOperations implements TraceApi {
     return CompletableFuture.supplyAsync(
             () -> {
               TraceMessagesResponse page =
-                  new TopicSearch(new TraceCall(sources, context, scannedBytes), topic, request)
+                  new TopicSearch(
+                          new TraceCall(sources, context, scannedBytes::increment), topic, request)
                       .page();
               context.fetchThrottle().charge(page.getSerializedSize());
               return page;

@@ -8,6 +8,7 @@ import dev.funes.replication.command.CompactionCommand.SwapSegments;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * One pass over a partition: maps the dirty keys, rewrites each segment that loses something, and
@@ -46,13 +47,14 @@ final class CompactionPass {
    */
   record Result(long cleanOffset, long replacedBytes, long writtenBytes) {}
 
-  private CompactionPass(PassHost host, PassPlan plan, Path temporaryFile, int keyMapBytes)
+  private CompactionPass(
+      PassHost host, PassPlan plan, Path temporaryFile, int keyMapBytes, Predicate<byte[]> hasValue)
       throws IOException {
     this.host = host;
     this.plan = plan;
     this.temporaryFile = temporaryFile;
     this.source = new SourceBatches(host);
-    this.survivors = SurvivorFilter.find(plan, source, keyMapBytes);
+    this.survivors = SurvivorFilter.find(plan, source, keyMapBytes, hasValue);
     this.segments =
         plan.segments().stream()
             .takeWhile(segment -> segment.baseOffset() < survivors.cleanOffset())
@@ -63,12 +65,14 @@ final class CompactionPass {
   /**
    * Runs a pass on the calling thread.
    *
+   * @param hasValue tests whether a key may have a value in another partition
    * @throws PassStopped if it ends early
    */
-  static Result run(PassHost host, PassPlan plan, Path temporaryFile, int keyMapBytes)
+  static Result run(
+      PassHost host, PassPlan plan, Path temporaryFile, int keyMapBytes, Predicate<byte[]> hasValue)
       throws IOException {
     host.requireDiskSpace(0);
-    return new CompactionPass(host, plan, temporaryFile, keyMapBytes).run();
+    return new CompactionPass(host, plan, temporaryFile, keyMapBytes, hasValue).run();
   }
 
   private Result run() throws IOException {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,12 +53,14 @@ public final class Compactor implements AutoCloseable {
   private final Pacer pace;
   private final LeaderHost.Node node;
   private final SettledRemover settled;
+  private final RemainingValues remaining;
   private final Thread thread;
   private final PartitionAgenda agenda = new PartitionAgenda();
   private final CompactionBackoff failures = new CompactionBackoff(System::nanoTime);
   private final LongAdder passes = new LongAdder();
   private final LongAdder removedBytes = new LongAdder();
   private volatile long dirtyBytes;
+  private volatile RemainingValues.@Nullable Source topics;
   private volatile @Nullable PartitionId running;
 
   private record Planned(DataGroup group, Topic topic, Partition partition, PassPlan plan) {
@@ -80,12 +83,17 @@ public final class Compactor implements AutoCloseable {
         new LeaderHost.Node(metadata, reserve, scrubber, pace, new LongAdder(), new LongAdder());
     this.settled =
         new SettledRemover(node, pace, config.clock(), config.data().resolve(TEMPORARY_FILE));
+    this.remaining = new RemainingValues(config.clock(), config.compaction().keyMapBytes());
     this.thread =
         Thread.ofPlatform().daemon().name("funes-compact-" + config.self()).unstarted(this::run);
   }
 
   public void start() {
     thread.start();
+  }
+
+  public void readTopicsFrom(RemainingValues.Source source) {
+    topics = source;
   }
 
   public SettledRemover settled() {
@@ -220,12 +228,14 @@ public final class Compactor implements AutoCloseable {
       if (!log.tier().isEmpty()) { // The node that accepted the policy may have had no replica.
         throw PassStopped.failed("the partition has segments in the object store");
       }
+      Predicate<byte[]> hasValue = remaining.find(planned.topic, planned.plan, host, topics);
       CompactionPass.Result result =
           CompactionPass.run(
               host,
               planned.plan,
               config.data().resolve(TEMPORARY_FILE),
-              config.compaction().keyMapBytes());
+              config.compaction().keyMapBytes() - remaining.sizeBytes(),
+              hasValue);
       completed(name, result, System.nanoTime() - startNanos);
       failures.clear(id);
       return planned.plan.mapsKeys() && result.cleanOffset() < planned.plan.endOffset();

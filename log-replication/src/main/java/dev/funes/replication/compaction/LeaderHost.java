@@ -71,7 +71,9 @@ final class LeaderHost implements PassHost {
       throw PassStopped.cancelled("leadership has moved");
     }
     Topic current = node.metadata.view().topic(partition.topicId());
-    if (current == null || !current.configs().equals(topic.configs())) {
+    if (current == null
+        || current.hasGrown() != topic.hasGrown()
+        || !current.configs().equals(topic.configs())) {
       throw PassStopped.cancelled("the topic was changed or deleted");
     }
   }

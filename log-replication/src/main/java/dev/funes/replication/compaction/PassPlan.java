@@ -100,7 +100,7 @@ record PassPlan(
     return dirtyBytes == 0 ? 0 : (double) dirtyBytes / bytesFrom(segments, logStartOffset);
   }
 
-  /** The pass removes all tombstones below this offset. */
+  /** The tombstones below this offset have expired. */
   long tombstoneHorizon() {
     return expired.isEmpty() ? 0 : expired.getLast().toOffset();
   }

@@ -7,6 +7,7 @@ import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.CompactionCommand.PassDone;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which records a pass keeps. Not thread-safe. */
@@ -14,6 +15,7 @@ final class SurvivorFilter {
   private final PassPlan plan;
   private final SourceBatches source;
   private final KeyMap keys;
+  private final Predicate<byte[]> hasValue;
   private final BatchFilter filter = new BatchFilter();
   private final long tombstoneHorizon;
   private long firstTombstone = PassDone.NONE;
@@ -25,18 +27,21 @@ final class SurvivorFilter {
     UNKNOWN
   }
 
-  private SurvivorFilter(PassPlan plan, SourceBatches source, int keyMapBytes) {
+  private SurvivorFilter(
+      PassPlan plan, SourceBatches source, int keyMapBytes, Predicate<byte[]> hasValue) {
     this.plan = plan;
     this.source = source;
+    this.hasValue = hasValue;
     this.tombstoneHorizon = plan.tombstoneHorizon();
     long from = plan.dirtyOffset();
     this.keys = new KeyMap(from, plan.mapsKeys() ? plan.endOffset() : from, keyMapBytes);
   }
 
   /** Reads the dirty records, until they end or the key map is full. */
-  static SurvivorFilter find(PassPlan plan, SourceBatches source, int keyMapBytes)
+  static SurvivorFilter find(
+      PassPlan plan, SourceBatches source, int keyMapBytes, Predicate<byte[]> hasValue)
       throws IOException {
-    SurvivorFilter found = new SurvivorFilter(plan, source, keyMapBytes);
+    SurvivorFilter found = new SurvivorFilter(plan, source, keyMapBytes, hasValue);
     source.visitWhile(
         found.keys.fromOffset(),
         found.keys.toOffset(),
@@ -119,6 +124,8 @@ final class SurvivorFilter {
     if (offset < plan.logStartOffset()) {
       return false;
     }
-    return key == null || !((isTombstone && offset < tombstoneHorizon) || keys.contains(key));
+    return key == null
+        || !((isTombstone && offset < tombstoneHorizon && !hasValue.test(key))
+            || keys.contains(key));
   }
 }

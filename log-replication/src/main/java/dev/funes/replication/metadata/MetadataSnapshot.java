@@ -94,6 +94,9 @@ record MetadataSnapshot(
   /** The section of {@link MoveWire}. It follows that of {@link GrowthWire}. */
   private static final byte SECTION_MOVES = 10;
 
+  /** The flag {@link Topic#hasGrown} of every topic, in their order. */
+  private static final byte SECTION_GROWN_TOPICS = 11;
+
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
       Short.BYTES + WireFormat.PARTITION_BYTES + WireFormat.SETTINGS_BYTES;
@@ -189,6 +192,11 @@ record MetadataSnapshot(
     if (placement != null && !placement.moves().equals(PartitionMoves.NONE)) {
       sections.put(SECTION_MOVES, MoveWire.encode(placement.moves()));
     }
+    if (topics.stream().anyMatch(Topic::hasGrown)) {
+      ByteBuffer flags = ByteBuffer.allocate(topics.size());
+      topics.forEach(topic -> flags.put((byte) (topic.hasGrown() ? 1 : 0)));
+      sections.put(SECTION_GROWN_TOPICS, flags.flip());
+    }
     if (!members.uuid().isEmpty()) {
       ByteBuffer body = ByteBuffer.allocate(WireFormat.stringBytes(members.uuid()));
       WireFormat.putString(body, members.uuid());
@@ -281,6 +289,8 @@ record MetadataSnapshot(
       } else if (tag == SECTION_TOPIC_CONFIGS) {
         topics.replaceAll(
             topic -> topic.with(topic.settings(), TopicMetadataCommand.readConfigs(in)));
+      } else if (tag == SECTION_GROWN_TOPICS) {
+        topics.replaceAll(topic -> WireFormat.readFlag(in) ? topic.asGrown() : topic);
       } else if (tag == SECTION_SECURITY) {
         security = SecurityCodec.readView(in);
       } else if (tag == SECTION_PRODUCER_OWNERS) {
@@ -303,7 +313,7 @@ record MetadataSnapshot(
                 : placement.withPartitions(
                     placement.partitions().withMoves(MoveWire.readMoves(in)));
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_MOVES);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_GROWN_TOPICS);
       }
     }
     WireFormat.readEnd(in);

@@ -1,6 +1,7 @@
 package dev.funes.replication.metadata;
 
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
@@ -102,8 +103,9 @@ final class TopicApplier {
     if (count - topic.partitionCount() > grow.partitionsMax() - view.partitionCount()) {
       return new LimitExceeded(grow.partitionsMax());
     }
-    return new Altered(
-        new Topic(topic.name(), topic.topicId(), count, topic.settings(), topic.configs()));
+    Topic larger =
+        new Topic(topic.name(), topic.topicId(), count, topic.settings(), topic.configs());
+    return new Altered(view.featureLevel() < FeatureLevel.GROWN_TOPICS ? larger : larger.asGrown());
   }
 
   private static TopicOutcome configure(Topic topic, ConfigureTopic change) {

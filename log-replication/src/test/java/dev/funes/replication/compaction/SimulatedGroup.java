@@ -157,7 +157,8 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   }
 
   CompactionPass.Result run(PassPlan plan) throws IOException {
-    return CompactionPass.run(this, plan, directory.resolve("compaction.tmp"), keyMapBytes);
+    return CompactionPass.run(
+        this, plan, directory.resolve("compaction.tmp"), keyMapBytes, _ -> false);
   }
 
   /** Runs passes until none is due, and returns their number. */
