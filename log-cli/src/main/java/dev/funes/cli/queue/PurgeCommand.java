@@ -1,18 +1,8 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.common.ConnectionOptions;
-import dev.funes.cli.common.DryRunOption;
-import dev.funes.cli.common.ExitCode;
-import dev.funes.cli.common.FormatOption;
 import dev.funes.client.ProposedChange;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 @Command(
     name = "purge",
@@ -22,34 +12,23 @@ import picocli.CommandLine.Spec;
       "Without --yes, the command asks you to type the queue name."
     },
     footer = {"%nExamples:", "  funes queue purge jobs", "  funes queue purge jobs --yes"})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
-final class PurgeCommand implements Callable<Integer> {
-
-  @Spec private CommandSpec spec;
-  @Mixin private ConnectionOptions connection;
-  @Mixin private DryRunOption dryRun;
-  @Mixin private FormatOption format;
-
-  @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
-  private String name;
-
-  @Option(
-      names = {"-y", "--yes"},
-      description = "Do not ask for confirmation. Required in scripts.")
-  private boolean yes;
+final class PurgeCommand extends QueueDeletion {
+  @Override
+  ProposedChange change() {
+    return ProposedChange.purgeQueue(name);
+  }
 
   @Override
-  public Integer call() throws IOException {
-    if (!dryRun.allowsDeletion(connection, ProposedChange.purgeQueue(name), format.value(), yes)) {
-      return ExitCode.OK;
-    }
-    if (!yes) {
-      QueueActions.confirm(
-          spec,
-          "purging a queue",
-          name,
-          "This skips all waiting records of queue '%s'.".formatted(name));
-    }
+  void confirm() throws IOException {
+    QueueActions.confirm(
+        spec,
+        "purging a queue",
+        name,
+        "This skips all waiting records of queue '%s'.".formatted(name));
+  }
+
+  @Override
+  void delete() {
     long count = QueueActions.call(connection, name, queues -> queues.purge(name));
     QueueActions.print(
         spec,
@@ -59,6 +38,5 @@ final class PurgeCommand implements Callable<Integer> {
           json.writeStringField("name", name);
           json.writeNumberField("purged", count);
         });
-    return ExitCode.OK;
   }
 }
