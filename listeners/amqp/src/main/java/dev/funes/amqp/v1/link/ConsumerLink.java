@@ -27,7 +27,12 @@ import org.apache.qpid.protonj2.types.transport.AmqpError;
 import org.apache.qpid.protonj2.types.transport.LinkError;
 import org.jspecify.annotations.Nullable;
 
-/** A link that delivers the messages of a subscription, and passes the client's credit on to it. */
+/**
+ * A link that delivers the messages of a subscription, and passes the client's credit on to it.
+ *
+ * <p>It runs on the connection's event loop. Only its {@link Sink} runs on the gateway's threads,
+ * and reads the volatile fields.
+ */
 public final class ConsumerLink extends SendingLink {
   private static final int TAG_LENGTH_MAX = 200;
 
@@ -37,15 +42,10 @@ public final class ConsumerLink extends SendingLink {
 
   private final HeldMessages held;
   private final ConsumerOutcomes outcomes;
+  private final LinkCredit credit = new LinkCredit();
   private volatile @Nullable LinkSource source;
   private @Nullable GatewayException earlyFailure;
   private boolean started;
-
-  /** True once a message has come from a stream or a browser. Giving one back would skip it. */
-  private boolean readsCopies;
-
-  /** The subscription's credit for which no message has arrived here yet. */
-  private int granted;
 
   /** The withdrawal, return or poll in flight. No credit is granted meanwhile. */
   private CompletableFuture<?> step = ConnectionContext.DONE;
@@ -158,25 +158,18 @@ public final class ConsumerLink extends SendingLink {
       return;
     }
     ConsumerSubscription subscription = source().subscription();
-    int wanted = Math.max(0, sender.getCredit() - outbox.size());
-    if (granted > (sender.isDraining() ? 0 : wanted)) {
-      awaitStep(subscription.withdraw(), _ -> granted = 0);
-      return;
-    }
-    if (outbox.size() > sender.getCredit() && !readsCopies) {
-      outbox.truncate(sender.getCredit()).forEach(this::giveBack);
-    }
-    endBacklog();
-    if (!returned.isDone()) {
-      awaitStep(returned.thenApply(_ -> 0), _ -> {});
-      return;
-    }
-    int room = Math.min(Math.min(wanted, held.room()), ConsumerSubscription.CREDIT_MAX);
-    if (sender.isDraining()) {
-      drain(room);
-    } else if (room > granted) {
-      subscription.grant(room - granted);
-      granted = room;
+    var demand =
+        new LinkCredit.Demand(sender.getCredit(), sender.isDraining(), outbox.size(), held.room());
+    switch (credit.next(demand, !returned.isDone())) {
+      case LinkCredit.Withdraw() -> awaitStep(subscription.withdraw(), _ -> credit.withdrawn());
+      case LinkCredit.Trim(int kept) -> {
+        outbox.truncate(kept).forEach(this::giveBack);
+        refill();
+      }
+      case LinkCredit.AwaitReturn() -> awaitStep(returned.thenApply(_ -> 0), _ -> {});
+      case LinkCredit.Drain(int room) -> drain(room);
+      case LinkCredit.Grant(int messages) -> subscription.grant(messages);
+      case LinkCredit.Rest() -> {}
     }
   }
 
@@ -190,7 +183,7 @@ public final class ConsumerLink extends SendingLink {
 
   /** Only the queue's leaders know that it is empty, once they have the earlier settlements. */
   private void drain(int room) {
-    if (sender.getCredit() == 0 || outbox.size() > 0 || !connection.output().acceptsDeliveries()) {
+    if (!connection.output().acceptsDeliveries()) {
       return;
     }
     if (room == 0) {
@@ -224,10 +217,9 @@ public final class ConsumerLink extends SendingLink {
   }
 
   private void arrived(List<Encoded> messages) {
-    granted = Math.max(0, granted - messages.size());
     for (Encoded message : messages) {
       requireFit(message.payload().length);
-      readsCopies = message.received().isFromStream();
+      credit.arrived(message.received().isFromStream());
       if (isStopping()) {
         session.settlements().add(message.received(), Disposition.RETURN);
       } else if (message.payload().length == 0) {
