@@ -95,7 +95,7 @@ final class Database implements AutoCloseable {
   /** Shortens DuckDB's message to one line, without the generated SQL that it quotes. */
   static CommandFailure explain(SQLException failure) {
     String text = String.valueOf(failure.getMessage());
-    if (text.contains("Out of Memory Error")) {
+    if (DuckDbError.OUT_OF_MEMORY.matches(text)) {
       return new CommandFailure(
           ExitCode.FAILED,
           "the query needs more memory or temporary disk space; raise --memory",
@@ -103,7 +103,7 @@ final class Database implements AutoCloseable {
           failure);
     }
     String line = text.split("\n\n|\n\tCandidate functions", 2)[0].strip().replaceAll("\\s+", " ");
-    boolean isInvalid = line.matches("(Binder|Catalog|Parser|Permission) Error.*");
+    boolean isInvalid = DuckDbError.INVALID_QUERY.matches(line);
     return new CommandFailure(
         isInvalid ? ExitCode.USAGE : ExitCode.FAILED, Terminal.printable(line), null, failure);
   }

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Runs a query with the types of each topic's first values. If these do not suffice, it learns the
@@ -17,14 +16,6 @@ import java.util.regex.Pattern;
  */
 final class QueryRun implements AutoCloseable {
   private static final int WARNINGS_MAX = 20;
-
-  /** Errors that another type of a field may avoid. */
-  private static final Pattern TYPE_ERROR =
-      Pattern.compile("(Binder|Conversion|Invalid Input|Out of Range) Error|\"NULL\"|VARIANT");
-
-  private static final Pattern REJECTED = Pattern.compile("(Binder|Parser) Error");
-  private static final Pattern DECIMAL_OVERFLOW =
-      Pattern.compile("(?i)(Out of Range|Conversion) Error.*(DECIMAL|HUGEINT)");
 
   /** Writes the rows of a table expression to a file, replacing that of an earlier attempt. */
   interface Attempt {
@@ -89,7 +80,7 @@ final class QueryRun implements AutoCloseable {
           // DuckDB accepts the rewritten expressions in fewer places than a plain column.
           if (comparesAsText
               || orders.values().stream().noneMatch(TextOrder::needsMacro)
-              || !REJECTED.matcher(String.valueOf(e.getMessage())).find()) {
+              || !DuckDbError.REJECTED_EXPRESSION.matches(String.valueOf(e.getMessage()))) {
             throw e;
           }
           comparesAsText = true;
@@ -114,14 +105,14 @@ final class QueryRun implements AutoCloseable {
   /** Returns whether a type has changed, which happens at most twice for each topic. */
   private boolean widenTypes(SQLException failure) {
     String message = String.valueOf(Database.explain(failure).getMessage());
-    boolean isTypeError = !isOutdated() && TYPE_ERROR.matcher(message).find();
+    boolean isTypeError = !isOutdated() && DuckDbError.TYPE.matches(message);
     for (TopicTable table : tables.values()) {
       table.close();
       if (isTypeError || table.isViewOutdated()) {
         table.learnAllTypes();
       }
     }
-    if (!isOutdated() && DECIMAL_OVERFLOW.matcher(message).find()) {
+    if (!isOutdated() && DuckDbError.DECIMAL_OVERFLOW.matches(message)) {
       tables.values().forEach(TopicTable::useDoubles);
     }
     return isOutdated();
