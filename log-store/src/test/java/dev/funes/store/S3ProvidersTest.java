@@ -12,12 +12,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Responses of Amazon's and Google's stores that the other tests' server does not give. */
 class S3ProvidersTest {
+  private static final Set<String> STORED = ConcurrentHashMap.newKeySet();
   private static final String REGION = "us-east-1";
 
   private HttpServer server;
@@ -47,8 +50,10 @@ class S3ProvidersTest {
   @Test
   void aBucketInAnotherRegionIsFound() throws IOException {
     try (ObjectStore store = open("eu-west-1")) {
-      store.put("a", new byte[10]);
+      store.put("redirected", new byte[10]);
     }
+
+    assertThat(STORED).contains("/funes/redirected");
   }
 
   @Test
@@ -79,6 +84,7 @@ class S3ProvidersTest {
       } else if (exchange.getRequestMethod().equals("DELETE")) {
         fail(exchange, 404, exchange.getRequestURI().getPath().replace("/funes/", ""));
       } else {
+        STORED.add(exchange.getRequestURI().getPath());
         exchange.sendResponseHeaders(200, -1);
       }
     }

@@ -1,5 +1,6 @@
 package dev.funes.replication.node;
 
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +44,8 @@ public final class HeapBudget {
   public record Shortage(NodeId node, long neededBytes, long budgetBytes) {}
 
   private final NodeId self;
-  private final MetadataGroup metadata;
+  private final Supplier<ClusterView> views;
+  private final Supplier<Catalog> catalog;
   private volatile long budgetBytes;
   private final SharedHeap shared = new SharedHeap(HeapCaps.OF_PROCESS);
   private final QueuePartitionCount queuePartitions;
@@ -52,12 +55,19 @@ public final class HeapBudget {
   private volatile IntSupplier connections = () -> 0;
   private final AtomicInteger consumers = new AtomicInteger();
 
-  HeapBudget(NodeId self, MetadataGroup metadata, long budgetBytes) {
+  HeapBudget(
+      NodeId self, Supplier<ClusterView> views, Supplier<Catalog> catalog, long budgetBytes) {
     this.budgetBytes = budgetBytes;
     this.self = self;
-    this.metadata = metadata;
-    this.queuePartitions = new QueuePartitionCount(metadata.view());
-    metadata.groupState().addCatalogListener(queuePartitions::update);
+    this.views = views;
+    this.catalog = catalog;
+    this.queuePartitions = new QueuePartitionCount(views.get());
+  }
+
+  static HeapBudget of(NodeId self, MetadataGroup metadata, long budgetBytes) {
+    HeapBudget budget = new HeapBudget(self, metadata::view, metadata::catalog, budgetBytes);
+    metadata.groupState().addCatalogListener(budget.queuePartitions::update);
+    return budget;
   }
 
   /** Replaces the default budget. */
@@ -71,7 +81,7 @@ public final class HeapBudget {
 
   /** Gives the shared heap what the objects leave. They take about two thirds of their estimate. */
   public void limitShared() {
-    if (metadata.view().featureLevel() >= FeatureLevel.SHARED_HEAP) {
+    if (views.get().featureLevel() >= FeatureLevel.SHARED_HEAP) {
       shared.limit(Math.max(budgetBytes, HeapCaps.OF_PROCESS.objectBytes()) - usedBytes() * 2 / 3);
     }
   }
@@ -107,7 +117,7 @@ public final class HeapBudget {
   }
 
   public long usedBytes() {
-    return stored().bytesOn(self, metadata.view().placement()) + own().localBytes;
+    return stored().bytesOn(self, views.get().placement()) + own().localBytes;
   }
 
   /** The cost of one more partition, including its state in each of the topic's queues. */
@@ -130,7 +140,7 @@ public final class HeapBudget {
       return null;
     }
     HeapCost total = stored().plus(reserved, 1).plus(added, 1);
-    Placement placement = metadata.view().placement();
+    Placement placement = views.get().placement();
     for (NodeEndpoint node : placement.nodes()) {
       State state = node.id().equals(self) ? own() : peers.get(node.id());
       if (state != null && state.budgetBytes > 0) {
@@ -168,12 +178,12 @@ public final class HeapBudget {
   }
 
   private boolean isEnforced() {
-    return metadata.view().featureLevel() >= FeatureLevel.HEAP_BUDGET;
+    return views.get().featureLevel() >= FeatureLevel.HEAP_BUDGET;
   }
 
   private synchronized HeapCost stored() {
-    ClusterView view = metadata.view();
-    return HeapCost.of(view, metadata.catalog(), queuePartitions.total(view));
+    ClusterView view = views.get();
+    return HeapCost.of(view, catalog.get(), queuePartitions.total(view));
   }
 
   private long clientBytes() {

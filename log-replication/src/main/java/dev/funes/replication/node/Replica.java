@@ -70,7 +70,7 @@ public final class Replica implements AutoCloseable {
     this.parts = parts;
     this.monitor = new ReplicaMonitor(parts);
     this.heapBudget =
-        new HeapBudget(config.self(), parts.metadata(), HeapCaps.OF_PROCESS.objectBytes());
+        HeapBudget.of(config.self(), parts.metadata(), HeapCaps.OF_PROCESS.objectBytes());
     this.scrubber =
         new Scrubber(
             config.self().toString(),
