@@ -31,6 +31,7 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.QuotaLimits;
 import dev.funes.client.TopicSettings;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.TestTls;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
@@ -348,8 +349,7 @@ class AmqpSecurityTest {
   }
 
   private static SslContextBuilder certificate(String user) {
-    return SslContextBuilder.forClient()
-        .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile());
+    return TestTls.withCertificate(cluster.certificateFile(user), cluster.keyFile(user));
   }
 
   private static void allow(String user, Operation operation, ResourceType type, String name) {
@@ -391,9 +391,8 @@ class AmqpSecurityTest {
   }
 
   private static ConnectionFactory tls(SslContextBuilder builder) throws IOException {
-    builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
     ConnectionFactory factory = factory(cluster.address("amqp", 1));
-    factory.useSslProtocol(((JdkSslContext) builder.build()).context());
+    factory.useSslProtocol(TestTls.trusting(cluster.caFile(), builder));
     factory.enableHostnameVerification();
     return factory;
   }

@@ -19,9 +19,8 @@ import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import dev.funes.gateway.AmqpHeader;
 import dev.funes.server.testing.FunesCluster;
-import io.netty.handler.ssl.JdkSslContext;
+import dev.funes.testing.TestTls;
 import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -260,13 +259,11 @@ class StompSecurityTest {
   }
 
   private static SslContextBuilder certificate(String user) {
-    return SslContextBuilder.forClient()
-        .keyManager(cluster.certificateFile(user).toFile(), cluster.keyFile(user).toFile());
+    return TestTls.withCertificate(cluster.certificateFile(user), cluster.keyFile(user));
   }
 
   private static SSLContext tls(SslContextBuilder builder) throws IOException {
-    builder.sslProvider(SslProvider.JDK).trustManager(cluster.caFile().toFile());
-    return ((JdkSslContext) builder.build()).context();
+    return TestTls.trusting(cluster.caFile(), builder);
   }
 
   private static int port() {
