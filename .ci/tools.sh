@@ -5,6 +5,7 @@ clients=system-tests/src/test/kafka-clients
 amqp_clients=system-tests/src/test/amqp-clients
 protocol_clients=system-tests/src/test/protocol-clients
 console=system-tests/src/test/console
+tutorials=examples/tutorials
 tools=$PWD/target/tools
 PATH=$PATH:$tools/ops/bin:$tools/ruff/bin:$tools/prometheus/usr/bin
 
@@ -88,6 +89,10 @@ install_tools() {
   need /usr/bin/aws awscli
   need chromium chromium
   need systemd-analyze systemd
+  need go golang-go
+  [[ -d /usr/share/gocode/src/github.com/rabbitmq/amqp091-go ]] ||
+    install_one_of golang-github-rabbitmq-amqp091-go-dev || missing amqp091-go
+  mvn -B -ntp -q -f "$tutorials/java" clean dependency:copy-dependencies
   local module
   for module in kafka confluent_kafka pika celery boto3 paho.mqtt stomp; do
     /usr/bin/python3 -c "import $module" 2>/dev/null || install_one_of "python3-${module/[_.]/-}" ||
@@ -107,7 +112,7 @@ install_tools() {
   if command -v npm >/dev/null; then
     "$clients/install"
     local directory
-    for directory in "$console" "$amqp_clients" "$protocol_clients"; do
+    for directory in "$console" "$amqp_clients" "$protocol_clients" "$tutorials/node"; do
       (cd "$directory" && npm ci --ignore-scripts --no-audit --no-fund)
     done
   fi
