@@ -193,8 +193,8 @@ class ClusterCommandsTest {
         .endsWith("the cluster is already at feature level 17\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
         .startsWith(
-            "{\"done\":false,\"previousFeatureLevel\":16,\"featureLevel\":16,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":16");
+            "{\"done\":false,\"previousFeatureLevel\":17,\"featureLevel\":17,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":17");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }

@@ -113,7 +113,7 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(16, 16));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(17, 17));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
@@ -135,7 +135,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 16");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 17");
       } finally {
         channel.shutdownNow();
       }
@@ -230,11 +230,11 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 16));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 17));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(16);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(17);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(WAIT_MAX).until(() -> Files.readString(file).contains("\"format\" : 4"));
@@ -300,7 +300,7 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 16));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 17));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
