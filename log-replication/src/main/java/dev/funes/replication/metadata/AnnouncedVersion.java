@@ -1,13 +1,15 @@
 package dev.funes.replication.metadata;
 
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** The version of the catalog that all listeners have received. Thread-safe. */
 public final class AnnouncedVersion {
-  private final Map<CompletableFuture<Boolean>, Long> waiters = new ConcurrentHashMap<>();
+  private record Waiter(long version, CompletableFuture<Boolean> reached) {}
+
+  private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
   private volatile long announced;
 
   AnnouncedVersion() {}
@@ -19,22 +21,22 @@ public final class AnnouncedVersion {
   /** Returns whether the version was reached in time. May complete on the apply thread. */
   public CompletableFuture<Boolean> await(long version, long millis) {
     CompletableFuture<Boolean> reached = new CompletableFuture<>();
-    waiters.put(reached, version);
+    Waiter waiter = new Waiter(version, reached);
+    waiters.add(waiter);
     if (hasReached(version)) {
       reached.complete(true);
     }
     return reached
         .completeOnTimeout(false, millis, TimeUnit.MILLISECONDS)
-        .whenComplete((_, _) -> waiters.remove(reached));
+        .whenComplete((_, _) -> waiters.remove(waiter));
   }
 
   void advanceTo(long version) {
     announced = version;
-    waiters.forEach(
-        (reached, awaited) -> {
-          if (awaited <= version) {
-            reached.complete(true);
-          }
-        });
+    for (Waiter waiter : waiters) {
+      if (waiter.version <= version) {
+        waiter.reached.complete(true);
+      }
+    }
   }
 }
