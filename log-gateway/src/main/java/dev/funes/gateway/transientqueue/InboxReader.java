@@ -138,6 +138,11 @@ final class InboxReader implements PartitionFollower.Reader {
 
   /** This node should lead the inbox, because a leader learns of a commit first. */
   private CompletableFuture<Boolean> create() {
+    Topic known = broker.view().topic(topic);
+    // A full disk would reject the change. After a loss, the view may still have the old inbox.
+    if (known != null && known.topicId() != topicId) {
+      return CompletableFuture.completedFuture(false);
+    }
     NodeId leader = broker.view().featureLevel() < FeatureLevel.LOCAL_QUEUES ? null : self;
     return broker
         .catalog()

@@ -414,7 +414,14 @@ public final class QueueDefinitions {
       return completedFuture(Optional.empty());
     }
     try {
-      return attempt.make(catalog.current());
+      return attempt
+          .make(catalog.current())
+          .exceptionallyCompose(
+              failure ->
+                  switch (BrokerErrors.from(failure).code()) {
+                    case DISK_FULL, LIMIT_EXCEEDED -> completedFuture(Optional.empty());
+                    default -> CompletableFuture.failedFuture(failure);
+                  });
     } catch (BrokerException _) {
       return completedFuture(Optional.empty()); // A rejection counts only after a barrier.
     }
