@@ -49,10 +49,12 @@ final class MoveRules {
     findings
         .warning(
             CODE,
-            "%s It holds up %sany compaction of the partition."
-                .formatted(
-                    sentence(move, "continue"),
-                    waiting == 0 ? "" : FindingPhrases.count(waiting, "other move") + " and "))
+            move.getPhase() == Phase.WAITING
+                ? sentence(move, "continue")
+                : "%s It holds up %sany compaction of the partition."
+                    .formatted(
+                        sentence(move, "continue"),
+                        waiting == 0 ? "" : FindingPhrases.count(waiting, "other move") + " and "))
         .advice(
             "Remove the cause, and the move continues by itself. Or cancel it with 'funes topic move %s:%d --cancel'."
                 .formatted(FindingPhrases.argument(move.getTopic(), "TOPIC"), move.getPartition()));

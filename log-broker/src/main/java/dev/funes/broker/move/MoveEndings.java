@@ -5,11 +5,13 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.PartitionMove.Phase;
 import dev.funes.replication.apply.MoveState;
+import dev.funes.replication.command.MoveCommand;
 import dev.funes.replication.command.MoveCommand.Activate;
 import dev.funes.replication.command.MoveCommand.Remove;
 import dev.funes.replication.command.MoveCommand.Unseal;
 import dev.funes.replication.metadata.MoveMetadataCommand;
 import dev.funes.state.RowRange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -39,6 +41,7 @@ final class MoveEndings {
     }
     for (PartitionMove move : node.placement().moves().deferred()) {
       succeeded &= tried(move, this::reopen);
+      succeeded &= tried(move, this::forgetTier);
     }
     for (PartitionMove move : decided) {
       succeeded &= tried(move, this::finish);
@@ -66,6 +69,35 @@ final class MoveEndings {
     MoveState state = source.state().moves().of(move.partition());
     if (state == null || state.attempt() < move.attempt()) {
       node.apply(move.from(), new Unseal(move.partition(), move.attempt()));
+    }
+  }
+
+  /** A backup of the target would otherwise need objects that the source may delete again. */
+  private void forgetTier(PartitionMove move) {
+    MoveNode.Group target = node.group(move.to());
+    if (target == null || !target.leads()) {
+      return;
+    }
+    MoveState copy = target.state().moves().of(move.partition());
+    if (copy == null || copy.role() != MoveState.Role.COPY || copy.attempt() >= move.attempt()) {
+      return;
+    }
+    RowRange tier = new PartitionRows(move.partition(), List.of()).tier();
+    List<MoveCommand.RowPage> empty = new ArrayList<>();
+    target
+        .state()
+        .keyed()
+        .rows()
+        .scanRange(
+            tier.table(),
+            tier.from(),
+            tier.end(),
+            (_, _) -> {
+              empty.add(new MoveCommand.RowPage(tier, List.of()));
+              return false;
+            });
+    if (!empty.isEmpty()) {
+      node.apply(move.to(), new MoveCommand.CopyRows(move.partition(), copy.attempt(), empty));
     }
   }
 

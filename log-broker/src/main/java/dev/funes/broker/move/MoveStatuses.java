@@ -69,7 +69,9 @@ final class MoveStatuses {
   private PartitionMoveStatus withoutProgress(
       PartitionMoveStatus.Builder status, PartitionMove move) {
     if (move.phase() == PartitionMove.Phase.COPYING) {
-      status.setPhase(PartitionMoveStatus.Phase.WAITING); // It was deferred.
+      status
+          .setPhase(PartitionMoveStatus.Phase.WAITING)
+          .setProblem("it was stuck, and is retried after the moves before it");
     } else if (move.isDecided()) {
       // It needs only the leaders of both Raft groups to finish.
       Stream.of(move.to(), move.from())
