@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param partitionCount 1 or more; partitions count from 0
  * @param settings apply to each partition
  * @param configs the stored {@link TopicConfig} values; see {@link #explicitConfigs}
- * @param hasGrown true if partitions were added at {@link FeatureLevel#GROWN_TOPICS}, so that a key
- *     can be in several
+ * @param mayHaveGrown true if partitions were added, so that a key can be in several, or if it
+ *     began as a copy of several partitions. Recorded from {@link FeatureLevel#GROWN_TOPICS} on
  */
 public record Topic(
     String name,
@@ -28,7 +28,7 @@ public record Topic(
     int partitionCount,
     LogSettings settings,
     Map<String, String> configs,
-    boolean hasGrown) {
+    boolean mayHaveGrown) {
 
   /** A topic with its original partitions. */
   public Topic(
@@ -226,7 +226,7 @@ public record Topic(
 
   /** This topic with other settings and configs. */
   public Topic with(LogSettings newSettings, Map<String, String> newConfigs) {
-    return new Topic(name, topicId, partitionCount, newSettings, newConfigs, hasGrown);
+    return new Topic(name, topicId, partitionCount, newSettings, newConfigs, mayHaveGrown);
   }
 
   public Topic asGrown() {

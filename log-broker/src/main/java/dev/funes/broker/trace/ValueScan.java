@@ -23,6 +23,7 @@ final class ValueScan implements RemainingValues.Source {
       new Principal("compaction", Principal.Kind.NODE, Principal.NEVER, 0);
   private static final long STEP_BYTES_MAX = 4 << 20;
   private static final long STEP_MILLIS_MAX = 1_000;
+  private static final int STEP_ATTEMPTS_MAX = 3;
 
   private final TraceSources sources;
   private final Supplier<BrokerConnection> connect;
@@ -59,14 +60,23 @@ final class ValueScan implements RemainingValues.Source {
       Supplier<TraceCall> calls, Topic topic, int partition, Predicate<LogRecord> visitor) {
     var end = OffsetQuery.latest(topic.name(), partition).with(Isolation.READ_UNCOMMITTED);
     Span rest = new Span(partition, 0, calls.get().lookUp(List.of(end)).getFirst().offset());
+    int failures = 0;
     while (rest.length() > 0) {
       TraceCall call = calls.get();
       var reader =
           new SpanReader(
               rest, STEP_BYTES_MAX, () -> call.elapsedMillis() < STEP_MILLIS_MAX, visitor);
-      rest =
-          call.read(topic, Isolation.READ_UNCOMMITTED, RecordSelector.getDefaultInstance(), reader)
-              .rest();
+      try {
+        rest =
+            call.read(
+                    topic, Isolation.READ_UNCOMMITTED, RecordSelector.getDefaultInstance(), reader)
+                .rest();
+        failures = 0;
+      } catch (BrokerException e) {
+        if (++failures == STEP_ATTEMPTS_MAX) {
+          throw e;
+        }
+      }
     }
   }
 }

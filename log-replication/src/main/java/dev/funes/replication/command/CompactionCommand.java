@@ -49,7 +49,7 @@ public sealed interface CompactionCommand extends Command {
    *
    * @param cleanOffset no key occurs twice below this offset
    * @param firstTombstone the first tombstone that no earlier pass had covered, or {@link #NONE}
-   * @param tombstonesRemovedBelow no tombstone remains below this offset
+   * @param tombstonesRemovedBelow the ranges of tombstones that end by this offset are finished
    * @param unfinished true if the pass ended early because its key map was full
    */
   record PassDone(

@@ -87,7 +87,7 @@ final class CompactionPass {
                 host.partition(),
                 cleanOffset,
                 survivors.firstTombstone(),
-                plan.tombstoneHorizon(),
+                survivors.finishedRangesEnd(),
                 plan.mapsKeys() && cleanOffset < plan.endOffset())));
     return new Result(cleanOffset, replacedBytes, writtenBytes);
   }

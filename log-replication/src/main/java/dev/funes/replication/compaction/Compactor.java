@@ -228,14 +228,7 @@ public final class Compactor implements AutoCloseable {
       if (!log.tier().isEmpty()) { // The node that accepted the policy may have had no replica.
         throw PassStopped.failed("the partition has segments in the object store");
       }
-      Predicate<byte[]> hasValue = remaining.find(planned.topic, planned.plan, host, topics);
-      CompactionPass.Result result =
-          CompactionPass.run(
-              host,
-              planned.plan,
-              config.data().resolve(TEMPORARY_FILE),
-              config.compaction().keyMapBytes() - remaining.sizeBytes(),
-              hasValue);
+      CompactionPass.Result result = runPass(planned.topic, planned.plan, host);
       completed(name, result, System.nanoTime() - startNanos);
       failures.clear(id);
       return planned.plan.mapsKeys() && result.cleanOffset() < planned.plan.endOffset();
@@ -253,6 +246,23 @@ public final class Compactor implements AutoCloseable {
     }
     discardOpenRewrite(planned.group);
     return false;
+  }
+
+  private CompactionPass.Result runPass(Topic topic, PassPlan plan, PassHost host)
+      throws IOException {
+    Predicate<byte[]> hasValue;
+    try {
+      hasValue = remaining.find(topic, plan, host, topics);
+    } catch (IOException e) {
+      if (!plan.mapsKeys()) {
+        throw e;
+      }
+      LOG.warn("compaction of {} keeps all tombstones: {}", topic.name(), e.getMessage());
+      return runPass(topic, plan.withoutExpiry(), host);
+    }
+    int keyMapBytes = config.compaction().keyMapBytes() - remaining.sizeBytes();
+    return CompactionPass.run(
+        host, plan, config.data().resolve(TEMPORARY_FILE), keyMapBytes, hasValue);
   }
 
   private void completed(String name, CompactionPass.Result result, long nanos) {

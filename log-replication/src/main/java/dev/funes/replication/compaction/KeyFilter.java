@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** A Bloom filter that can shrink once its keys are known. Not thread-safe. */
+/** A Bloom filter that can shrink once its keys are known. Thread-safe. */
 final class KeyFilter {
   private static final int PROBES = 7;
 
@@ -21,7 +21,7 @@ final class KeyFilter {
     words = new long[Integer.highestOneBit(bytesMax / Long.BYTES)];
   }
 
-  void add(byte[] key) {
+  synchronized void add(byte[] key) {
     SplittableRandom bits = bitsOf(key);
     for (int i = 0; i < PROBES; i++) {
       long bit = bits.nextLong();
@@ -29,7 +29,7 @@ final class KeyFilter {
     }
   }
 
-  boolean mayContain(byte[] key) {
+  synchronized boolean mayContain(byte[] key) {
     SplittableRandom bits = bitsOf(key);
     for (int i = 0; i < PROBES; i++) {
       long bit = bits.nextLong();
@@ -41,7 +41,7 @@ final class KeyFilter {
   }
 
   /** Folds the upper half onto the lower one while few bits are set. */
-  void shrink() {
+  synchronized void shrink() {
     long set = Arrays.stream(words).map(Long::bitCount).sum();
     int length = words.length;
     while (length > 1 && set < SPARSE_SHARE * Long.SIZE * length) {
@@ -55,7 +55,7 @@ final class KeyFilter {
     }
   }
 
-  int sizeBytes() {
+  synchronized int sizeBytes() {
     return words.length * Long.BYTES;
   }
 

@@ -58,7 +58,30 @@ record PassPlan(
             .takeWhile(range -> range.toOffset() <= end)
             .takeWhile(range -> nowMillis - range.passMillis() >= topic.deleteRetentionMillis())
             .toList();
+    if (topic.mayHaveGrown() && !expired.isEmpty()) {
+      // Earlier passes may have kept tombstones anywhere before the last range.
+      Tombstones last = expired.getLast();
+      boolean wasChecked =
+          progress.lastPassMillis() - last.passMillis() > topic.deleteRetentionMillis()
+              && nowMillis - progress.lastPassMillis() < RemainingValues.recheckMillis(topic);
+      expired =
+          wasChecked && !mapsKeys
+              ? List.of()
+              : List.of(new Tombstones(0, last.toOffset(), last.passMillis()));
+    }
     return new PassPlan(progress, settings, start, logEnd, segments, dirtyBytes, mapsKeys, expired);
+  }
+
+  PassPlan withoutExpiry() {
+    return new PassPlan(
+        progress,
+        settings,
+        logStartOffset,
+        logEndOffset,
+        segments,
+        dirtyBytes,
+        mapsKeys,
+        List.of());
   }
 
   /** Whether the next append will begin a new segment instead of extending this last one. */

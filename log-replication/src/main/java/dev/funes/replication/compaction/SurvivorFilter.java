@@ -19,6 +19,7 @@ final class SurvivorFilter {
   private final BatchFilter filter = new BatchFilter();
   private final long tombstoneHorizon;
   private long firstTombstone = PassDone.NONE;
+  private boolean keptExpired;
 
   private enum Kept {
     ALL,
@@ -68,6 +69,11 @@ final class SurvivorFilter {
   /** The first tombstone among the mapped records, or {@link PassDone#NONE}. */
   long firstTombstone() {
     return firstTombstone;
+  }
+
+  /** If a tombstone had to stay, so does the last expired range, which makes a later pass due. */
+  long finishedRangesEnd() {
+    return keptExpired ? tombstoneHorizon - 1 : tombstoneHorizon;
   }
 
   /** Whether a rewrite would change the segment. Reads it up to the first change. */
@@ -124,8 +130,17 @@ final class SurvivorFilter {
     if (offset < plan.logStartOffset()) {
       return false;
     }
-    return key == null
-        || !((isTombstone && offset < tombstoneHorizon && !hasValue.test(key))
-            || keys.contains(key));
+    if (key == null) {
+      return true;
+    }
+    if (keys.contains(key)) {
+      return false;
+    }
+    if (!isTombstone || offset >= tombstoneHorizon) {
+      return true;
+    }
+    boolean isNeeded = hasValue.test(key);
+    keptExpired |= isNeeded;
+    return isNeeded;
   }
 }

@@ -24,6 +24,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -167,6 +168,9 @@ final class CatalogApplier {
     if (put.topicId() != 0 && view.topic(topicId) == null) {
       return new Failed(new TopicOutcome.UnknownTopic("with id " + topicId));
     }
+    if (created && !owns) {
+      markCopy(Objects.requireNonNull(view.topic(topicId)));
+    }
     long version = nextVersion();
     CatalogEntry old = catalog.get(put.key());
     catalog =
@@ -183,6 +187,13 @@ final class CatalogApplier {
                     put.value()));
     changed.add(put.key());
     return null;
+  }
+
+  /** Kafka's protocol does not tell whether a mirror's source has grown. */
+  private void markCopy(Topic mirror) {
+    if (view.featureLevel() >= FeatureLevel.GROWN_TOPICS && mirror.partitionCount() > 1) {
+      view = view.with(mirror.asGrown());
+    }
   }
 
   private @Nullable CatalogOutcome createTopic(CreateTopic create, int partitionsMax) {

@@ -94,7 +94,7 @@ record MetadataSnapshot(
   /** The section of {@link MoveWire}. It follows that of {@link GrowthWire}. */
   private static final byte SECTION_MOVES = 10;
 
-  /** The flag {@link Topic#hasGrown} of every topic, in their order. */
+  /** The flag {@link Topic#mayHaveGrown} of every topic, in their order. */
   private static final byte SECTION_GROWN_TOPICS = 11;
 
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
@@ -192,9 +192,9 @@ record MetadataSnapshot(
     if (placement != null && !placement.moves().equals(PartitionMoves.NONE)) {
       sections.put(SECTION_MOVES, MoveWire.encode(placement.moves()));
     }
-    if (topics.stream().anyMatch(Topic::hasGrown)) {
+    if (topics.stream().anyMatch(Topic::mayHaveGrown)) {
       ByteBuffer flags = ByteBuffer.allocate(topics.size());
-      topics.forEach(topic -> flags.put((byte) (topic.hasGrown() ? 1 : 0)));
+      topics.forEach(topic -> flags.put((byte) (topic.mayHaveGrown() ? 1 : 0)));
       sections.put(SECTION_GROWN_TOPICS, flags.flip());
     }
     if (!members.uuid().isEmpty()) {

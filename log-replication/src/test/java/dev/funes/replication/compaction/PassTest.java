@@ -132,6 +132,28 @@ class PassTest {
   }
 
   @Test
+  void aTombstoneThatHidesAnotherPartitionsValueIsCheckedAgainLater() throws IOException {
+    group.configure("delete.retention.ms", 10_000);
+    group.grown = true;
+    group.hasValueElsewhere = key -> key[0] == 'a';
+    for (String key : List.of("a", "b")) {
+      group.appendSegment(key);
+      group.compact();
+      group.nowMillis += 10_001;
+      group.compact();
+    }
+    assertThat(group.records()).containsExactly("0:a");
+    assertThat(group.progress().tombstones()).hasSize(1);
+
+    group.hasValueElsewhere = _ -> false;
+    group.nowMillis += 3_600_000;
+
+    assertThat(group.compact()).isEqualTo(1);
+    assertThat(group.records()).isEmpty();
+    assertThat(group.progress().tombstones()).isEmpty();
+  }
+
+  @Test
   void passesFollowEachOtherUntilASmallKeyMapHasCoveredAllKeys() throws IOException {
     group.keyMapBytes = CompactionLimits.KEY_MAP_BYTES_MIN;
     group.configure("min.cleanable.dirty.ratio", 0.9);

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One compacted partition on real replica states, with a list for the Raft log and a manual clock.
@@ -44,6 +45,8 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   final List<Long> reportedCorrupt = new ArrayList<>();
   Consumer<CompactionCommand> beforeProposal = _ -> {};
   int keyMapBytes = 1 << 20;
+  boolean grown;
+  Predicate<byte[]> hasValueElsewhere = _ -> false;
   long availableBytes = Long.MAX_VALUE;
   long nowMillis = 1_000_000;
   int term = 1;
@@ -153,12 +156,12 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
 
   PassPlan plan() {
     return PassPlan.of(
-        new Topic("t", 1, 1, log().settings(), configs), progress(), log(), nowMillis);
+        new Topic("t", 1, 1, log().settings(), configs, grown), progress(), log(), nowMillis);
   }
 
   CompactionPass.Result run(PassPlan plan) throws IOException {
     return CompactionPass.run(
-        this, plan, directory.resolve("compaction.tmp"), keyMapBytes, _ -> false);
+        this, plan, directory.resolve("compaction.tmp"), keyMapBytes, hasValueElsewhere);
   }
 
   /** Runs passes until none is due, and returns their number. */

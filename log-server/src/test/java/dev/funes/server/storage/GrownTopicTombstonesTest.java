@@ -64,6 +64,15 @@ class GrownTopicTombstonesTest {
     }
   }
 
+  @Test
+  void aMirrorOfSeveralPartitionsCountsAsGrown() {
+    try (Admin admin = Admin.open(config())) {
+      admin.mirrors().create("copy", "source", "id", List.of(0L, 0L));
+    }
+
+    assertThat(CLUSTER.node(1).replica().syncedView().join().topic("copy").mayHaveGrown()).isTrue();
+  }
+
   private static void expireOtherTombstones(Producer producer, String prefix) {
     for (int partition = 1; partition < PARTITIONS; partition++) {
       send(producer, partition, prefix + partition, new byte[1]);
