@@ -42,6 +42,16 @@ class ReconcileTest {
       list("1345");
       cluster.edit("nodes:\n", "join: true\nnodes:\n");
       cluster.start(4, 5);
+      String newcomer = cluster.servers().replaceAll(".*,", "");
+      assertThat(
+              cluster
+                  .home
+                  .run(
+                      "cluster reconcile --config %s --dry-run --server " + newcomer,
+                      cluster.config)
+                  .succeeded()
+                  .lines())
+          .contains("would add node 5");
       assertThat(reconcile("1345", "").succeeded().lines()).contains("done: add node 5");
       reconcile("12345", "").failedWith(4, "node 2 was removed");
       reconcile("134", "").failedWith(4, "funes cluster drain 5");

@@ -6,12 +6,15 @@ import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.WaitReason;
 import dev.funes.client.Admin;
+import dev.funes.client.ClientConfig;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
+import dev.funes.client.NodeAddress;
 import dev.funes.client.RaftGroupDescription;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +45,16 @@ final class ChangeOptions {
   }
 
   Admin admin() {
+    return open(connection.config());
+  }
+
+  Admin adminOf(NodeAddress node) {
+    return open(connection.config().servers(List.of(node.server())));
+  }
+
+  private Admin open(ClientConfig.Builder config) {
     return Admin.open(
-        connection.config().requestTimeout(ConnectionOptions.DEFAULT_TIMEOUT).build(),
-        connection.waiting());
+        config.requestTimeout(ConnectionOptions.DEFAULT_TIMEOUT).build(), connection.waiting());
   }
 
   /**

@@ -46,7 +46,7 @@ final class NodePlacementSummary {
         && cluster.raftGroups().stream().allMatch(group -> group.placement().isDone());
   }
 
-  private static boolean hasReplica(RaftGroupDescription group, int node) {
+  static boolean hasReplica(RaftGroupDescription group, int node) {
     return group.replicas().stream()
         .anyMatch(replica -> replica.address().nodeId() == node && replica.appliedIndex() != null);
   }

@@ -8,6 +8,8 @@ import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.ClusterNode;
+import dev.funes.client.NodeAddress;
+import dev.funes.client.RaftGroupDescription;
 import dev.funes.cluster.Placement;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.StartException;
@@ -15,6 +17,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -54,7 +57,7 @@ final class ReconcileCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     Placement listed = read();
     try (Admin admin = change.admin()) {
-      ClusterDetails cluster = admin.describeClusterWithDetails();
+      ClusterDetails cluster = describe(admin);
       requireSame("cluster", listed.clusterId(), cluster.description().clusterId());
       requireSame(
           "replication-factor",
@@ -78,6 +81,29 @@ final class ReconcileCommand implements Callable<Integer> {
           !dryRun && (plan.lines().isEmpty() || apply(plan, admin, cluster.description())));
     }
     return ExitCode.OK;
+  }
+
+  /** A node that has not joined yet describes its own file, and one that lags an earlier state. */
+  private ClusterDetails describe(Admin admin) {
+    ClusterDetails details = admin.describeClusterWithDetails();
+    int node = details.description().nodeId();
+    RaftGroupDescription metadata = details.description().raftGroups().getFirst();
+    NodeAddress leader = metadata.leader();
+    if (leader == null && !NodePlacementSummary.hasReplica(metadata, node)) {
+      throw new CommandFailure(
+          ExitCode.UNREACHABLE,
+          "node " + node + " has not joined the cluster, and finds no metadata leader");
+    }
+    boolean isCurrent =
+        metadata.replicas().stream()
+            .anyMatch(
+                each -> each.address().nodeId() == node && Objects.equals(each.lagEntries(), 0L));
+    if (leader == null || isCurrent) {
+      return details;
+    }
+    try (Admin ofLeader = change.adminOf(leader)) {
+      return ofLeader.describeClusterWithDetails();
+    }
   }
 
   private Placement read() {
