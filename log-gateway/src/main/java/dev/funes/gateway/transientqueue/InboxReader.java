@@ -136,7 +136,7 @@ final class InboxReader implements PartitionFollower.Reader {
     return waiter.reached.whenComplete((_, _) -> timeout.cancel(false));
   }
 
-  /** This node should lead the inbox, because a leader learns of a commit first. */
+  /** This node should lead the inbox, so that reading it needs no other node. */
   private CompletableFuture<Boolean> create() {
     Topic known = broker.view().topic(topic);
     // A full disk would reject the change. After a loss, the view may still have the old inbox.
