@@ -1,8 +1,8 @@
 package dev.funes.client;
 
+import dev.funes.proto.AbortableCall;
 import dev.funes.proto.v1.ProduceResponse;
 import io.grpc.ClientCall;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -12,7 +12,7 @@ import io.grpc.Status;
  * A call that ends with a transient failure if a node rejects a token or certificate that has been
  * renewed since. The retry then uses the new one.
  */
-final class RenewableCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
+final class RenewableCall<Q, R> extends AbortableCall<Q, R> {
   /** The token or certificate that a call has presented. */
   interface Presented {
     /** Called after a rejection. Returns whether there is a newer one to try. */
@@ -40,15 +40,13 @@ final class RenewableCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
   public void start(Listener<R> listener, Metadata headers) {
     super.start(
         new SimpleForwardingClientCallListener<>(listener) {
-          private boolean abandoned;
 
           @Override
           public void onMessage(R message) {
-            if (!abandoned && rejectsCredentials(message) && presented.isOutdated()) {
-              abandoned = true;
-              cancel(reason, null);
+            if (!isAborted() && rejectsCredentials(message) && presented.isOutdated()) {
+              abort(reason);
             }
-            if (!abandoned) {
+            if (!isAborted()) {
               super.onMessage(message);
             }
           }
@@ -61,7 +59,7 @@ final class RenewableCall<Q, R> extends SimpleForwardingClientCall<Q, R> {
 
           @Override
           public void onClose(Status status, Metadata trailers) {
-            if (abandoned
+            if (isAborted()
                 || (status.getCode() == Status.Code.UNAUTHENTICATED && presented.isOutdated())) {
               super.onClose(retry(), new Metadata());
             } else {

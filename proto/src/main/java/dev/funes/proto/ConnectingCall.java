@@ -27,10 +27,12 @@ final class ConnectingCall<Q, R> extends ForwardingClientCall<Q, R> {
           "the node did not complete the connection within " + SECONDS_MAX + " s");
 
   private final CompletableFuture<Boolean> timedOut = new CompletableFuture<>();
-  private final ClientCall<Q, R> call;
+  private final AbortableCall<Q, R> call;
 
   ConnectingCall(Channel channel, MethodDescriptor<Q, R> method, CallOptions options) {
-    this.call = channel.newCall(method, options.withStreamTracerFactory(new StreamWatch()));
+    this.call =
+        new AbortableCall<>(
+            channel.newCall(method, options.withStreamTracerFactory(new StreamWatch())));
   }
 
   @Override
@@ -55,7 +57,7 @@ final class ConnectingCall<Q, R> extends ForwardingClientCall<Q, R> {
             .thenAccept(
                 late -> {
                   if (late) {
-                    call.cancel(TIMED_OUT.getDescription(), null);
+                    call.abort("the connection timed out");
                   }
                 });
   }
