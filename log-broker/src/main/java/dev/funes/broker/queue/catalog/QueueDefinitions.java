@@ -40,8 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -62,19 +60,12 @@ public final class QueueDefinitions {
           Duration.ofHours(24).toMillis(),
           LogSettings.UNLIMITED);
 
-  /** The pauses between them add up to 6.5 s, which outlasts an election. */
-  private static final int ATTEMPTS_MAX = 13;
-
   private final Routing routing;
   private final CatalogApi catalog;
   private final PeerClient peers;
   private final InstantSource clock;
   private final QueueCache cache;
-
-  /** One attempt at a change. The result is empty after a conflict with a concurrent change. */
-  private interface Attempt<T> {
-    CompletableFuture<Optional<T>> make(Catalog current);
-  }
+  private final DefinitionRetries retries;
 
   public QueueDefinitions(
       Routing routing, CatalogApi catalog, PeerClient peers, InstantSource clock) {
@@ -83,6 +74,7 @@ public final class QueueDefinitions {
     this.peers = peers;
     this.clock = clock;
     this.cache = QueueCache.of(catalog);
+    this.retries = new DefinitionRetries(routing, catalog);
   }
 
   public QueueLookup lookup() {
@@ -102,7 +94,7 @@ public final class QueueDefinitions {
       boolean mayCreateTopic,
       Predicate<String> mayWrite,
       Author author) {
-    return change(
+    return retries.run(
         () -> isPlainCreation(request),
         current -> {
           QueueRules.requireValid(request);
@@ -288,7 +280,7 @@ public final class QueueDefinitions {
   /** Changes the settings that are present in the request. See {@link #create}. */
   public CompletableFuture<Queue> alter(
       AlterQueueRequest request, Predicate<String> mayWrite, Author author) {
-    return change(
+    return retries.run(
         () -> false,
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
@@ -335,7 +327,7 @@ public final class QueueDefinitions {
    */
   public CompletableFuture<DeleteQueueResponse> delete(
       DeleteQueueRequest request, boolean mayDeleteTopic) {
-    return change(
+    return retries.run(
         () -> request.getQueueId() != 0,
         current -> {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
@@ -391,60 +383,6 @@ public final class QueueDefinitions {
       TopicSuitability.requireForDeadLetters(topic, QueueCache.decode(target));
     }
     return CatalogChange.NONE.require(target.key(), target.version());
-  }
-
-  /**
-   * @param detectsStaleness true if the change would conflict with any newer state that matters to
-   *     it. Its first attempt then needs no read barrier
-   */
-  private <T> CompletableFuture<T> change(BooleanSupplier detectsStaleness, Attempt<T> attempt) {
-    return routing
-        .features()
-        .require(FeatureLevel.QUEUES, "a queue")
-        .thenCompose(_ -> attemptWithoutBarrier(detectsStaleness, attempt))
-        .thenCompose(
-            result -> result.isPresent() ? completedFuture(result.get()) : repeat(attempt, 1));
-  }
-
-  private <T> CompletableFuture<Optional<T>> attemptWithoutBarrier(
-      BooleanSupplier detectsStaleness, Attempt<T> attempt) {
-    // What is stored depends on the feature level, and only the highest cannot be stale.
-    if (routing.replica().view().featureLevel() < FeatureLevel.SUPPORTED
-        || !detectsStaleness.getAsBoolean()) {
-      return completedFuture(Optional.empty());
-    }
-    try {
-      return attempt
-          .make(catalog.current())
-          .exceptionallyCompose(
-              failure ->
-                  switch (BrokerErrors.from(failure).code()) {
-                    case DISK_FULL, LIMIT_EXCEEDED -> completedFuture(Optional.empty());
-                    default -> CompletableFuture.failedFuture(failure);
-                  });
-    } catch (BrokerException _) {
-      return completedFuture(Optional.empty()); // A rejection counts only after a barrier.
-    }
-  }
-
-  private <T> CompletableFuture<T> repeat(Attempt<T> attempt, int number) {
-    return catalog
-        .sync()
-        .thenCompose(attempt::make)
-        .thenCompose(
-            result -> {
-              if (result.isPresent()) {
-                return completedFuture(result.get());
-              }
-              if (number == ATTEMPTS_MAX) {
-                throw new BrokerException(
-                    BrokerErrors.unavailable(
-                        "the queue was not changed, because it is being changed concurrently or a partition of its topic has no leader"));
-              }
-              return new CompletableFuture<Integer>()
-                  .completeOnTimeout(number + 1, 10L * number * number, TimeUnit.MILLISECONDS)
-                  .thenCompose(next -> repeat(attempt, next));
-            });
   }
 
   private static CatalogEntry find(Catalog current, String name, long queueId) {
