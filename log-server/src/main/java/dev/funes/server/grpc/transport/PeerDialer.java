@@ -7,12 +7,19 @@ import dev.funes.identity.LocalIdentity;
 import dev.funes.proto.ChannelTargets;
 import dev.funes.server.grpc.tls.TlsContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /** Builds every channel to another node, in plaintext or with mutual TLS. Thread-safe. */
 public final class PeerDialer {
   public static final PeerDialer PLAINTEXT = new PeerDialer(null, null);
+
+  /**
+   * A replaced pod has a new address, and its former one drops packets. gRPC resolves the name
+   * again only after the attempt has failed, which takes 30 s by default.
+   */
+  private static final int CONNECT_MILLIS_MAX = 3_000;
 
   private final @Nullable SslContext tls;
   private final @Nullable LocalIdentity identity;
@@ -42,6 +49,7 @@ public final class PeerDialer {
   public NettyChannelBuilder channelTo(NodeEndpoint node) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
+            .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
             .intercept(
                 NodeHeaders.fromNodeInterceptor(
                     () ->
