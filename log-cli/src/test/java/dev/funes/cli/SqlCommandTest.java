@@ -191,15 +191,18 @@ class SqlCommandTest extends SqlFixture {
         .containsExactly(
             "UBIGINT 18446744073709551615",
             "MAP(VARCHAR, INTEGER) {a=1}",
-            "TIMESTAMP WITH TIME ZONE 2020-01-01 00:00:00.123457+00",
+            "TIMESTAMP_NS 2020-01-01 00:00:00.123456789",
             "UBIGINT 2");
     assertThat(parquet("select json.at from nodes", "--exact"))
         .containsExactly("TIMESTAMP_NS 2020-01-01 00:00:00.123456789");
-    assertThat(
-            cli.run("sql", "from nodes", "--output=" + directory.resolve("n.parquet"))
-                .succeeded()
-                .err())
-        .contains("--exact");
+    assertThat(parquet("select json.at from nodes", "--spark"))
+        .containsExactly("TIMESTAMP WITH TIME ZONE 2020-01-01 00:00:00.123457+00");
+    String output = "--output=" + directory.resolve("n.parquet");
+    assertThat(cli.run("sql", "from nodes", output).succeeded().err())
+        .contains("--spark converts them");
+    assertThat(cli.run("sql", "from nodes", output, "--spark").succeeded().err())
+        .contains("not nanoseconds");
+    assertThat(cli.run("sql", "select key from nodes", output).succeeded().err()).isEmpty();
 
     run(
         "schema register note - --type json",
@@ -207,6 +210,17 @@ class SqlCommandTest extends SqlFixture {
     topic("notes --schema note", "k={'n':99999999999999999999,'more':true}");
     assertThat(parquet("select json.* from notes"))
         .containsExactly("DECIMAL(38,0) 99999999999999999999", "VARCHAR null", "BOOLEAN true");
+  }
+
+  @Test
+  void parquetKeepsItsTypesUnlessItIsForSpark() throws SQLException {
+    String id = "123e4567-e89b-12d3-a456-426614174000";
+    String query = "select time '12:30:00' a, interval 2 days b, uuid '" + id + "' c";
+
+    assertThat(parquet(query)).containsExactly("TIME 12:30:00", "INTERVAL 2 days", "UUID " + id);
+    assertThat(parquet(query, "--spark"))
+        .containsExactly("VARCHAR 12:30:00", "VARCHAR 2 days", "VARCHAR " + id);
+    assertThat(cli.run("sql", query, "--spark").err()).contains("--spark needs --output");
   }
 
   @Test

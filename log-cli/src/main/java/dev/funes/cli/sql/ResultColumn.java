@@ -13,16 +13,21 @@ record ResultColumn(String name, String type) {
   }
 
   /** DuckDB would write 128-bit integers, which every sum of integers is, as doubles. */
-  String asParquet(boolean isExact) {
-    String written = replaced(type, "U?HUGEINT", "DECIMAL(38,0)");
-    if (!isExact) {
-      written = replaced(written, "TIMESTAMP_NS", "TIMESTAMPTZ");
-      written = replaced(written, "(INTERVAL|UUID|TIME|TIME_NS|TIME WITH TIME ZONE)", "VARCHAR");
-    }
+  String asParquet(boolean isForSpark) {
+    String written = replaced(isForSpark ? sparkType() : type, "U?HUGEINT", "DECIMAL(38,0)");
     return SqlText.name(name)
         + (written.equals(type) ? "" : "::" + written)
         + " AS "
         + SqlText.name(name);
+  }
+
+  boolean isReadableBySpark() {
+    return sparkType().equals(type);
+  }
+
+  private String sparkType() {
+    String inMicros = replaced(type, "TIMESTAMP_NS", "TIMESTAMPTZ");
+    return replaced(inMicros, "(INTERVAL|UUID|TIME|TIME_NS|TIME WITH TIME ZONE)", "VARCHAR");
   }
 
   boolean hasNanos() {

@@ -55,9 +55,8 @@ final class ResultFile {
     file.toFile().deleteOnExit();
   }
 
-  /** Unless it is exact, the file has only types that Spark can read. */
-  void writeParquet(String table, boolean isExact) throws SQLException {
-    String select = select(table, column -> column.asParquet(isExact));
+  void writeParquet(String table, boolean isForSpark) throws SQLException {
+    String select = select(table, column -> column.asParquet(isForSpark));
     long dictionaryBytes = Math.clamp(DICTIONARY_BYTES / scalarCount(), 1 << 10, 1 << 20);
     copy(
         select,

@@ -19,6 +19,7 @@ import dev.funes.client.ReplayRange;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -97,9 +98,15 @@ public final class SqlCommand implements Callable<Integer> {
 
   @Option(
       names = "--exact",
-      description =
-          "Write CSV text unchanged, even if a spreadsheet would run it as a formula. In Parquet, keep nanoseconds and other types that Spark cannot read.")
+      description = "Write CSV text unchanged, even if a spreadsheet would run it as a formula.")
   private boolean isExact;
+
+  @Option(
+      names = "--spark",
+      description =
+          "With --output, write only types that Spark reads: nanoseconds as microseconds in UTC,"
+              + " and times of day, intervals and UUIDs as text.")
+  private boolean isForSpark;
 
   @Option(
       names = "--memory",
@@ -173,6 +180,10 @@ public final class SqlCommand implements Callable<Integer> {
     if (memoryBytes < MEMORY_BYTES_MIN) {
       throw new CommandFailure(ExitCode.USAGE, "--memory must be at least 64MiB");
     }
+    if (isForSpark && (output == null || isExact)) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--spark needs --output, and cannot be used with --exact");
+    }
     if (output != null && format != null) {
       throw new CommandFailure(ExitCode.USAGE, "--format cannot be used with --output");
     }
@@ -193,24 +204,28 @@ public final class SqlCommand implements Callable<Integer> {
             .getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
   }
 
+  private void warnAboutTypes(QueryRun run, List<ResultColumn> columns) {
+    PrintWriter err = spec.commandLine().getErr();
+    if (isForSpark) {
+      if (run.hasNanos() && columns.stream().anyMatch(ResultColumn::hasNanos)) {
+        err.println("warning: --spark writes times with microseconds, not nanoseconds");
+      }
+    } else if (!isExact && !columns.stream().allMatch(ResultColumn::isReadableBySpark)) {
+      err.println("note: the file has types that Spark may reject; --spark converts them");
+    }
+  }
+
   private void deliver(QueryRun run, ResultFile result, QueryMonitor monitor)
       throws SQLException, IOException {
     ResultFormat printed = format == null ? ResultFormat.TABLE : format;
     run.execute(
         output == null
             ? table -> result.writeRows(table, printed)
-            : table -> result.writeParquet(table, isExact));
+            : table -> result.writeParquet(table, isForSpark));
     monitor.endProgress();
     if (output != null) {
       result.moveTo(output);
-      if (!isExact
-          && run.hasNanos()
-          && result.columns().stream().anyMatch(ResultColumn::hasNanos)) {
-        spec.commandLine()
-            .getErr()
-            .println(
-                "warning: times are written with microseconds, as Spark requires; --exact keeps their nanoseconds");
-      }
+      warnAboutTypes(run, result.columns());
       return;
     }
     try {
