@@ -73,6 +73,22 @@ class ReleaseScriptTest {
   }
 
   @Test
+  void aNewCheckoutContinuesFromTheSavedResults() throws Exception {
+    assertThat(release("--save")).containsExactly("exit 2");
+    shell.run("echo false >target/two");
+    assertThat(release("")).containsExactly("build", "one", "two", "exit 1");
+    List<String> seed = shell.run("cat target/release/seed");
+
+    shell.run(".ci/release --save && change manual && rm -r target/*");
+    assertThat(release("")).containsExactly("build", "two", "exit 0");
+    assertThat(shell.run("cat target/release/seed")).isEqualTo(seed);
+    assertThat(shell.run(".ci/release --list").get(2)).endsWith("(failures: 1)");
+
+    shell.run("change code && rm -r target/*");
+    assertThat(release("")).containsExactly("build", "one", "two", "exit 0");
+  }
+
+  @Test
   void isNotReadyUntilEveryStepHasPassed() throws Exception {
     assertThat(release("two")).containsExactly("build", "two", "exit 0");
     assertThat(release("--list")).containsExactly("exit 1");
