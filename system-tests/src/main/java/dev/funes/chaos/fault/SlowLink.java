@@ -12,10 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Limits the bandwidth to one node. Packets queue for up to a second, and the excess is dropped.
+ * Limits the bandwidth to one node. Packets queue for up to a second, and the excess is dropped. A
+ * limit that a light load does not reach is lowered, and held again.
  */
 public record SlowLink(String name) implements Fault {
   private static final Pattern OVER_LIMIT = Pattern.compile("overlimits (\\d+)");
+  private static final int KILOBITS_MIN = 200;
 
   @Override
   public Optional<String> unsupportedReason(ChaosCluster cluster) {
@@ -31,13 +33,34 @@ public record SlowLink(String name) implements Fault {
   public FaultEvidence inject(FaultContext context) throws IOException {
     BridgeNetwork bridge = context.bridge();
     ChaosNode victim = context.shuffled().getFirst();
-    int kilobits = context.random().nextInt(200, 4_000);
+    int kilobits = context.random().nextInt(KILOBITS_MIN, 4_000);
     context.begin(name + "-" + kilobits + "-kbit", List.of(victim), FaultImpact.MINORITY);
     String link = bridge.veth(victim.id());
+    limit(link, kilobits);
+    long queued;
+    long millis;
+    try {
+      millis = context.hold();
+      while ((queued = timesQueued(link)) == 0 && kilobits > KILOBITS_MIN) {
+        kilobits = Math.max(KILOBITS_MIN, kilobits / 4);
+        limit(link, kilobits);
+        millis += context.hold();
+      }
+    } finally {
+      Shell.must("tc", "qdisc", "del", "dev", link, "root");
+    }
+    if (queued == 0) {
+      throw new NoEvidenceException("no packet was queued in " + millis + " ms");
+    }
+    return new FaultEvidence(
+        "packets were queued %d times in %d ms, at %d kbit/s".formatted(queued, millis, kilobits));
+  }
+
+  private static void limit(String link, int kilobits) throws IOException {
     Shell.must(
         "tc",
         "qdisc",
-        "add",
+        "replace",
         "dev",
         link,
         "root",
@@ -48,18 +71,10 @@ public record SlowLink(String name) implements Fault {
         "16kb",
         "latency",
         "1000ms");
-    long waited;
-    long millis;
-    try {
-      millis = context.hold();
-      Matcher matcher = OVER_LIMIT.matcher(Shell.must("tc", "-s", "qdisc", "show", "dev", link));
-      waited = matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
-    } finally {
-      Shell.must("tc", "qdisc", "del", "dev", link, "root");
-    }
-    if (waited == 0) {
-      throw new NoEvidenceException("no packet was queued in " + millis + " ms");
-    }
-    return new FaultEvidence("packets were queued " + waited + " times in " + millis + " ms");
+  }
+
+  private static long timesQueued(String link) throws IOException {
+    Matcher matcher = OVER_LIMIT.matcher(Shell.must("tc", "-s", "qdisc", "show", "dev", link));
+    return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
   }
 }
