@@ -12,6 +12,7 @@ import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
 import dev.funes.client.Isolation;
 import dev.funes.client.LogPosition;
+import dev.funes.client.OffsetReset;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import java.time.Duration;
@@ -27,8 +28,11 @@ record RestoredReads(WorkloadContext shared) {
 
   /** Returns as much as it could read in the time that a cluster has to heal. */
   List<Contents> readAll(ClientConfig.Builder client) {
+    // Retention can overtake the read. The check compares the new start with that of the source.
     try (Consumer consumer =
-            Consumer.open(client.isolation(Isolation.READ_COMMITTED).build(), null);
+            Consumer.open(
+                client.isolation(Isolation.READ_COMMITTED).offsetReset(OffsetReset.START).build(),
+                null);
         Admin admin = Admin.open(client.isolation(Isolation.READ_UNCOMMITTED).build())) {
       Map<TopicPartition, Long> ends = endOffsets(admin);
       consumer.assign(ends.keySet());
