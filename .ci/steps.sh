@@ -54,6 +54,15 @@ print_slowest_classes() {
   echo
 }
 
+# A randomized test prints its seed to a file that a CI machine does not keep.
+print_seeds_of_failures() {
+  local report name
+  while read -r report; do
+    name=$(basename "$report" .xml)
+    grep -sH -m 5 'seed[= ]-\?[0-9]' "${report%/*}/${name#TEST-}-output.txt" | sed 's|^[^:]*/||' || true
+  done < <(grep -lE '<(failure|error)[ >]' ./{*,*/*}/target/surefire-reports/*.xml /dev/null)
+}
+
 # What the tests' own reports add up to, by module; the last line of every run.
 print_totals() {
   # shellcheck disable=SC2016  # the dollars are awk's
@@ -79,5 +88,6 @@ finish() {
   printf '%s\n' "${step_times[@]}" ""
   print_slowest_classes
   grep -hs '^NodeModelTest: fresh seed' system-tests/target/surefire-reports/*-output.txt /dev/null || true
+  print_seeds_of_failures
   print_totals
 }
