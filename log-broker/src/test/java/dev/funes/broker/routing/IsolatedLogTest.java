@@ -118,6 +118,17 @@ class IsolatedLogTest {
   }
 
   @Test
+  void aTrimIntoAnOpenBatchRevealsNoneOfItsRecords() {
+    partition.append(7, 12);
+    partition.trim(2);
+
+    assertThat(committed.fetch(2, NO_END, 1 << 20)).isEqualTo(new Fetch.AtEnd(2));
+    assertThat(committed.fetch(0, NO_END, 1 << 20)).isEqualTo(new Fetch.BelowStart(2));
+    partition.end(7, false);
+    assertThat(fetchAll(committed, 2, NO_END, 1 << 20)).isEmpty();
+  }
+
+  @Test
   void aReplacedLogIsNotFilteredByTheAbortsOfItsSuccessor() {
     abortedThenPlain();
     partition.beforeAbortsAreRead = () -> partition.replaced = true;

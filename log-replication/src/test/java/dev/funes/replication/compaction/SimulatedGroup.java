@@ -193,10 +193,7 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
   List<String> records() {
     List<String> records = new ArrayList<>();
     for (RecordBatch batch : batches()) {
-      if (batch.isControl()
-          || Filler.is(batch)
-          || batch.baseOffset() >= log().stableOffset()
-          || (batch.isTransactional() && isAborted(batch))) {
+      if (batch.isControl() || Filler.is(batch) || (batch.isTransactional() && isAborted(batch))) {
         continue;
       }
       for (LogRecord record : batch.records(RecordBatch.UNCOMPRESSED_BYTES_MAX)) {
@@ -204,7 +201,8 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
             (record.key() == null ? "" : new String(record.key(), UTF_8))
                 + (record.value() == null ? "" : "=" + new String(record.value(), UTF_8));
         assertThat(record.timestampMillis()).isEqualTo(text.length());
-        if (record.offset() >= log().logStartOffset()) {
+        // After a trim, both offsets can lie inside a batch.
+        if (record.offset() >= log().logStartOffset() && record.offset() < log().stableOffset()) {
           records.add(record.offset() + ":" + text);
         }
       }
