@@ -10,6 +10,7 @@ import dev.funes.log.PartitionLog;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -366,7 +367,7 @@ class CommandsTest {
 
   /** Returns a node's directory for the topic's only partition. */
   private Path folder(int node) throws IOException {
-    try (Stream<Path> files = Files.walk(CLUSTER.node(node).config().data())) {
+    try (Stream<Path> files = LiveDirectory.walk(CLUSTER.node(node).config().data())) {
       return files
           .filter(file -> file.getFileName().toString().startsWith(topic + "-0."))
           .findFirst()

@@ -11,6 +11,7 @@ import dev.funes.client.TopicSettings;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.record.Header;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -300,7 +301,7 @@ class SqlCommandTest extends SqlFixture {
           .atMost(TieredTopic.PATIENCE)
           .until(
               () -> {
-                try (Stream<Path> files = Files.walk(directory)) {
+                try (Stream<Path> files = LiveDirectory.walk(directory)) {
                   return files.filter(Files::isRegularFile).count() > 1;
                 }
               });

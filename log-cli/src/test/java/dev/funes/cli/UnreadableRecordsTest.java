@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cli.common.ExitCode;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,8 @@ class UnreadableRecordsTest {
     cli.run("topic", "create", topic, "--partitions", "1").succeeded();
     cli.runWithInput("value\n".getBytes(UTF_8), "produce", topic).succeeded();
     probes.awaitReady();
-    try (Stream<Path> files = Files.walk(CLUSTER.node(1).config().data().resolve("groups"))) {
+    try (Stream<Path> files =
+        LiveDirectory.walk(CLUSTER.node(1).config().data().resolve("groups"))) {
       return files
           .filter(file -> file.toString().matches(".*/partitions/" + topic + "-0.*/\\d+\\.log"))
           .findFirst()

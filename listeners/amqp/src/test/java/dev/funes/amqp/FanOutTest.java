@@ -13,6 +13,7 @@ import com.rabbitmq.client.Connection;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -143,7 +144,7 @@ class FanOutTest {
   private static long copiesInRaftLogs(byte[] marker) throws IOException {
     Pattern pattern = Pattern.compile(Pattern.quote(new String(marker, ISO_8859_1)));
     long count = 0;
-    try (Stream<Path> files = Files.walk(cluster.node(1).config().raftData())) {
+    try (Stream<Path> files = LiveDirectory.walk(cluster.node(1).config().raftData())) {
       for (Path file :
           files.filter(each -> each.getFileName().toString().startsWith("log_")).toList()) {
         count += pattern.matcher(Files.readString(file, ISO_8859_1)).results().count();

@@ -20,11 +20,11 @@ import dev.funes.proto.v1.Record;
 import dev.funes.proto.v1.RecordList;
 import dev.funes.server.Load;
 import dev.funes.server.TestClients;
+import dev.funes.testing.LiveDirectory;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -259,7 +259,7 @@ class ProcessClusterIT {
   private Map<String, ContentDigest> digests(int node) throws IOException {
     Map<String, ContentDigest> digests = new HashMap<>();
     Path groups = cluster.data(node).resolve("groups");
-    try (Stream<Path> files = Files.find(groups, 3, ProcessClusterIT::isPartition)) {
+    try (Stream<Path> files = LiveDirectory.walk(groups).filter(ProcessClusterIT::isPartition)) {
       for (Path partition : files.toList()) {
         digests.put(partition.getFileName().toString(), digest(partition));
       }
@@ -285,7 +285,7 @@ class ProcessClusterIT {
     return ContentDigest.of(sha256);
   }
 
-  private static boolean isPartition(Path path, Object attributes) {
+  private static boolean isPartition(Path path) {
     Path parent = path.getParent();
     return parent != null
         && parent.endsWith("partitions")

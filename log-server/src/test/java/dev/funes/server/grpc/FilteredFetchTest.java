@@ -18,6 +18,7 @@ import dev.funes.record.RecordBatchBuilder;
 import dev.funes.server.FunesNode;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
@@ -229,7 +230,7 @@ class FilteredFetchTest {
   private static List<Path> logs(String topic) throws IOException {
     List<Path> logs = new ArrayList<>();
     for (FunesNode node : CLUSTER.nodes()) {
-      try (Stream<Path> files = Files.walk(node.config().data())) {
+      try (Stream<Path> files = LiveDirectory.walk(node.config().data())) {
         files
             .filter(file -> file.toString().contains("/partitions/" + topic + "-0."))
             .filter(file -> file.toString().endsWith(".log"))

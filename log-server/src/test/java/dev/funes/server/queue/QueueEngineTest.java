@@ -32,6 +32,7 @@ import dev.funes.server.FunesNode;
 import dev.funes.server.NodeInternals;
 import dev.funes.server.TestClients;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -181,7 +182,7 @@ class QueueEngineTest {
     values.forEach(value -> TestClients.produce(CLUSTER.addresses(), "rotten", 0, List.of(value)));
     FunesNode leader = leader("rotten");
     try (Stream<Path> files =
-        Files.walk(
+        LiveDirectory.walk(
             leader
                 .config()
                 .data()

@@ -21,11 +21,11 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.server.TestClients;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -191,7 +191,8 @@ class CompactedReplicasTest {
   }
 
   private static List<Path> files(int node) throws IOException {
-    try (Stream<Path> all = Files.walk(CLUSTER.node(node).config().data().resolve("groups"))) {
+    try (Stream<Path> all =
+        LiveDirectory.walk(CLUSTER.node(node).config().data().resolve("groups"))) {
       return all.filter(file -> file.toString().matches(".*/" + TOPIC + "-0\\.\\d+/.*\\.log"))
           .toList();
     }

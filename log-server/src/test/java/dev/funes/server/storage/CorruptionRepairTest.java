@@ -26,6 +26,7 @@ import dev.funes.replication.scrub.ScrubStatus;
 import dev.funes.server.FunesNode;
 import dev.funes.server.TestClients;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import java.io.IOException;
@@ -302,7 +303,7 @@ class CorruptionRepairTest {
   }
 
   private static List<Path> segmentFiles(FunesNode node) {
-    try (Stream<Path> files = Files.walk(node.config().data().resolve("groups"))) {
+    try (Stream<Path> files = LiveDirectory.walk(node.config().data().resolve("groups"))) {
       return files
           .filter(Files::isRegularFile)
           .filter(file -> file.toString().matches(".*/rot-\\d+\\.\\d+/\\d{20}\\.(log|index)"))

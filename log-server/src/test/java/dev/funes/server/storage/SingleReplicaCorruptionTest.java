@@ -17,6 +17,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.ScrubLimits;
 import dev.funes.server.TestClients;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.testing.LiveDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +119,8 @@ class SingleReplicaCorruptionTest {
   }
 
   private static Path segment() throws IOException {
-    try (Stream<Path> files = Files.walk(CLUSTER.node(1).config().data().resolve("groups"))) {
+    try (Stream<Path> files =
+        LiveDirectory.walk(CLUSTER.node(1).config().data().resolve("groups"))) {
       return files
           .filter(file -> file.toString().matches(".*/lone-0\\.\\d+/\\d{20}\\.log"))
           .findFirst()

@@ -34,6 +34,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -220,16 +221,7 @@ class FetchProtocolTest {
   void aCorruptBatchIsAStorageError() throws IOException {
     produce(socket, topic, batch("intact"));
     produce(socket, topic, batch("corrupt"));
-    try (Stream<Path> files = Files.walk(BROKER.cluster().node(1).config().data());
-        RandomAccessFile segment =
-            new RandomAccessFile(
-                files
-                    .filter(
-                        file -> file.toString().contains(topic) && file.toString().endsWith(".log"))
-                    .findAny()
-                    .orElseThrow()
-                    .toFile(),
-                "rw")) {
+    try (RandomAccessFile segment = new RandomAccessFile(firstSegment().toFile(), "rw")) {
       segment.seek(batch("intact").sizeInBytes() + batch("corrupt").sizeInBytes() - 2);
       segment.write(0);
     }
@@ -322,5 +314,19 @@ class FetchProtocolTest {
 
   private static Errors error(PartitionData partition) {
     return Errors.forCode(partition.errorCode());
+  }
+
+  /** Searches only the partitions, because the node renames files in its other directories. */
+  private Path firstSegment() throws IOException {
+    Path groups = BROKER.cluster().node(1).config().data().resolve("groups");
+    try (Stream<Path> all = Files.list(groups)) {
+      return all.map(group -> group.resolve("partitions").toFile().listFiles())
+          .filter(Objects::nonNull)
+          .flatMap(Stream::of)
+          .filter(partition -> partition.getName().startsWith(topic + "-0."))
+          .map(partition -> partition.toPath().resolve("%020d.log".formatted(0)))
+          .findAny()
+          .orElseThrow();
+    }
   }
 }
