@@ -259,8 +259,8 @@ class ProcessClusterIT {
   private Map<String, ContentDigest> digests(int node) throws IOException {
     Map<String, ContentDigest> digests = new HashMap<>();
     Path groups = cluster.data(node).resolve("groups");
-    try (Stream<Path> files = LiveDirectory.walk(groups).filter(ProcessClusterIT::isPartition)) {
-      for (Path partition : files.toList()) {
+    try (Stream<Path> files = LiveDirectory.walk(groups)) {
+      for (Path partition : files.filter(each -> isPartition(groups.relativize(each))).toList()) {
         digests.put(partition.getFileName().toString(), digest(partition));
       }
     }
@@ -285,10 +285,8 @@ class ProcessClusterIT {
     return ContentDigest.of(sha256);
   }
 
-  private static boolean isPartition(Path path) {
-    Path parent = path.getParent();
-    return parent != null
-        && parent.endsWith("partitions")
-        && path.getFileName().toString().startsWith("killed-");
+  /** Excludes the partitions of a checkpoint that is being copied, which are one level deeper. */
+  private static boolean isPartition(Path belowGroups) {
+    return belowGroups.toString().matches("[^/]+/partitions/killed-[^/]+");
   }
 }
