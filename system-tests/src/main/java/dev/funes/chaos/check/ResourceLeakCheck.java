@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * Each process that lived as long is also evaluated separately, so that restarts cannot hide a
  * leak. Heap and disk usage fluctuate, so a window's minimum is used; for native memory,
  * descriptors and threads, its median. A node's windows exclude the first 30 seconds of each
- * process.
+ * process, and native memory has a {@linkplain SampleWindows#equallyWarm longer warm-up}.
  *
  * <p>Shorter runs compare up to three of the first and the last samples taken between faults,
  * without disk and native memory. Disk usage is compared only if every topic has a retention size
@@ -148,9 +148,9 @@ final class ResourceLeakCheck implements Check {
         int few = Math.max(1, Math.min(3, settled.size() / 2));
         growth.evaluate(
             name + ", between faults",
-            settled.subList(0, few),
-            settled.subList(settled.size() - few, settled.size()),
-            false);
+            new SampleWindows(
+                settled.subList(0, few), settled.subList(settled.size() - few, settled.size())),
+            null);
       }
     }
     if (processes.size() > 1) {
@@ -185,13 +185,13 @@ final class ResourceLeakCheck implements Check {
     if (early.isEmpty() || late.isEmpty()) {
       return false;
     }
+    SampleWindows windows = new SampleWindows(early, late);
     growth.evaluate(
         "%s, %d to %d s compared with %d to %d s"
             .formatted(
                 name, seconds(first), seconds(first + width), seconds(end - width), seconds(end)),
-        early,
-        late,
-        true);
+        windows,
+        windows.equallyWarm(all, width));
     return true;
   }
 

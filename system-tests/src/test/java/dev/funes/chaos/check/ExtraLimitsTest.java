@@ -115,6 +115,25 @@ final class ExtraLimitsTest {
         .contains("processes", "heap KiB 30720 to " + (lateHeapMib << 10));
   }
 
+  /** The early window is from 180 to 300 s, and the late one from 600 s. */
+  @ParameterizedTest
+  @CsvSource({"320, 0, true", "320, 200, false", "560, 0, true", "560, 200, false"})
+  void nativeMemoryIsComparedBetweenEquallyWarmProcesses(
+      int lastRestart, long leakedMib, boolean green) {
+    List<Op> samples = new ArrayList<>();
+    for (int second = 0; second <= SECONDS; second += 10) {
+      int started = Math.min(second / 80 * 80, lastRestart);
+      long mib = (second - started < 120 ? 200 : 320) + (second >= 600 ? leakedMib : 0);
+      samples.add(
+          new Op.Sample(seconds(second), 1, 1 << 20, 100, 100, mib << 20, 1 << 20, true, started));
+    }
+
+    Verdict verdict = new ResourceLeakCheck().run(GOOD.with(samples));
+
+    assertThat(verdict.green()).isEqualTo(green);
+    assertThat(verdict.notes().getFirst()).contains("native MiB").doesNotContain("unknown");
+  }
+
   private static Op ofNewProcess(int second, long heapMib, boolean young) {
     return new Op.Sample(
         seconds(second), 1, heapMib << 20, 100, 100, 1 << 20, 1 << 20, true, second + 1, 0, young);
