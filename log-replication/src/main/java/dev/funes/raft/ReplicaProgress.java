@@ -26,10 +26,13 @@ public record ReplicaProgress(
   /**
    * The progress that the leader has reported to this replica.
    *
+   * @param committedIndex its commit index, which may be far beyond the entries that it has sent
+   * @param sentCommitIndex the highest entry that it has told this replica to commit
    * @param sentIndex the highest entry that it has sent
    * @param failure why this replica's Raft log rejected the last entries; null if it did not
    */
-  public record Leader(long committedIndex, long sentIndex, @Nullable String failure) {}
+  public record Leader(
+      long committedIndex, long sentCommitIndex, long sentIndex, @Nullable String failure) {}
 
   /**
    * A follower as its leader sees it.
@@ -44,10 +47,10 @@ public record ReplicaProgress(
     followers = List.copyOf(followers);
   }
 
-  /** Whether the leader has entries for this replica that it has not accepted. */
+  /** Whether the leader has sent entries that this replica has not accepted. */
   public boolean lacksEntries() {
     return leader != null
-        && (leader.committedIndex > committedIndex
+        && (leader.sentCommitIndex > committedIndex
             || leader.sentIndex > Math.max(lastIndex, flushedIndex));
   }
 }

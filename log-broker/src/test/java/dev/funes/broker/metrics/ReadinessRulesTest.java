@@ -73,17 +73,17 @@ class ReadinessRulesTest {
 
   @Test
   void aRestartedReplicaIsNotReadyBeforeItAppliesAnEntryOfItsLeader() {
-    assertThat(reasonsAt(0, States.atFirstEntry(3, new Leader(0, -1, null))))
+    assertThat(reasonsAt(0, States.atFirstEntry(3, new Leader(0, 0, -1, null))))
         .containsExactly(CATCHING_UP);
-    assertThat(reasonsAt(1, States.atFirstEntry(3, new Leader(9, 9, null))))
+    assertThat(reasonsAt(1, States.atFirstEntry(3, new Leader(9, 9, 9, null))))
         .containsExactly(CATCHING_UP);
     assertThat(reasonsAt(2, following(2, 3, 9, 9))).isEmpty();
   }
 
   @Test
   void aReplicaThatRejectsEntriesIsNotReadyEvenBeforeItCountsAsStalled() {
-    assertThat(reasonsAt(0, States.atFirstEntry(1, new Leader(0, 0, null)))).isEmpty();
-    assertThat(reasonsAt(1, States.atFirstEntry(1, new Leader(1, 1, "gap between entries"))))
+    assertThat(reasonsAt(0, States.atFirstEntry(1, new Leader(0, 0, 0, null)))).isEmpty();
+    assertThat(reasonsAt(1, States.atFirstEntry(1, new Leader(1, 1, 1, "gap between entries"))))
         .containsExactly("Raft group 1 rejects its leader's entries on this node");
   }
 

@@ -17,7 +17,7 @@ final class States {
   private States() {}
 
   static ReplicaState following(int leader, long term, long committed, long applied) {
-    var told = new ReplicaProgress.Leader(committed, committed, null);
+    var told = new ReplicaProgress.Leader(committed, applied, applied, null);
     var progress = new ReplicaProgress(applied, applied, applied, applied, false, told, List.of());
     return new ReplicaState(
         GROUP, term, term, new NodeId(leader), false, progress, NO_STALLS, null, 0, null);

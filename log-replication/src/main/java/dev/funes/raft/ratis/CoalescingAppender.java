@@ -193,8 +193,7 @@ final class CoalescingAppender extends RetryingAppender {
       return null;
     }
     timeouts.sending(request.getEntriesCount() > 0, !hasPendingDataRequests());
-    // Ratis lists every replica's address and commit index in every request. No follower uses them.
-    return request.toBuilder().clearCommitInfos().build();
+    return LeaderCommit.attach(request, getRaftLog().getLastCommittedIndex());
   }
 
   private @Nullable AppendEntriesRequestProto next(long callId, boolean heartbeat)

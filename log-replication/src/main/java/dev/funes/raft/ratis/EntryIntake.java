@@ -147,7 +147,7 @@ final class EntryIntake implements InvocationHandler {
   private static CompletableFuture<AppendEntriesReplyProto> receiveEntries(
       RaftServer.Division division, AppendEntriesRequestProto request) {
     try {
-      adapter(division).data().leaderCommitted(request.getLeaderCommit());
+      adapter(division).data().leaderCommitted(LeaderCommit.of(request));
       CatchUpWindow window = adapter(division).catchUpWindow();
       window.awaitCapacity(division.getInfo()::getLastAppliedIndex);
       Lock appendLock = appendLock(division);

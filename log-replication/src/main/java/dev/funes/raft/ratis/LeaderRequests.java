@@ -10,6 +10,7 @@ public final class LeaderRequests {
 
   private long term = -1;
   private long committedIndex;
+  private long sentCommitIndex;
   private long sentIndex;
   private @Nullable String failure;
 
@@ -20,9 +21,11 @@ public final class LeaderRequests {
     if (request.getLeaderTerm() > term) {
       term = request.getLeaderTerm();
       committedIndex = -1;
+      sentCommitIndex = -1;
       sentIndex = -1;
     }
-    committedIndex = Math.max(committedIndex, request.getLeaderCommit());
+    committedIndex = Math.max(committedIndex, LeaderCommit.of(request));
+    sentCommitIndex = Math.max(sentCommitIndex, request.getLeaderCommit());
     int count = request.getEntriesCount();
     if (count > 0) {
       sentIndex = Math.max(sentIndex, request.getEntries(count - 1).getIndex());
@@ -47,6 +50,6 @@ public final class LeaderRequests {
   public synchronized ReplicaProgress.@Nullable Leader leader(long currentTerm) {
     return term < currentTerm
         ? null
-        : new ReplicaProgress.Leader(committedIndex, sentIndex, failure);
+        : new ReplicaProgress.Leader(committedIndex, sentCommitIndex, sentIndex, failure);
   }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ public final class ListState implements GroupStateMachine {
   private volatile boolean fetchBegun;
   private volatile @Nullable CompletableFuture<@Nullable TermIndexed> fetching;
   private final AtomicInteger asked = new AtomicInteger();
+  private final AtomicLong leaderCommitted = new AtomicLong(-1);
 
   public ListState(Path file) throws IOException {
     this.file = file;
@@ -106,6 +108,11 @@ public final class ListState implements GroupStateMachine {
     onDataRead = action;
   }
 
+  /** Returns the highest index that was passed to {@link EntryData#leaderCommitted}. */
+  public long leaderCommitted() {
+    return leaderCommitted.get();
+  }
+
   /** Accepts data beside the Raft log and stores none of it. */
   @Override
   public EntryData data() {
@@ -115,6 +122,11 @@ public final class ListState implements GroupStateMachine {
 
       @Override
       public void force() {}
+
+      @Override
+      public void leaderCommitted(long index) {
+        leaderCommitted.accumulateAndGet(index, Math::max);
+      }
 
       @Override
       public Found read(long index, ByteBuffer command) {

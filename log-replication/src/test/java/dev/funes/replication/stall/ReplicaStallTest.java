@@ -21,22 +21,27 @@ import org.junit.jupiter.api.Test;
 class ReplicaStallTest {
 
   private static final long EXIT_DELAY_MILLIS = 15_000;
-  private static final Leader ONE_AHEAD = new Leader(8, 8, null);
+  private static final Leader ONE_AHEAD = new Leader(8, 8, 8, null);
 
   private ReplicaStall stall = new ReplicaStall(true);
   private @Nullable CopyProgress copy;
 
   @Test
   void idleReplicaIsNotStalled() {
-    assertThat(stay(600, at(7, new Leader(7, 7, null)))).isEmpty();
+    assertThat(stay(600, at(7, new Leader(7, 7, 7, null)))).isEmpty();
     assertThat(stay(600, at(7, null))).isEmpty();
     assertThat(stall.reason()).isNull();
   }
 
   @Test
+  void replicaThatHasAllThatItWasSentIsNotStalled() {
+    assertThat(stay(600, at(7, new Leader(100, 7, 7, null)))).isEmpty();
+  }
+
+  @Test
   void slowReplicaThatIsAlwaysBehindIsNotStalled() {
     for (long index = 100; index < 200; index++) {
-      Leader leader = new Leader(10 * index, 10 * index, null);
+      Leader leader = new Leader(10 * index, 10 * index, 10 * index, null);
       var progress =
           new ReplicaProgress(index + 9, index, index, index - 9, false, leader, List.of());
       assertThat(stay(9, progress)).isEmpty();
@@ -56,7 +61,7 @@ class ReplicaStallTest {
 
   @Test
   void entryThatCannotCommitWithoutThisReplicaCounts() {
-    assertThat(stay(20, at(7, new Leader(7, 8, null)))).containsExactly(RESTART);
+    assertThat(stay(20, at(7, new Leader(7, 7, 8, null)))).containsExactly(RESTART);
   }
 
   @Test
@@ -69,7 +74,7 @@ class ReplicaStallTest {
 
   @Test
   void replicaWhoseLogKeepsFailingRejoinsOnce() {
-    ReplicaProgress failing = at(7, new Leader(8, 8, "expected Raft index 3"));
+    ReplicaProgress failing = at(7, new Leader(8, 8, 8, "expected Raft index 3"));
 
     assertThat(stay(280, failing)).containsExactly(RESTART, RESTART, REJOIN, RESTART, RESTART);
     assertThat(stall.reason()).endsWith("for 280 s (expected Raft index 3)");
@@ -94,7 +99,7 @@ class ReplicaStallTest {
 
   @Test
   void installOfACheckpointGetsAMinute() {
-    stay(59, new ReplicaProgress(-1, 90, 90, 7, true, new Leader(95, 95, null), List.of()));
+    stay(59, new ReplicaProgress(-1, 90, 90, 7, true, new Leader(95, 95, 95, null), List.of()));
     assertThat(stall.reason()).isNull();
   }
 
