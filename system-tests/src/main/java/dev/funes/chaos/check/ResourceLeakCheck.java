@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * Each process that lived as long is also evaluated separately, so that restarts cannot hide a
  * leak. Heap and disk usage fluctuate, so a window's minimum is used; for native memory,
  * descriptors and threads, its median. A node's windows exclude the first 30 seconds of each
- * process, and native memory has a {@linkplain SampleWindows#equallyWarm longer warm-up}.
+ * process, and native memory is compared {@linkplain SampleWindows#byProcessAge by age}.
  *
  * <p>Shorter runs compare up to three of the first and the last samples taken between faults,
  * without disk and native memory. Disk usage is compared only if every topic has a retention size
@@ -191,7 +191,7 @@ final class ResourceLeakCheck implements Check {
             .formatted(
                 name, seconds(first), seconds(first + width), seconds(end - width), seconds(end)),
         windows,
-        windows.equallyWarm(all, width));
+        windows.byProcessAge(all, width));
     return true;
   }
 
