@@ -143,7 +143,7 @@ final class ExtraLimitsTest {
     List<Op> samples = new ArrayList<>();
     for (int second = 0; second <= SECONDS; second += 10) {
       int started = Math.min(second / 80 * 80, 320);
-      long mib = (second - started < 120 ? 200 : 320) + (second >= 600 ? 100 : 0);
+      long mib = (second - started < 120 ? 200L : 320L) + (second >= 600 ? 100 : 0);
       samples.add(nativeSample(second, mib, started));
     }
 
