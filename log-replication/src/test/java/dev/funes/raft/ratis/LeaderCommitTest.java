@@ -19,6 +19,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ class LeaderCommitTest {
 
   /** Readiness and the scrubber both wait until the follower has applied that index. */
   @Test
+  @Tag("cluster")
   void aFollowerThatCatchesUpKnowsTheLeadersCommitIndex() throws Exception {
     CountDownLatch received = new CountDownLatch(1);
     CountDownLatch resume = new CountDownLatch(1);
