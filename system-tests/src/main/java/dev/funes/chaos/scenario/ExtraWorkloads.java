@@ -56,6 +56,12 @@ final class ExtraWorkloads implements AutoCloseable {
 
   void start(Workload load, ChaosCluster cluster) {
     double share = ScenarioLoads.rateShare(chosen);
+    // The transfers settle before the keyed workload, whose C20 covers all transactions.
+    if (chosen.contains(OptionalWorkload.TRANSFERS)) {
+      started.add(
+          TransferWorkload.start(
+              load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
+    }
     KeyedLoad keyed =
         new KeyedLoad(
             chosen.contains(OptionalWorkload.COMPACTION),
@@ -67,11 +73,6 @@ final class ExtraWorkloads implements AutoCloseable {
     if (chosen.contains(OptionalWorkload.QUEUES)) {
       started.add(
           QueueWorkload.start(
-              load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
-    }
-    if (chosen.contains(OptionalWorkload.TRANSFERS)) {
-      started.add(
-          TransferWorkload.start(
               load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
     }
     if (chosen.contains(OptionalWorkload.MQTT) || chosen.contains(OptionalWorkload.SQS)) {
