@@ -26,6 +26,9 @@ public final class TransferWorkload implements ExtraWorkload {
   private static final int PARTITIONS = 3;
   private static final int RECORDS_PER_SECOND = 40;
 
+  /** Enough to keep the movers busy. Without a limit, a longer run would take longer to settle. */
+  private static final int BACKLOG_MAX = 1_000;
+
   private final WorkloadContext shared;
   private final EventLog<TransferOp> events;
   private final Admin admin;
@@ -34,6 +37,10 @@ public final class TransferWorkload implements ExtraWorkload {
   private final WorkloadClient writer;
   private final List<WorkloadClient> workers = new ArrayList<>();
   private final Set<String> reached = ConcurrentHashMap.newKeySet();
+
+  /** The messages that have neither failed nor reached the last queue. */
+  private final Set<Long> backlog = ConcurrentHashMap.newKeySet();
+
   private long lastId;
 
   private TransferWorkload(Workload beside, double rateShare) {
@@ -124,14 +131,25 @@ public final class TransferWorkload implements ExtraWorkload {
     try (Producer producer = Producer.open(shared.extraClient().build())) {
       while (!stopped.getAsBoolean()) {
         pace.await(1, stopped);
+        if (backlog.size() >= BACKLOG_MAX) {
+          continue;
+        }
         long id = ++lastId;
+        backlog.add(id);
         events.add(new TransferOp.Offered(shared.clock.nanos(), id));
         var _ =
             producer
                 .send(
                     ProducerRecord.of(
                         TransferOp.SOURCE, new byte[] {(byte) id}, IdValues.SMALL.bytes(id)))
-                .thenRun(() -> events.add(new TransferOp.Stored(shared.clock.nanos(), id)));
+                .whenComplete(
+                    (_, failure) -> {
+                      if (failure == null) {
+                        events.add(new TransferOp.Stored(shared.clock.nanos(), id));
+                      } else {
+                        backlog.remove(id);
+                      }
+                    });
       }
     }
   }
@@ -140,13 +158,13 @@ public final class TransferWorkload implements ExtraWorkload {
     try (QueueConsumer consumer = QueueConsumer.open(shared.extraClient().build(), queue)) {
       while (!stopped.getAsBoolean()) {
         for (QueueRecord record : consumer.poll(TransferMover.POLL)) {
+          long id = IdValues.SMALL.id(record.value());
           events.add(
               new TransferOp.Arrived(
-                  shared.clock.nanos(),
-                  queue,
-                  IdValues.SMALL.id(record.value()),
-                  record.partition(),
-                  record.offset()));
+                  shared.clock.nanos(), queue, id, record.partition(), record.offset()));
+          if (queue.equals(TransferOp.RESULTS)) {
+            backlog.remove(id);
+          }
           reached.add(queue);
           var _ = record.ack();
         }
