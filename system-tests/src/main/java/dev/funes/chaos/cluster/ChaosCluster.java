@@ -14,18 +14,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The nodes with their networks and disks. Closing it removes all but the run's directory. */
 public final class ChaosCluster implements AutoCloseable {
-  /** Allows for crash recovery on a slow machine. */
-  private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(3);
-
-  /** The rate at which a node copies lost replicas, under load on two CPU cores. */
-  private static final long COPIED_BYTES_PER_SECOND = 4L << 20;
-
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
   private final Path directory;
@@ -265,44 +260,46 @@ public final class ChaosCluster implements AutoCloseable {
     return all;
   }
 
-  /** Calls {@link #awaitHealthy} with a timeout that lets a node copy all its replicas. */
-  public Duration awaitRecovered() throws IOException {
-    long mostBytes = 0;
-    for (ChaosNode node : nodes()) {
-      mostBytes = Math.max(mostBytes, DataSize.of(node.disk().data()));
-    }
-    return awaitHealthy(RECOVERY_TIMEOUT.plusSeconds(mostBytes / COPIED_BYTES_PER_SECOND));
-  }
-
   /**
    * Waits until every node responds, every Raft group has a leader, and all replicas have caught
    * up.
    *
    * @return the time waited
-   * @throws IOException on timeout, with the remaining problems
+   * @throws IOException if the recovery stops making progress, with the remaining problems
    */
-  public Duration awaitHealthy(Duration limit) throws IOException {
-    long begin = System.nanoTime();
-    String last = "no response";
+  public Duration awaitRecovered() throws IOException {
+    return await("the cluster to recover", ClusterDescription::isCaughtUp);
+  }
+
+  /** Waits for a state of the cluster, until a {@link RebuildDeadline}. */
+  Duration await(String awaited, Predicate<ClusterDescription> wanted) throws IOException {
+    RebuildDeadline deadline = new RebuildDeadline(System::nanoTime);
     try (Admin admin = admin()) {
-      while (System.nanoTime() - begin < limit.toNanos()) {
+      while (true) {
+        String problem;
         try {
           ClusterDescription description = admin.describeCluster();
-          if (description.isCaughtUp()) {
-            return Duration.ofNanos(System.nanoTime() - begin);
+          if (wanted.test(description)) {
+            return deadline.waited();
           }
-          last =
-              description.healthy()
-                  ? "replicas are catching up"
-                  : String.join("; ", description.problems());
+          deadline.observe(description);
+          problem = problemOf(description);
         } catch (FunesException e) {
-          last = String.valueOf(e.getMessage());
+          problem = String.valueOf(e.getMessage());
         }
+        deadline.check(awaited, problem);
         Shell.pause(200);
       }
     }
-    throw new IOException(
-        "the cluster did not recover within " + limit.toSeconds() + " s: " + last);
+  }
+
+  private static String problemOf(ClusterDescription description) {
+    if (!description.healthy()) {
+      return String.join("; ", description.problems());
+    }
+    return description.movesLeft() > 0
+        ? description.movesLeft() + " moves are left"
+        : "replicas are catching up";
   }
 
   /** Deletes quarantined files, as an operator would. The cluster must have recovered. */

@@ -6,19 +6,18 @@ import dev.funes.proto.v1.ClusterNode;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import dev.funes.proto.v1.DescribeClusterRequest;
-import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DrainNodeRequest;
 import dev.funes.proto.v1.RemoveNodeRequest;
 import dev.funes.proto.v1.ReplaceNodeRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Changes cluster membership through the admin API. Every request is idempotent, and is retried on
@@ -85,37 +84,26 @@ public final class MembershipChanges {
   }
 
   /** Waits until all replica moves have finished. */
-  public void awaitMoved(Duration limit) throws IOException {
-    await(
-        "the moves to finish",
-        limit,
-        response -> response.getMovesLeft() == 0 && !response.getBalancing());
+  public void awaitMoved() throws IOException {
+    cluster.await("the moves to finish", status -> status.movesLeft() == 0 && !status.balancing());
   }
 
-  /** Waits until the cluster lists a node as retired. */
-  public void awaitRetired(int nodeId, Duration limit) throws IOException {
-    await(
+  /** Waits until a node is no longer a member, and requires that the cluster retires its id. */
+  public void awaitRetired(int nodeId) throws IOException {
+    cluster.await(
         "node " + nodeId + " to be retired",
-        limit,
-        response -> response.getRetiredNodesList().contains(nodeId));
-  }
-
-  private void await(String what, Duration limit, Predicate<DescribeClusterResponse> wanted)
-      throws IOException {
-    long begin = System.nanoTime();
-    String last = "no response";
-    while (System.nanoTime() - begin < limit.toNanos()) {
-      DescribeClusterResponse[] response = new DescribeClusterResponse[1];
-      call(
-          "describe",
-          stub -> response[0] = stub.describeCluster(DescribeClusterRequest.getDefaultInstance()));
-      if (wanted.test(response[0])) {
-        return;
-      }
-      last = response[0].getMovesLeft() + " moves left, " + response[0].getProblemsList();
-      Shell.pause(500);
-    }
-    throw new IOException("waited %d s for %s: %s".formatted(limit.toSeconds(), what, last));
+        status -> status.nodes().stream().noneMatch(node -> node.address().nodeId() == nodeId));
+    call(
+        "describe",
+        stub -> {
+          if (!stub.describeCluster(DescribeClusterRequest.getDefaultInstance())
+              .getRetiredNodesList()
+              .contains(nodeId)) {
+            throw Status.UNAVAILABLE
+                .withDescription("node " + nodeId + " is not listed as retired")
+                .asRuntimeException();
+          }
+        });
   }
 
   private void call(String what, Consumer<ClusterServiceBlockingStub> request) throws IOException {

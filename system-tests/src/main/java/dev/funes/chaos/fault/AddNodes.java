@@ -38,7 +38,7 @@ public record AddNodes(String name, int nodeCount) implements Fault {
     }
     MembershipChanges membership = new MembershipChanges(cluster);
     membership.balance();
-    membership.awaitMoved(BALANCED);
+    membership.awaitMoved();
     long deadline = System.nanoTime() + BALANCED.toNanos();
     try (Admin admin = cluster.patientAdmin()) {
       while (leaders(admin) < nodeCount) {

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * Balances the partitions after nodes were added. A topic must then have every node as a leader.
  */
 public record BalancePartitions(String topic) implements Fault {
-  private static final Duration MOVED = Duration.ofMinutes(5);
+  /** The longest time in which no move ends. */
+  private static final Duration STALL_MAX = Duration.ofMinutes(5);
 
   @Override
   public String name() {
@@ -42,13 +43,7 @@ public record BalancePartitions(String topic) implements Fault {
       Map<Integer, Integer> before = partitionsByLeader(admin);
       context.begin(name(), List.copyOf(cluster.nodes()), FaultImpact.NONE);
       int moves = admin.partitionMoves().balance(false, 0).size();
-      long deadline = System.nanoTime() + MOVED.toNanos();
-      while (!admin.partitionMoves().list().isEmpty()) {
-        if (System.nanoTime() - deadline > 0) {
-          throw new IOException("moves have not ended: " + admin.partitionMoves().list());
-        }
-        Shell.pause(500);
-      }
+      awaitMoved(admin);
       Map<Integer, Integer> after = partitionsByLeader(admin);
       String text =
           "%d moves changed the partitions of %s by leader from %s to %s"
@@ -59,6 +54,23 @@ public record BalancePartitions(String topic) implements Fault {
       return new FaultEvidence(text);
     } catch (FunesException e) {
       throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static void awaitMoved(Admin admin) throws IOException {
+    int fewest = Integer.MAX_VALUE;
+    long deadline = 0;
+    for (var left = admin.partitionMoves().list();
+        !left.isEmpty();
+        left = admin.partitionMoves().list()) {
+      if (left.size() < fewest) {
+        fewest = left.size();
+        deadline = System.nanoTime() + STALL_MAX.toNanos();
+      } else if (System.nanoTime() - deadline > 0) {
+        throw new IOException(
+            "no move has ended for %d s: %s".formatted(STALL_MAX.toSeconds(), left));
+      }
+      Shell.pause(500);
     }
   }
 

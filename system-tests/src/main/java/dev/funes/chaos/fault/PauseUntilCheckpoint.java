@@ -6,6 +6,7 @@ import dev.funes.chaos.cluster.RaftLogFiles;
 import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.FaultImpact;
 import dev.funes.client.Admin;
+import dev.funes.client.CopyDescription;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.PartitionDescription;
@@ -13,7 +14,6 @@ import dev.funes.client.RaftReplicaDescription;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -149,16 +149,27 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
     return System.nanoTime() + fromNow.toNanos();
   }
 
-  /** Returns the follower's state when it has recovered or the time is up. */
+  /**
+   * Returns the follower's state when it has recovered or the time is up. The time does not run
+   * while its first copy advances. Later copies are the very symptom of a stuck follower.
+   */
   private static CheckpointCatchUp awaitRecovery(
       ChaosCluster cluster, ChaosNode follower, int raftGroup, long logPosition)
       throws IOException {
     long deadlineNanos = deadline(RECOVERY_MAX);
+    long mostCopiedBytes = 0;
     try (Admin admin = cluster.admin()) {
       while (true) {
-        long applied = appliedIndex(admin, follower, raftGroup);
+        Optional<RaftReplicaDescription> replica = describeReplica(admin, follower, raftGroup);
+        long applied = replica.map(RaftReplicaDescription::appliedIndex).orElse(-1L);
+        long copiedBytes =
+            replica.map(RaftReplicaDescription::copying).map(CopyDescription::doneBytes).orElse(0L);
         CheckpointCatchUp catchUp =
             CheckpointCatchUp.of(raftGroup, applied, follower.logSince(logPosition));
+        if (catchUp.copies() == 0 && copiedBytes > mostCopiedBytes) {
+          mostCopiedBytes = copiedBytes;
+          deadlineNanos = deadline(RECOVERY_MAX);
+        }
         if (catchUp.isRecovered() || System.nanoTime() - deadlineNanos >= 0) {
           return catchUp;
         }
@@ -167,19 +178,17 @@ public record PauseUntilCheckpoint(String name, String topic) implements Fault {
     }
   }
 
-  /** Returns -1 if the node does not respond. */
-  private static long appliedIndex(Admin admin, ChaosNode node, int raftGroup) {
+  /** Returns an empty result if the cluster does not respond. */
+  private static Optional<RaftReplicaDescription> describeReplica(
+      Admin admin, ChaosNode node, int raftGroup) {
     try {
       return admin.describeCluster().raftGroups().stream()
           .filter(group -> group.raftGroup() == raftGroup)
           .flatMap(group -> group.replicas().stream())
           .filter(replica -> replica.address().nodeId() == node.id())
-          .map(RaftReplicaDescription::appliedIndex)
-          .mapToLong(index -> Objects.requireNonNullElse(index, -1L))
-          .findFirst()
-          .orElse(-1);
+          .findFirst();
     } catch (FunesException e) {
-      return -1;
+      return Optional.empty();
     }
   }
 }

@@ -8,7 +8,6 @@ import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,7 +16,6 @@ import java.util.Optional;
  * new id.
  */
 public record ReplaceNode(String name) implements Fault {
-  private static final Duration REPLACED = Duration.ofMinutes(5);
   private static final int REJECTION_SECONDS_MAX = 60;
 
   @Override
@@ -43,8 +41,8 @@ public record ReplaceNode(String name) implements Fault {
     MembershipChanges membership = new MembershipChanges(cluster);
     membership.replace(victim.id(), successor);
     context.say("  node " + id + " is replacing node " + victim.id());
-    membership.awaitRetired(victim.id(), REPLACED);
-    membership.awaitMoved(REPLACED);
+    membership.awaitRetired(victim.id());
+    membership.awaitMoved();
     cluster.removeNode(victim.id());
     cluster.writeConfig();
     context.members().left(victim.id());

@@ -5,7 +5,6 @@ import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.MembershipChanges;
 import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import java.util.Optional;
  * @param kills whether one node is killed in the middle of each change
  */
 public record ResizeFault(String name, boolean kills) implements Fault {
-  private static final Duration MOVED = Duration.ofMinutes(6);
   private static final int NODES = 2;
 
   @Override
@@ -37,7 +35,7 @@ public record ResizeFault(String name, boolean kills) implements Fault {
     context.say("  nodes " + joined + " have joined");
     membership.balance();
     killOne(context);
-    membership.awaitMoved(MOVED);
+    membership.awaitMoved();
     context.say("  the raft groups are balanced over nodes " + cluster.nodeIds());
 
     List<Integer> leaving = new ArrayList<>();
@@ -47,7 +45,7 @@ public record ResizeFault(String name, boolean kills) implements Fault {
       membership.drain(node.id());
     }
     killOne(context);
-    membership.awaitMoved(MOVED);
+    membership.awaitMoved();
     for (int id : leaving) {
       context.remove(id);
     }

@@ -11,7 +11,6 @@ import java.util.Optional;
 
 /** Restarts each node gracefully, waiting for the cluster to recover in between. */
 public record RollingRestart(String name) implements Fault {
-  private static final Duration BACK = Duration.ofMinutes(3);
 
   @Override
   public Optional<String> unsupportedReason(ChaosCluster cluster) {
@@ -27,7 +26,7 @@ public record RollingRestart(String name) implements Fault {
       int exits = node.exits().size();
       node.stopAndHold();
       node.start();
-      Duration back = context.cluster().awaitHealthy(BACK);
+      Duration back = context.cluster().awaitRecovered();
       if (node.exits().size() != exits + 1) {
         throw new NoEvidenceException("node " + node.id() + " did not restart exactly once");
       }

@@ -8,7 +8,6 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.RaftGroupDescription;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +17,6 @@ import java.util.Optional;
  */
 public record ScaleOut(String name, int nodeCount) implements Fault {
 
-  private static final Duration MOVED = Duration.ofMinutes(15);
   private static final int METADATA_VOTERS = 5;
 
   @Override
@@ -43,7 +41,7 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
       context.say("  node " + node.id() + " has joined");
     }
     membership.balance();
-    membership.awaitMoved(MOVED);
+    membership.awaitMoved();
     cluster.awaitRecovered();
     String grown = describeGrown(cluster);
     context.say("  " + grown);
@@ -53,7 +51,7 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
     for (ChaosNode node : leaving) {
       membership.drain(node.id());
     }
-    membership.awaitMoved(MOVED);
+    membership.awaitMoved();
     for (ChaosNode node : leaving) {
       if (!node.exits().isEmpty()) {
         throw new IOException("node " + node.id() + " exited before it was removed");

@@ -44,7 +44,6 @@ import picocli.CommandLine.Spec;
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class IdempotenceCommand implements Callable<Integer> {
-  private static final Duration FIRST_START = Duration.ofMinutes(3);
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
   private static final int ONE_OF = 100; // of what goes through the proxy, 1 %
   private static final int QUIESCENT_SECONDS = 180;
@@ -175,7 +174,7 @@ public final class IdempotenceCommand implements Callable<Integer> {
                 MachineCapabilities.plain(),
                 journal::println)) {
       cluster.startAll();
-      cluster.awaitHealthy(FIRST_START);
+      cluster.awaitRecovered();
       err.println("sending, seed " + seed + ", directory " + directory);
       List<NodeAddress> nodes = addresses(cluster);
       IdempotenceRun run =

@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 
 /** Restarts random nodes one at a time, half of them with SIGKILL. */
 final class RestartLoop implements AutoCloseable {
-  private static final Duration HEALTHY = Duration.ofMinutes(3);
   private static final long DOWN_MILLIS_MAX = 10_000;
   private static final long JOIN_MILLIS = 60_000;
 
@@ -52,7 +51,7 @@ final class RestartLoop implements AutoCloseable {
   }
 
   private void restart() throws IOException, InterruptedException {
-    cluster.awaitHealthy(HEALTHY); // so that a majority stays
+    cluster.awaitRecovered(); // so that a majority stays
     List<Integer> ids = cluster.nodeIds();
     ChaosNode node = cluster.node(ids.get(random.nextInt(ids.size())));
     boolean kill = random.nextBoolean();

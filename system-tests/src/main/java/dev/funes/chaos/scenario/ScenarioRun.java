@@ -38,7 +38,6 @@ import java.util.stream.Stream;
 
 /** One run from the first start to the verdicts. */
 final class ScenarioRun {
-  private static final Duration FIRST_START = Duration.ofMinutes(3);
   private static final long FIRST_ACKNOWLEDGED = 100;
   private static final int FIRST_SECONDS_MAX = 120;
   private static final long LAST_LOAD_MILLIS = 2_000;
@@ -127,7 +126,7 @@ final class ScenarioRun {
 
   private void inject(ChaosCluster cluster, RunInfo info, NemesisLog nemesis) throws IOException {
     cluster.startAll();
-    Duration started = cluster.awaitHealthy(FIRST_START);
+    Duration started = cluster.awaitRecovered();
     journal.say(
         "%d nodes up after %.1f s".formatted(cluster.nodeIds().size(), started.toMillis() / 1e3));
     ClientAccess access = access(cluster);
