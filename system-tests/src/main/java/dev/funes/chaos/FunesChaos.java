@@ -1,5 +1,6 @@
 package dev.funes.chaos;
 
+import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.idempotence.IdempotenceCommand;
 import dev.funes.chaos.scenario.CleanCommand;
 import dev.funes.chaos.scenario.KnownBadCommand;
@@ -28,6 +29,15 @@ public final class FunesChaos {
 
   /** Exit code 0: every check is green; 1: one is red; 2: wrong usage; 3: the run itself failed. */
   public static void main(String[] arguments) {
-    System.exit(new CommandLine(new FunesChaos()).execute(arguments));
+    System.exit(commandLine().execute(arguments));
+  }
+
+  static CommandLine commandLine() {
+    return new CommandLine(new FunesChaos())
+        .setExitCodeExceptionMapper(
+            e ->
+                e instanceof CommandLine.ParameterException
+                    ? CommandLine.ExitCode.USAGE
+                    : ExitCodes.RUN_FAILED);
   }
 }
