@@ -37,6 +37,7 @@ define moves-transfers "$faults" faults both run moves --transfers
 define partition-transfers "$faults" faults both run partition --transfers --faults 8
 define moves-tiered "$faults" faults both run moves --tiering --backups
 define moves-messaging "$faults" faults both run moves --mqtt --sqs
+define leaks "$faults" faults safety run leaks
 define known-bad "$faults" faults safety known-bad
 define idempotence "$faults" faults safety idempotence
 for scenario in freeze pause disk-full disk-fault slow-disk rot old-copy wrong-disk rolling-restart replace-node resize scale-out mixed; do
@@ -45,6 +46,7 @@ done
 
 # The 99th percentile of the failover time needs 100 kills of one node.
 define_long many-kills "$faults" faults both run kill --faults 150
+define_long planted-leak "$faults" faults safety known-bad native-leak
 for dimension in partitions segments long-partition tiered queues bindings policies users schemas groups sessions retained; do
   define_long "growth-$dimension" "$product|benchmarks/(harness|load)/" growth "$dimension"
 done

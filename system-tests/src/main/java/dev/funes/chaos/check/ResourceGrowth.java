@@ -2,8 +2,8 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.Op;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares resource usage in two time windows. A fixed slack keeps small absolute changes from
@@ -23,12 +23,15 @@ record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) 
   private static final long THREADS_SLACK = 16;
 
   /**
-   * @param nativeMemory the samples for native memory, or null in a short run
+   * @param isLong false if the first window includes the warm-up
+   * @param isWarm selects the samples whose native memory is compared
    */
-  void evaluate(String what, SampleWindows windows, @Nullable SampleWindows nativeMemory) {
-    List<Op.Sample> before = windows.early();
-    List<Op.Sample> after = windows.late();
-    boolean isLong = nativeMemory != null;
+  void evaluate(
+      String what,
+      List<Op.Sample> before,
+      List<Op.Sample> after,
+      boolean isLong,
+      Predicate<Op.Sample> isWarm) {
     int slack = isLong ? 1 : 2; // a short run includes the warm-up
     int heapSlack = isLong ? 1 : 4;
     StringBuilder note = new StringBuilder(what).append(':');
@@ -52,13 +55,13 @@ record ResourceGrowth(int percent, long diskBytesKept, Verdict.Builder verdict) 
         new Amount("threads", 0, slack * THREADS_SLACK),
         median(before, Op.Sample::threads),
         median(after, Op.Sample::threads));
-    if (nativeMemory != null) {
+    if (isLong) {
       compare(
           note,
           nanos,
           new Amount("native MiB", 20, NATIVE_SLACK_BYTES),
-          median(nativeMemory.early(), Op.Sample::nativeBytes),
-          median(nativeMemory.late(), Op.Sample::nativeBytes));
+          median(before.stream().filter(isWarm).toList(), Op.Sample::nativeBytes),
+          median(after.stream().filter(isWarm).toList(), Op.Sample::nativeBytes));
     }
     if (isLong && lowest(before, Op.Sample::diskBytes) >= diskBytesKept) {
       compare(

@@ -9,10 +9,12 @@ import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.history.TransferOp;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * C13: the nodes' resource usage does not grow during a run.
@@ -22,7 +24,8 @@ import java.util.concurrent.TimeUnit;
  * Each process that lived as long is also evaluated separately, so that restarts cannot hide a
  * leak. Heap and disk usage fluctuate, so a window's minimum is used; for native memory,
  * descriptors and threads, its median. A node's windows exclude the first 30 seconds of each
- * process, and native memory is compared {@linkplain SampleWindows#byProcessAge by age}.
+ * process. If a node restarted, its native memory counts only after five minutes, and {@link
+ * MallocGrowth} finds the small leaks in a run without restarts.
  *
  * <p>Shorter runs compare up to three of the first and the last samples taken between faults,
  * without disk and native memory. Disk usage is compared only if every topic has a retention size
@@ -34,6 +37,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class ResourceLeakCheck implements Check {
   private static final long LONG_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  /** A younger process has much less native memory than an old one. */
+  private static final long NATIVE_WARM_UP_NANOS = TimeUnit.MINUTES.toNanos(5);
+
   private static final int WARM_UP_OF = 4;
   private static final int WINDOW_OF = 6;
   private static final int STEADY_SAMPLES_MIN = 6;
@@ -90,6 +97,9 @@ final class ResourceLeakCheck implements Check {
                   .filter(own -> settled(own).size() >= STEADY_SAMPLES_MIN)
                   .count())
           .require(steady);
+    }
+    if (history.info().limits().comparesMalloc()) {
+      nodes.forEach((node, samples) -> MallocGrowth.evaluate(node, samples, verdict));
     }
     limitExtraTopics(history, nodes.values(), verdict);
     return verdict
@@ -148,9 +158,10 @@ final class ResourceLeakCheck implements Check {
         int few = Math.max(1, Math.min(3, settled.size() / 2));
         growth.evaluate(
             name + ", between faults",
-            new SampleWindows(
-                settled.subList(0, few), settled.subList(settled.size() - few, settled.size())),
-            null);
+            settled.subList(0, few),
+            settled.subList(settled.size() - few, settled.size()),
+            false,
+            _ -> false);
       }
     }
     if (processes.size() > 1) {
@@ -185,14 +196,24 @@ final class ResourceLeakCheck implements Check {
     if (early.isEmpty() || late.isEmpty()) {
       return false;
     }
-    SampleWindows windows = new SampleWindows(early, late);
     growth.evaluate(
         "%s, %d to %d s compared with %d to %d s"
             .formatted(
                 name, seconds(first), seconds(first + width), seconds(end - width), seconds(end)),
-        windows,
-        windows.byProcessAge(all, width));
+        early,
+        late,
+        true,
+        warmAmong(all));
     return true;
+  }
+
+  private static Predicate<Op.Sample> warmAmong(List<Op.Sample> samples) {
+    Map<Long, Long> startNanos = new HashMap<>();
+    samples.forEach(sample -> startNanos.putIfAbsent(sample.pid(), sample.invokedNanos()));
+    return sample ->
+        startNanos.size() == 1
+            || sample.invokedNanos() - startNanos.getOrDefault(sample.pid(), 0L)
+                >= NATIVE_WARM_UP_NANOS;
   }
 
   private static List<Op.Sample> between(List<Op.Sample> samples, long from, long to) {

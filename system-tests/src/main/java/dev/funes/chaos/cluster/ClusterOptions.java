@@ -94,6 +94,12 @@ public record ClusterOptions(
         funes, nodes, raftGroups, diskMib, settings, more, classPathFront, features);
   }
 
+  /** Adds flags for the nodes' JVMs. */
+  public ClusterOptions withJavaOptions(String flags) {
+    String earlier = environment.getOrDefault(NodeCommand.JAVA_OPTS, "");
+    return withEnvironment(Map.of(NodeCommand.JAVA_OPTS, (earlier + " " + flags).strip()));
+  }
+
   public ClusterOptions with(Feature feature) {
     Set<Feature> more = EnumSet.of(feature);
     more.addAll(features);

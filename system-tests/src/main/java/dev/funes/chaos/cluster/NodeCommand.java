@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 
 /** Starts node processes with the distribution's launcher. */
 public final class NodeCommand {
-  // Small: three of them and the load share a machine.
-  private static final String JVM_FLAGS = "-Xmx320m -XX:MaxDirectMemorySize=256m";
+  /** Small, because three nodes and the load share a machine. */
+  public static final int HEAP_MIB = 320;
+
+  private static final String JVM_FLAGS = "-Xmx" + HEAP_MIB + "m -XX:MaxDirectMemorySize=256m";
 
   static final String JAVA_OPTS = "FUNES_JAVA_OPTS";
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 
 /**
  * Gives the nodes the AOT cache that a release has, if their distribution was built without it.
@@ -42,7 +41,7 @@ public final class StartupCache {
       throw new IOException(
           "training the startup cache failed with exit code %d; see %s".formatted(code, log));
     }
-    return options.withEnvironment(Map.of(NodeCommand.JAVA_OPTS, "-XX:AOTCache=" + cache));
+    return options.withJavaOptions("-XX:AOTCache=" + cache);
   }
 
   /** Deletes the caches that were trained into this directory. */

@@ -87,6 +87,7 @@ public final class NemesisLog implements Closeable {
           json.writeNumberField("pid", sample.pid());
           json.writeNumberField("extraDisk", sample.extraDiskBytes());
           json.writeNumberField("young", sample.young() ? 1 : 0);
+          json.writeNumberField("malloc", sample.mallocBytes());
         });
   }
 

@@ -184,6 +184,8 @@ public sealed interface Op
    * @param pid changes with each restart; 0 if unknown
    * @param extraDiskBytes the size of the extra workloads' topics, which diskBytes excludes
    * @param young true if the process had started too recently to be compared with older ones
+   * @param mallocBytes the part of the native memory that is allocated with malloc and not yet
+   *     freed
    */
   record Sample(
       long invokedNanos,
@@ -196,7 +198,8 @@ public sealed interface Op
       boolean settled,
       long pid,
       long extraDiskBytes,
-      boolean young)
+      boolean young,
+      long mallocBytes)
       implements Op {
     /** A sample of a process that is not young, in a run without extra workloads. */
     public Sample(
@@ -220,7 +223,8 @@ public sealed interface Op
           settled,
           pid,
           0,
-          false);
+          false,
+          -1);
     }
 
     @Override

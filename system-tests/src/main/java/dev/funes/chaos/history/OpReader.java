@@ -191,7 +191,8 @@ final class OpReader {
             line.phase().equals("settled"),
             line.number("pid", 0),
             line.number("extraDisk", 0),
-            line.number("young", 0) != 0));
+            line.number("young", 0) != 0,
+            line.number("malloc", -1)));
   }
 
   private void write(HistoryLine line) throws IOException {

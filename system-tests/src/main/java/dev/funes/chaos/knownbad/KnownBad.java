@@ -1,6 +1,7 @@
 package dev.funes.chaos.knownbad;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * Builds that deliberately violate a guarantee. Each prepends patched classes to the class path of
@@ -100,7 +102,18 @@ public enum KnownBad {
               "listener-amqp-",
               "dev/funes/amqp/v1/link/OpenTransaction",
               "run",
-              KnownBad::keepFormerBehavior)));
+              KnownBad::keepFormerBehavior))),
+
+  /** Adds {@link NativeLeak} to the start of a node. */
+  NATIVE_LEAK(
+      "one node leaks 50 MiB of native memory in 30 minutes",
+      "C13",
+      List.of(
+          new ClassPatch(
+              "log-server-", "dev/funes/server/FunesNode", "<clinit>", new StartsNativeLeak())));
+
+  /** The only node of {@link #NATIVE_LEAK} that leaks. */
+  public static final int LEAKING_NODE = NativeLeak.NODE;
 
   private static final long FSYNC_DELAY_MILLIS = 400;
 
@@ -144,7 +157,18 @@ public enum KnownBad {
     for (ClassPatch patch : patches) {
       patch.write(lib, front);
     }
+    if (this == NATIVE_LEAK) {
+      copyClass(NativeLeak.class, front);
+    }
     return front;
+  }
+
+  private static void copyClass(Class<?> type, Path front) throws IOException {
+    String name = type.getSimpleName() + ".class";
+    Path directory = front.resolve(type.getPackageName().replace('.', '/'));
+    try (InputStream in = Objects.requireNonNull(type.getResourceAsStream(name))) {
+      Files.write(Files.createDirectories(directory).resolve(name), in.readAllBytes());
+    }
   }
 
   /** setUnsafeFlushEnabled(properties, false) becomes the same with true. */
@@ -195,6 +219,20 @@ public enum KnownBad {
     builder.with(element);
     if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("keeps")) {
       builder.pop().iconst_1();
+    }
+  }
+
+  /** The body first calls {@link NativeLeak#start}. */
+  private record StartsNativeLeak() implements CodeTransform {
+    @Override
+    public void atStart(CodeBuilder builder) {
+      builder.invokestatic(
+          ClassDesc.of(NativeLeak.class.getName()), "start", ConstantDescs.MTD_void);
+    }
+
+    @Override
+    public void accept(CodeBuilder builder, CodeElement element) {
+      builder.with(element);
     }
   }
 

@@ -1,15 +1,18 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.check.CheckReport;
+import dev.funes.chaos.check.Checks;
+import dev.funes.chaos.check.Verdict;
+import dev.funes.chaos.history.History;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.knownbad.TermLoss;
 import dev.funes.chaos.workload.OptionalWorkload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -28,10 +31,13 @@ import picocli.CommandLine.Spec;
     description = {
       "Make deliberately broken builds and require the checks to catch them.",
       "Builds: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync, no-seal,"
-          + " no-identity, no-atomic-commit."
+          + " no-identity, no-atomic-commit, native-leak."
     },
     mixinStandardHelpOptions = true,
-    footer = {"", "Exit codes: 0 every build was caught, 1 a build was not caught."})
+    footer = {
+      "",
+      "Exit codes: 0 every build was caught, 1 a build was not caught, 3 a run itself failed."
+    })
 public final class KnownBadCommand implements Callable<Integer> {
   private static final int TRIES_MAX = 3;
 
@@ -40,11 +46,17 @@ public final class KnownBadCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NAME",
       arity = "0..*",
-      description = "The builds to test. Default: all.")
+      description = "The builds to test. Default: all but native-leak, which takes 30 minutes.")
   private List<String> names = new ArrayList<>();
 
   @Option(names = "--seed", description = "Random seed of the first attempt. Default: 1.")
   private long seed = 1;
+
+  @Option(
+      names = "--recorded",
+      description =
+          "Check the histories that an earlier call left in --dir, and run only the attempts that it lacks.")
+  private boolean recorded;
 
   @Mixin private PathOptions places;
 
@@ -68,7 +80,7 @@ public final class KnownBadCommand implements Callable<Integer> {
 
   private List<KnownBad> chosen() {
     if (names.isEmpty()) {
-      return List.of(KnownBad.values());
+      return List.copyOf(EnumSet.complementOf(EnumSet.of(KnownBad.NATIVE_LEAK)));
     }
     return names.stream()
         .map(
@@ -90,39 +102,62 @@ public final class KnownBadCommand implements Callable<Integer> {
   }
 
   private boolean termLost(KnownBad bad) throws IOException {
-    Path directory = directory(bad);
+    // It records no history, so it runs again with --recorded.
+    Path directory = Files.createTempDirectory(directory(bad), "try-");
     TermLoss loss = TermLoss.compare(places.funes(), bad, directory);
     System.out.println(loss.text());
     return loss.caught();
   }
 
-  /** Makes several attempts, because a fault exposes the bug only by chance. */
+  /** Makes several attempts if a fault exposes the bug only by chance. */
   private boolean runGoesRed(KnownBad bad) throws IOException {
-    for (int i = 0; i < TRIES_MAX; i++) {
+    int tries = bad == KnownBad.NATIVE_LEAK ? 1 : TRIES_MAX;
+    for (int i = 0; i < tries; i++) {
       Path directory = directory(bad).resolve("try-" + (i + 1));
-      Scenario scenario = Scenarios.knownBad(bad);
-      Path front = bad.write(places.funes(), directory.resolve("front"));
-      CheckReport report =
-          ScenarioRun.run(
-              new RunPlan(
-                  scenario,
-                  bad == KnownBad.NO_ATOMIC_COMMIT ? Set.of(OptionalWorkload.TRANSFERS) : Set.of(),
-                  OptionalInt.empty(),
-                  seed + i,
-                  scenario.faultCount(),
-                  Duration.ofDays(1),
-                  directory,
-                  places.funes(),
-                  places.plain(),
-                  places.keepData(),
-                  List.of(front),
-                  "funes-chaos known-bad " + bad.command() + " --seed " + (seed + i)));
-      if (report.verdicts().stream()
-          .anyMatch(
-              verdict -> verdict.check().equals(bad.expectedRed()) && verdict.findingCount() > 0)) {
+      boolean isRecorded = recorded && Files.exists(directory.resolve("report.json"));
+      if (catches(isRecorded ? checkAgain(directory) : run(bad, seed + i, directory), bad)) {
         return true;
       }
     }
     return false;
+  }
+
+  private static boolean catches(CheckReport report, KnownBad bad) {
+    List<String> findings =
+        report.verdicts().stream()
+            .filter(verdict -> verdict.check().equals(bad.expectedRed()))
+            .flatMap(verdict -> verdict.findings().stream())
+            .map(Verdict.Finding::text)
+            .toList();
+    if (bad != KnownBad.NATIVE_LEAK) {
+      return !findings.isEmpty();
+    }
+    return findings.size() == 1
+        && findings.getFirst().startsWith("node " + KnownBad.LEAKING_NODE + " leaks native memory");
+  }
+
+  private static CheckReport checkAgain(Path directory) throws IOException {
+    CheckReport report = Checks.all().run(History.load(directory.resolve("history")));
+    System.out.print(report.text());
+    return report;
+  }
+
+  private CheckReport run(KnownBad bad, long runSeed, Path directory) throws IOException {
+    Scenario scenario = Scenarios.knownBad(bad);
+    Set<OptionalWorkload> workloads = Scenarios.workloadsOf(scenario);
+    return ScenarioRun.run(
+        new RunPlan(
+            scenario.withLoad(ScenarioLoads.reduced(scenario.load(), workloads)),
+            bad == KnownBad.NO_ATOMIC_COMMIT ? Set.of(OptionalWorkload.TRANSFERS) : workloads,
+            OptionalInt.empty(),
+            runSeed,
+            scenario.faultCount(),
+            Scenarios.durationOf(scenario),
+            directory,
+            places.funes(),
+            places.plain(),
+            places.keepData(),
+            List.of(bad.write(places.funes(), directory.resolve("front"))),
+            "funes-chaos known-bad " + bad.command() + " --seed " + runSeed));
   }
 }

@@ -56,7 +56,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--duration",
       paramLabel = "TIME",
       description =
-          "How long to inject faults, such as 90s, 10m or 1h. Default: until --faults is reached.")
+          "How long to inject faults, such as 90s, 10m or 1h. Default: until --faults is reached, and 30m in leaks.")
   private @Nullable String duration;
 
   @Option(
@@ -69,7 +69,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--kafka",
       negatable = true,
       description =
-          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition, overload, moves, spread and short.")
+          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition, overload, leaks, moves, spread and short.")
   private @Nullable Boolean kafka;
 
   @Mixin private ExtraOptions workloads;
@@ -113,10 +113,9 @@ public final class RunCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--cpu-percent must be from 20 to 90, was " + cpuPercent);
     }
-    Set<OptionalWorkload> extras =
-        chosen.name().equals(Scenarios.OVERLOAD)
-            ? EnumSet.allOf(OptionalWorkload.class)
-            : workloads.chosen();
+    Set<OptionalWorkload> extras = EnumSet.noneOf(OptionalWorkload.class);
+    extras.addAll(Scenarios.workloadsOf(chosen));
+    extras.addAll(workloads.chosen());
     for (OptionalWorkload extra : extras) {
       if (secure && !extra.supportsSecurity()) {
         throw new ParameterException(
@@ -133,7 +132,7 @@ public final class RunCommand implements Callable<Integer> {
     long usedSeed = seed == null ? Math.floorMod(System.nanoTime(), 1_000_000_000L) : seed;
     int count =
         faults != null ? faults : duration != null ? Integer.MAX_VALUE : chosen.faultCount();
-    Duration time = duration == null ? Duration.ofDays(1) : time(duration);
+    Duration time = duration == null ? Scenarios.durationOf(chosen) : time(duration);
     Part whole = new Part(extras, usedSeed, count, time, places.directory(chosen.name(), usedSeed));
     try {
       return run(chosen, whole);
@@ -171,10 +170,7 @@ public final class RunCommand implements Callable<Integer> {
   }
 
   private int run(Scenario chosen, Part part) throws IOException {
-    var load =
-        part.extras().isEmpty()
-            ? chosen.load()
-            : ScenarioLoads.reduced(chosen.load(), part.extras());
+    var load = ScenarioLoads.reduced(chosen.load(), part.extras());
     RunPlan plan =
         new RunPlan(
             chosen.withLoad(rate == null ? load : load.withRecordsPerSecond(rate)),
@@ -195,7 +191,7 @@ public final class RunCommand implements Callable<Integer> {
   private String repeat(Part part) {
     StringBuilder command =
         new StringBuilder("funes-chaos run " + scenario + " --seed " + part.seed());
-    if (faults != null || duration == null) {
+    if (faults != null || (duration == null && part.faults() < Integer.MAX_VALUE)) {
       command.append(" --faults ").append(part.faults());
     }
     if (duration != null) {

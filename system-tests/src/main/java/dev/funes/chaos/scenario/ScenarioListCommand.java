@@ -16,9 +16,9 @@ public final class ScenarioListCommand implements Callable<Integer> {
     for (Scenario scenario : Scenarios.all().values()) {
       System.out.printf("%-16s %s%n", scenario.name(), scenario.text());
       System.out.printf(
-          "%-16s %d faults, chosen from: %s%n",
+          "%-16s %s faults, chosen from: %s%n",
           "",
-          scenario.faultCount(),
+          scenario.faultCount() == Integer.MAX_VALUE ? "repeated" : scenario.faultCount(),
           scenario.faults().stream().map(Fault::name).distinct().collect(Collectors.joining(", ")));
     }
     return 0;

@@ -150,6 +150,9 @@ final class ScenarioLoads {
 
   /** Reduces the rates and the Kafka clients, to leave CPU time for further workloads. */
   static WorkloadSettings reduced(WorkloadSettings load, Set<OptionalWorkload> extras) {
+    if (extras.isEmpty()) {
+      return load;
+    }
     int rate = (int) (100 * rateShare(extras));
     return load.withRecordsPerSecond(Math.min(load.recordsPerSecond(), rate))
         .withBulkShare(rateShare(extras))

@@ -37,11 +37,15 @@ import dev.funes.chaos.fault.SlowDisk;
 import dev.funes.chaos.history.CheckLimits;
 import dev.funes.chaos.knownbad.KnownBad;
 import dev.funes.chaos.workload.BulkLoad;
+import dev.funes.chaos.workload.OptionalWorkload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** All scenarios, by name. */
@@ -51,8 +55,7 @@ final class Scenarios {
   /** For two cores shared with a build: checks that writes resume, not how quickly. */
   static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
-  /** The scenario that always has all workloads. */
-  static final String OVERLOAD = "overload";
+  private static final String OVERLOAD = "overload";
 
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
 
@@ -60,6 +63,20 @@ final class Scenarios {
 
   static Map<String, Scenario> all() {
     return ALL_SCENARIOS;
+  }
+
+  /** Returns the workloads that belong to a scenario. The options can add others. */
+  static Set<OptionalWorkload> workloadsOf(Scenario scenario) {
+    return switch (scenario.name()) {
+      case OVERLOAD -> EnumSet.allOf(OptionalWorkload.class);
+      case LeakScenario.NAME -> LeakScenario.WORKLOADS;
+      default -> Set.of();
+    };
+  }
+
+  /** Returns for how long a scenario injects faults at most, unless an option says otherwise. */
+  static Duration durationOf(Scenario scenario) {
+    return scenario.name().equals(LeakScenario.NAME) ? LeakScenario.DURATION : Duration.ofDays(1);
   }
 
   private static Map<String, Scenario> make() {
@@ -246,6 +263,7 @@ final class Scenarios {
     add(all, scaleOut("scale-out-small", 7));
     add(all, freeze());
     add(all, overload());
+    add(all, LeakScenario.create());
     add(all, MoveScenarios.moves());
     add(all, MoveScenarios.spread());
     add(
@@ -332,6 +350,7 @@ final class Scenarios {
           knownBad(bad, List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL));
       case NO_SEAL -> MoveScenarios.withoutSeal();
       case NO_IDENTITY -> WrongDiskScenarios.withoutIdentity();
+      case NATIVE_LEAK -> LeakScenario.create();
     };
   }
 

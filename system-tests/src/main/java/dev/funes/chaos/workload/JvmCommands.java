@@ -19,6 +19,10 @@ import java.util.concurrent.locks.LockSupport;
 final class JvmCommands {
   private static final int JCMD_SECONDS_MAX = 20;
   private static final long RESPONSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  /** The statistics of malloc have a section for each arena, and there are eight for each core. */
+  private static final int RESPONSE_BYTES_MAX = 2 << 20;
+
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   private JvmCommands() {}
@@ -43,7 +47,7 @@ final class JvmCommands {
         channel.write(out);
       }
       channel.configureBlocking(false);
-      ByteBuffer in = ByteBuffer.allocate(1 << 16);
+      ByteBuffer in = ByteBuffer.allocate(RESPONSE_BYTES_MAX);
       long end = System.nanoTime() + RESPONSE_NANOS_MAX;
       int read = 0;
       while (read >= 0 && in.hasRemaining() && System.nanoTime() < end) {

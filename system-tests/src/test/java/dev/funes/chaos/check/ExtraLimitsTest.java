@@ -17,7 +17,6 @@ import dev.funes.chaos.history.RunInfo;
 import dev.funes.chaos.history.StoreOp;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,50 +115,20 @@ final class ExtraLimitsTest {
         .contains("processes", "heap KiB 30720 to " + (lateHeapMib << 10));
   }
 
-  /** Each process grows from 40 to 400 MiB in two minutes, and the node restarts at random. */
-  @ParameterizedTest
-  @CsvSource({"0, true", "500, false"})
-  void aWarmUpOfNativeMemoryIsNoLeak(long leakedMib, boolean green) {
-    for (int seed = 0; seed < 200; seed++) {
-      SplittableRandom random = new SplittableRandom(seed);
-      int restartEvery = random.nextInt(3, 30);
-      List<Op> samples = new ArrayList<>();
-      int started = 0;
-      for (int second = 0; second <= SECONDS; second += 10) {
-        started = random.nextInt(restartEvery) == 0 ? second : started;
-        long mib = 40 + 3L * Math.min(120, second - started) + (second >= 600 ? leakedMib : 0);
-        samples.add(nativeSample(second, mib, started));
-      }
-
-      Verdict verdict = new ResourceLeakCheck().run(GOOD.with(samples));
-
-      assertThat(verdict.green()).as("seed %d: %s", seed, verdict.notes()).isEqualTo(green);
-      assertThat(verdict.notes().getFirst()).contains("native MiB").doesNotContain("unknown");
-    }
-  }
-
-  @Test
-  void warmProcessesAreComparedAlthoughTheEarlyWindowHasNone() {
-    List<Op> samples = new ArrayList<>();
-    for (int second = 0; second <= SECONDS; second += 10) {
-      int started = Math.min(second / 80 * 80, 320);
-      long mib = (second - started < 120 ? 200L : 320L) + (second >= 600 ? 100 : 0);
-      samples.add(nativeSample(second, mib, started));
-    }
-
-    Verdict verdict = new ResourceLeakCheck().run(GOOD.with(samples));
-
-    assertThat(verdict.green()).isFalse();
-    assertThat(verdict.notes().getFirst()).contains("native MiB 320 to 420");
-  }
-
-  private static Op nativeSample(int second, long mib, long pid) {
-    return new Op.Sample(seconds(second), 1, 1 << 20, 100, 100, mib << 20, 1 << 20, true, pid);
-  }
-
   private static Op ofNewProcess(int second, long heapMib, boolean young) {
     return new Op.Sample(
-        seconds(second), 1, heapMib << 20, 100, 100, 1 << 20, 1 << 20, true, second + 1, 0, young);
+        seconds(second),
+        1,
+        heapMib << 20,
+        100,
+        100,
+        1 << 20,
+        1 << 20,
+        true,
+        second + 1,
+        0,
+        young,
+        -1);
   }
 
   private static Edit stall(Class<?> kind, String writer) {
@@ -186,6 +155,7 @@ final class ExtraLimitsTest {
         true,
         pid,
         extraMib << 20,
-        false);
+        false,
+        -1);
   }
 }

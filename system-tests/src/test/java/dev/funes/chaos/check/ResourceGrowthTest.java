@@ -17,8 +17,8 @@ class ResourceGrowthTest {
 
   private static Verdict grownTo(long before, long after) {
     Verdict.Builder verdict = new Verdict.Builder(new ResourceLeakCheck());
-    var windows = new SampleWindows(List.of(sample(before)), List.of(sample(after)));
-    new ResourceGrowth(10, KEPT_BYTES, verdict).evaluate("node 1", windows, windows);
+    new ResourceGrowth(10, KEPT_BYTES, verdict)
+        .evaluate("node 1", List.of(sample(before)), List.of(sample(after)), true, _ -> true);
     return verdict.done("comparisons of heap");
   }
 

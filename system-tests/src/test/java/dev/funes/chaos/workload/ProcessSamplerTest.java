@@ -74,6 +74,7 @@ final class ProcessSamplerTest {
     assertThat(held.descriptors()).isPositive();
     assertThat(held.threads()).isPositive();
     assertThat(held.nativeBytes()).isGreaterThan(NATIVE_BYTES);
+    assertThat(held.mallocBytes()).isBetween(NATIVE_BYTES, 2 * NATIVE_BYTES);
     assertThat(held.diskBytes()).isEqualTo(1000);
     assertThat(held.extraDiskBytes()).isEqualTo(30);
     assertThat(history.all(Op.Sample.class))
