@@ -5,7 +5,9 @@ everything=.
 # No step but the packages depends on the console's pages.
 product='pom\.xml|\.mvn/|(?!.*/resources/dev/funes/http/console/)(proto|log-[^/]*|listeners/[^/]*|third-party/[^/]*)/(pom\.xml|src/main/|src/build/)'
 tests="$product|test-support/"
-faults="$product|system-tests/(pom\.xml|src/main/)"
+# These parts of funes-chaos only read a history, and have no effect on a run.
+checks='system-tests/src/main/java/dev/funes/chaos/(check/|timeline/|CheckCommand\.|history/(OpReader|HistoryLine)\.)'
+faults="$product|(?!$checks)system-tests/(pom\.xml|src/main/)"
 
 define build "$everything" build
 define packages "$everything" packages
@@ -49,4 +51,9 @@ define_long many-kills "$faults" faults both run kill --faults 150
 define_long planted-leak "$faults" faults safety known-bad native-leak
 for dimension in partitions segments long-partition tiered queues bindings policies users schemas groups sessions retained; do
   define_long "growth-$dimension" "$product|benchmarks/(harness|load)/" growth "$dimension"
+done
+
+for step in "${!commands[@]}"; do
+  # The duplicate test records no history.
+  [[ ${commands[$step]} != faults* || $step == idempotence ]] || checked_by "$checks" "$step"
 done

@@ -73,19 +73,27 @@ class ReleaseScriptTest {
   }
 
   @Test
-  void aNewCheckoutContinuesFromTheSavedResults() throws Exception {
-    assertThat(release("--save")).containsExactly("exit 2");
-    shell.run("echo false >target/two");
-    assertThat(release("")).containsExactly("build", "one", "two", "exit 1");
-    List<String> seed = shell.run("cat target/release/seed");
+  void aChangedCheckerGetsTheRecordingsOfTheLastAttempt() throws Exception {
+    shell.run(
+        """
+        echo 'checked_by checker one' >>.ci/release.d/steps.sh && change checker
+        echo 'echo "given ${RECORDED:+$(cat "$RECORDED/note")}" >>target/ran; cat target/note >"$WORK/note"; [ ! -e target/red ]' >target/one
+        echo first >target/note && touch target/red
+        """);
+    assertThat(release("one")).containsExactly("build", "one", "given ", "exit 1");
 
-    shell.run(".ci/release --save && change manual && rm -r target/*");
-    assertThat(release("")).containsExactly("build", "two", "exit 0");
-    assertThat(shell.run("cat target/release/seed")).isEqualTo(seed);
-    assertThat(shell.run(".ci/release --list").get(2)).endsWith("(failures: 1)");
+    // Without a change, a failed step runs again.
+    shell.run("echo second >target/note");
+    assertThat(release("one")).containsExactly("one", "given ", "exit 1");
 
-    shell.run("change code && rm -r target/*");
-    assertThat(release("")).containsExactly("build", "one", "two", "exit 0");
+    shell.run("rm target/red && change checker");
+    assertThat(release("")).containsExactly("build", "one", "given second", "two", "exit 0");
+
+    shell.run("change checker");
+    assertThat(release("")).containsExactly("build", "one", "given second", "exit 0");
+
+    shell.run("change checker && change code");
+    assertThat(release("one")).containsExactly("build", "one", "given ", "exit 0");
   }
 
   @Test
