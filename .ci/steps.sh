@@ -89,5 +89,7 @@ finish() {
   print_slowest_classes
   grep -hs '^NodeModelTest: fresh seed' system-tests/target/surefire-reports/*-output.txt /dev/null || true
   print_seeds_of_failures
+  cat "$logs/slow/summary.txt" 2>/dev/null || echo "The run ended before the slow tests were complete."
+  echo
   print_totals
 }

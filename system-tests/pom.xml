@@ -138,6 +138,18 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.funes</groupId>
+      <artifactId>test-support</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <!-- A second HTTP client would change which one the SQS and SNS clients choose. -->
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

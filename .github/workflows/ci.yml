@@ -15,7 +15,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 180
     # The tests use Debian 12's clients, and the faults need root, namespaces and loop devices.
     container:
       image: node:20-bookworm
@@ -30,7 +30,7 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run --all
         env:
           # The checkout belongs to the runner's user.
           GIT_CONFIG_COUNT: "1"

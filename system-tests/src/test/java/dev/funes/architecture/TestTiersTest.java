@@ -2,6 +2,7 @@ package dev.funes.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.ci.CompiledTests;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.funes.architecture;
+package dev.funes.ci;
 
 import java.io.IOException;
 import java.lang.classfile.Annotation;
@@ -29,14 +29,15 @@ import java.util.stream.Stream;
  * The tests of one module, with their tags and the methods that they may call. Calls are followed
  * through the module's test classes only, and overloads count as one method.
  */
-final class CompiledTests {
+public final class CompiledTests {
   /** Calls have the form {@code java/lang/Thread.start}. */
-  record TestMethod(String name, Set<String> tags, Set<String> calls) {}
+  public record TestMethod(String name, Set<String> tags, Set<String> calls) {}
 
   private final Map<String, ClassModel> classes = new TreeMap<>();
   private final Map<String, Set<String>> directCalls = new HashMap<>();
 
-  CompiledTests(Path directory) throws IOException {
+  /** Reads the class files below a directory, if it exists. */
+  public CompiledTests(Path directory) throws IOException {
     try (Stream<Path> files = Files.exists(directory) ? Files.walk(directory) : Stream.empty()) {
       for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
         ClassModel type = ClassFile.of().parse(file);
@@ -70,7 +71,7 @@ final class CompiledTests {
     return directCalls.computeIfAbsent(method, _ -> new HashSet<>());
   }
 
-  List<TestMethod> tests() {
+  public List<TestMethod> tests() {
     List<TestMethod> tests = new ArrayList<>();
     for (ClassModel type : classes.values()) {
       if ((type.flags().flagsMask() & ClassFile.ACC_ABSTRACT) == 0) {
@@ -88,7 +89,7 @@ final class CompiledTests {
     Set<String> calls = new HashSet<>();
     addTags(method, tags);
     follow(nameOf(method.parent().orElseThrow()) + "." + method.methodName(), calls);
-    ClassModel outermost = classes.get(nameOf(type).replaceFirst("\\$.*", ""));
+    ClassModel outermost = classes.getOrDefault(nameOf(type).replaceFirst("\\$.*", ""), type);
     for (ClassModel each : List.of(type, outermost)) {
       withSuperclasses(each).forEach(tagged -> addTags(tagged, tags));
       follow(nameOf(each) + ".<init>", calls);
@@ -97,10 +98,10 @@ final class CompiledTests {
   }
 
   private Stream<ClassModel> withSuperclasses(ClassModel type) {
-    return Stream.iterate(
-        type,
-        each -> each != null,
-        each -> classes.get(each.superclass().orElseThrow().asInternalName()));
+    ClassModel parent = classes.get(type.superclass().orElseThrow().asInternalName());
+    return parent == null
+        ? Stream.of(type)
+        : Stream.concat(Stream.of(type), withSuperclasses(parent));
   }
 
   private void follow(String method, Set<String> reached) {
