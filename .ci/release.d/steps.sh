@@ -53,6 +53,7 @@ for dimension in partitions segments long-partition tiered queues bindings polic
   define_long "growth-$dimension" "$product|benchmarks/(harness|load)/" growth "$dimension"
 done
 
+# shellcheck disable=SC2154  # define has filled it
 for step in "${!commands[@]}"; do
   # The duplicate test records no history.
   [[ ${commands[$step]} != faults* || $step == idempotence ]] || checked_by "$checks" "$step"
