@@ -2,7 +2,9 @@ package dev.funes.compatibility;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.cluster.FeatureLevel;
 import java.io.IOException;
@@ -10,10 +12,13 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -90,7 +95,7 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 16})
+  @ValueSource(ints = {5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 16, 17})
   void tieredTopicsOpenWithIdenticalContent(int level) throws Exception {
     unpack("data-level-" + level + ".tar.gz");
     try (Distribution funes = new Distribution(directory)) {
@@ -145,6 +150,71 @@ class StoredDataTest {
       assertGroupAndRetryQueueContinue("second");
     }
     assertNothingWasQuarantined();
+  }
+
+  @Test
+  void queueTransactionsGrownTopicsAndADeferredMoveOfLevel17Continue() throws Exception {
+    unpack("data-level-17.tar.gz");
+    try (Distribution funes = new Distribution(directory)) {
+      connect(funes, "127.0.0.1:17171");
+      startNodes(funes, 1);
+
+      assertDeferredMoveWaitsAndThenCompletes();
+      for (String round : List.of("first", "second")) {
+        assertOnlyTheCommittedJobIsSettled(round);
+        assertTombstoneStaysWithTheOldValue("grown-" + round);
+        assertTombstoneStaysWithTheOldValue("grown-fork-" + round);
+      }
+    }
+    assertNothingWasQuarantined();
+  }
+
+  /** The move of {@code stuck} was started first. That of {@code slow} copies a byte a second. */
+  private void assertDeferredMoveWaitsAndThenCompletes() throws Exception {
+    assertThat(moves())
+        .map(move -> move.path("topic").asText() + " " + move.path("phase").asText())
+        .containsExactly("slow copying", "stuck waiting");
+
+    cli.run("topic move slow:0 --cancel");
+    eventually().untilAsserted(() -> assertThat(moves()).isEmpty());
+    JsonNode stuck = JSON.readTree(cli.run("topic describe stuck -f json").getFirst());
+    assertThat(stuck.at("/partitionList/0/raftGroup").asInt()).isEqualTo(2);
+    assertThat(cli.run("consume stuck -o start -e"))
+        .map(Integer::parseInt)
+        .isEqualTo(IntStream.rangeClosed(1, 350).boxed().toList());
+  }
+
+  private JsonNode moves() throws Exception {
+    return JSON.readTree(cli.run("cluster moves -f json").getFirst()).required("partitionMoves");
+  }
+
+  private void assertOnlyTheCommittedJobIsSettled(String round) throws Exception {
+    // Aborts the open transaction, unless it has timed out since the fixture was written.
+    cli.run("produce results-%s --transactional-id worker-%s later".formatted(round, round));
+
+    assertThat(cli.run("consume results-" + round + " -o start -n 2"))
+        .containsExactly("committed", "later");
+    assertThat(cli.run("queue consume jobs-" + round + " -n 3"))
+        .containsExactlyInAnyOrder("skipped", "aborted", "open");
+    assertThat(cli.run("queue consume jobs-" + round + " -e")).isEmpty();
+  }
+
+  /** Unless the topic is known to have grown, one pass removes both tombstones. */
+  private void assertTombstoneStaysWithTheOldValue(String topic) throws Exception {
+    cli.run("produce " + topic + " -p 1 --atomic -K : -Z deleted: unused:");
+
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(cli.run("consume " + topic + " -o start -e -f %p:%k=%v\\n"))
+                    .containsExactlyInAnyOrder("0:deleted=old", "1:deleted="));
+  }
+
+  private static ConditionFactory eventually() {
+    return await()
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(500))
+        .atMost(Duration.ofMinutes(2));
   }
 
   private void assertGroupAndRetryQueueContinue(String round) throws Exception {
