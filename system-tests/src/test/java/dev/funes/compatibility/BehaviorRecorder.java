@@ -82,10 +82,13 @@ final class BehaviorRecorder {
     node.forEach(BehaviorRecorder::maskVaryingFields);
   }
 
-  /** True for times, opaque tokens, the ids of topics and queues, and text for people. */
+  /**
+   * True for times, opaque tokens, the ids of producers, topics and queues, and text for people.
+   */
   private static boolean varies(JsonNode object, String field) {
     return switch (field) {
-      case "cursor", "receipt", "leaseId", "stderr", "notes", "detail", "message" -> true;
+      case "cursor", "receipt", "leaseId", "producerId", "stderr", "notes", "detail", "message" ->
+          true;
       case "id" -> object.has("name");
       case "reason" -> object.has("error");
       default -> isNow(object.path(field));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 
 /** Runs steps against one node of a distribution, with the same distribution's CLI. */
@@ -24,9 +25,7 @@ record ScriptedNode(Path launcher, Path directory) {
         directory.resolve("steps"),
         Stream.concat(Stream.of(AWAIT_HEALTH), steps.stream()).toList());
     // The launcher splits its options at spaces, which these paths may have.
-    Files.writeString(
-        directory.resolve("class-path"),
-        "-cp \"%s:%s\"".formatted(cliJar(), Path.of("target/test-classes").toAbsolutePath()));
+    Files.writeString(directory.resolve("class-path"), "-cp \"%s\"".formatted(classPath()));
     try (Distribution funes = new Distribution(launcher, directory)) {
       funes.setEnvironment("FUNES_JAVA_OPTS", FAST_START);
       Process node = funes.start("server --config cluster.yaml --node 1");
@@ -54,6 +53,19 @@ record ScriptedNode(Path launcher, Path directory) {
 
   static void assertSucceeded(JsonNode result) {
     assertThat(succeeded(result)).as("%s", result).isTrue();
+  }
+
+  private String classPath() throws IOException {
+    StringJoiner path = new StringJoiner(":");
+    path.add(cliJar().toString()).add(Path.of("target/test-classes").toAbsolutePath().toString());
+    // The launcher adds these only for "funes sql", which releases below level 14 lack.
+    Path sql = launcher.resolveSibling("../lib/sql");
+    if (Files.isDirectory(sql)) {
+      try (Stream<Path> jars = Files.list(sql)) {
+        jars.forEach(jar -> path.add(jar.toString()));
+      }
+    }
+    return path.toString();
   }
 
   /** Its manifest lists the other jars. */
