@@ -3,7 +3,9 @@ package dev.funes.compatibility;
 import dev.funes.client.Producer;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.record.RecordBatch;
+import dev.funes.security.TokenSettings;
 import dev.funes.server.FunesNode;
+import dev.funes.store.StoreSettings;
 import dev.funes.testkit.FunesServer;
 import java.io.IOException;
 import java.lang.classfile.AccessFlags;
@@ -41,8 +43,11 @@ final class PublicApi {
           "dev.funes.replication.GroupLimits",
           "dev.funes.replication.ReplicaLimits",
           "dev.funes.replication.ScrubLimits",
+          "dev.funes.security.TokenSettings",
+          "dev.funes.security.tls.TlsMode",
           "dev.funes.server.FunesNode",
-          "dev.funes.server.grpc.ApiLimits");
+          "dev.funes.server.grpc.ApiLimits",
+          "dev.funes.store.StoreSettings");
 
   private static final ClassFile CLASS_FILE = ClassFile.of(ConstantPoolSharingOption.NEW_POOL);
 
@@ -57,6 +62,8 @@ final class PublicApi {
             RecordBatch.class,
             FunesNode.class,
             NodeEndpoint.class,
+            TokenSettings.class,
+            StoreSettings.class,
             FunesServer.class)) {
       Map<String, byte[]> classes = CompiledClasses.of(module);
       classes.forEach(
@@ -82,7 +89,8 @@ final class PublicApi {
   }
 
   private static boolean isGuarded(String name) {
-    return TYPES.contains(name) || PACKAGES.contains(name.substring(0, name.lastIndexOf('.')));
+    return TYPES.contains(name.replaceFirst("\\$.*", ""))
+        || PACKAGES.contains(name.substring(0, name.lastIndexOf('.')));
   }
 
   /** A member of an interface is always public, but not accessible if the interface is not. */
