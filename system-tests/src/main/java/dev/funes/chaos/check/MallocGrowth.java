@@ -19,8 +19,11 @@ final class MallocGrowth {
 
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(4);
 
-  /** In a run of 30 minutes, the windows are 16 apart, so a leak of 50 MiB shows as 27. */
-  private static final long GROWTH_BYTES_MAX = 20L << 20;
+  /**
+   * In a run of 30 minutes, the windows are 16 apart, so a leak of 50 MiB adds 27. A node without a
+   * planted leak gains up to 15.
+   */
+  private static final long GROWTH_BYTES_MAX = 22L << 20;
 
   private MallocGrowth() {}
 

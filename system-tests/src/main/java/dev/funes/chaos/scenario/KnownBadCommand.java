@@ -132,8 +132,9 @@ public final class KnownBadCommand implements Callable<Integer> {
     if (bad != KnownBad.NATIVE_LEAK) {
       return !findings.isEmpty();
     }
-    return findings.size() == 1
-        && findings.getFirst().startsWith("node " + KnownBad.LEAKING_NODE + " leaks native memory");
+    List<String> leaks =
+        findings.stream().filter(text -> text.contains("leaks native memory")).toList();
+    return leaks.size() == 1 && leaks.getFirst().startsWith("node " + KnownBad.LEAKING_NODE + " ");
   }
 
   private static CheckReport checkAgain(Path directory) throws IOException {

@@ -1,6 +1,5 @@
 package dev.funes.chaos.scenario;
 
-import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.NodeCommand;
 import dev.funes.chaos.fault.PartitionFault;
 import dev.funes.chaos.history.CheckLimits;
@@ -50,14 +49,8 @@ final class LeakScenario {
         8_000,
         60_000,
         CheckLimits.DEFAULTS.comparingMalloc(),
-        ScenarioLoads.SHORT_RETENTION.withKafka(ScenarioLoads.KAFKA),
-        LeakScenario::configure);
-  }
-
-  /** At this scenario's low rates, a longer Raft log would still grow in C13's first window. */
-  private static ClusterOptions configure(ClusterOptions options) {
-    return Scenarios.withLargeDisks(options)
-        .withSetting("raft-log-keep-millis", "60000")
-        .withJavaOptions(RESIDENT_HEAP);
+        ScenarioLoads.TINY_RETENTION,
+        options ->
+            Scenarios.withLargeDisksAndShortRaftLogs(options).withJavaOptions(RESIDENT_HEAP));
   }
 }

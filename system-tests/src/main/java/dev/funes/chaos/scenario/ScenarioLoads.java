@@ -50,6 +50,15 @@ final class ScenarioLoads {
           TopicPlan.of("chaos-b", 4, 4 * MIB).keeping(16 * MIB),
           bulkTopic(16));
 
+  /** Does the same at the low rates that are left beside many added workloads. */
+  static final WorkloadSettings TINY_RETENTION =
+      standard(
+              BULK,
+              TopicPlan.of("chaos-a", 4, MIB).keeping(MIB),
+              TopicPlan.of("chaos-b", 4, MIB).keeping(MIB),
+              bulkTopic(16))
+          .withKafka(KAFKA);
+
   /**
    * A node copies the whole of a corrupt replica, so retention keeps that time from growing. A
    * segment still has to live for longer than a node takes to notice its corruption.
