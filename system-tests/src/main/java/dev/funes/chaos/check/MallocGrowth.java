@@ -10,20 +10,17 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Resident memory is too coarse for that: compiled code and malloc's free lists add about 1 MiB
  * a minute to it, as much as such a leak. This compares the bytes that are allocated with malloc,
- * which RocksDB, the codecs, direct buffers and arenas all use. Each window's minimum leaves out
- * the short-lived allocations of the C2 compiler.
+ * which RocksDB, the codecs, direct buffers and arenas all use. Buffers come and go, so it takes
+ * each window's median.
  */
 final class MallocGrowth {
-  /** Compilation and the filling of caches and pools have nearly ended after this time. */
+  /** Caches and pools have nearly filled after this time. */
   private static final long WARM_UP_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private static final long WINDOW_NANOS = TimeUnit.MINUTES.toNanos(4);
 
-  /**
-   * In a run of 30 minutes, the windows are 16 apart, so a leak of 50 MiB adds 27. A node without a
-   * planted leak gains up to 15.
-   */
-  private static final long GROWTH_BYTES_MAX = 22L << 20;
+  /** In a run of 30 minutes, the windows are 16 apart, so a leak of 50 MiB adds 27. */
+  private static final long GROWTH_BYTES_MAX = 20L << 20;
 
   private MallocGrowth() {}
 
@@ -33,8 +30,8 @@ final class MallocGrowth {
   static void evaluate(int node, List<Op.Sample> samples, Verdict.Builder verdict) {
     long earlyNanos = samples.getFirst().invokedNanos() + WARM_UP_NANOS;
     long lateNanos = samples.getLast().invokedNanos() - WINDOW_NANOS;
-    OptionalLong early = lowest(samples, earlyNanos);
-    OptionalLong late = lowest(samples, lateNanos);
+    OptionalLong early = median(samples, earlyNanos);
+    OptionalLong late = median(samples, lateNanos);
     boolean restarted = samples.stream().anyMatch(each -> each.pid() != samples.getFirst().pid());
     if (restarted || lateNanos < earlyNanos + WINDOW_NANOS || early.isEmpty() || late.isEmpty()) {
       verdict.require("malloc samples from 18 minutes of node " + node + " without a restart");
@@ -50,12 +47,15 @@ final class MallocGrowth {
     }
   }
 
-  private static OptionalLong lowest(List<Op.Sample> samples, long fromNanos) {
-    return samples.stream()
-        .filter(sample -> sample.invokedNanos() >= fromNanos)
-        .filter(sample -> sample.invokedNanos() <= fromNanos + WINDOW_NANOS)
-        .mapToLong(Op.Sample::mallocBytes)
-        .filter(bytes -> bytes >= 0)
-        .min();
+  private static OptionalLong median(List<Op.Sample> samples, long fromNanos) {
+    long[] values =
+        samples.stream()
+            .filter(sample -> sample.invokedNanos() >= fromNanos)
+            .filter(sample -> sample.invokedNanos() <= fromNanos + WINDOW_NANOS)
+            .mapToLong(Op.Sample::mallocBytes)
+            .filter(bytes -> bytes >= 0)
+            .sorted()
+            .toArray();
+    return values.length == 0 ? OptionalLong.empty() : OptionalLong.of(values[values.length / 2]);
   }
 }

@@ -184,8 +184,8 @@ public sealed interface Op
    * @param pid changes with each restart; 0 if unknown
    * @param extraDiskBytes the size of the extra workloads' topics, which diskBytes excludes
    * @param young true if the process had started too recently to be compared with older ones
-   * @param mallocBytes the part of the native memory that is allocated with malloc and not yet
-   *     freed
+   * @param mallocBytes the native memory that is allocated with malloc and not yet freed, without
+   *     that of the JIT compilers
    */
   record Sample(
       long invokedNanos,

@@ -1,5 +1,6 @@
 package dev.funes.chaos.scenario;
 
+import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.NodeCommand;
 import dev.funes.chaos.fault.PartitionFault;
 import dev.funes.chaos.history.CheckLimits;
@@ -29,10 +30,10 @@ final class LeakScenario {
 
   /**
    * A sample subtracts the committed heap from the resident memory, which is exact only if all of
-   * the heap is resident.
+   * the heap is resident. It takes the share of the JIT compilers from native memory tracking.
    */
-  private static final String RESIDENT_HEAP =
-      "-Xms" + NodeCommand.HEAP_MIB + "m -XX:+AlwaysPreTouch";
+  private static final String MEASURABLE_MEMORY =
+      "-Xms" + NodeCommand.HEAP_MIB + "m -XX:+AlwaysPreTouch -XX:NativeMemoryTracking=summary";
 
   private LeakScenario() {}
 
@@ -50,7 +51,13 @@ final class LeakScenario {
         60_000,
         CheckLimits.DEFAULTS.comparingMalloc(),
         ScenarioLoads.TINY_RETENTION,
-        options ->
-            Scenarios.withLargeDisksAndShortRaftLogs(options).withJavaOptions(RESIDENT_HEAP));
+        LeakScenario::configure);
+  }
+
+  /** At this scenario's low rates, longer Raft logs would still grow in C13's first window. */
+  private static ClusterOptions configure(ClusterOptions options) {
+    return Scenarios.withLargeDisks(options)
+        .withSetting("raft-log-keep-bytes", Integer.toString(8 << 20))
+        .withJavaOptions(MEASURABLE_MEMORY);
   }
 }

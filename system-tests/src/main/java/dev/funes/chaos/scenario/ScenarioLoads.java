@@ -56,7 +56,7 @@ final class ScenarioLoads {
               BULK,
               TopicPlan.of("chaos-a", 4, MIB).keeping(MIB),
               TopicPlan.of("chaos-b", 4, MIB).keeping(MIB),
-              bulkTopic(16))
+              bulkTopic(8))
           .withKafka(KAFKA);
 
   /**

@@ -411,7 +411,7 @@ final class Scenarios {
    * For processes that live through a run. The retained Raft entries use memory, and this makes
    * them reach their limit in two minutes, before C13's first window.
    */
-  static ClusterOptions withLargeDisksAndShortRaftLogs(ClusterOptions options) {
+  private static ClusterOptions withLargeDisksAndShortRaftLogs(ClusterOptions options) {
     return withShortRaftLogs(withLargeDisks(options));
   }
 

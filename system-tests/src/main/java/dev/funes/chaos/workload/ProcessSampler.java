@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,17 +18,6 @@ public final class ProcessSampler {
   private static final Pattern HEAP = Pattern.compile("committed (\\d+)K, used (\\d+)K");
   private static final Pattern TOPIC =
       Pattern.compile("/partitions/([^/]+)-\\d+\\.\\d+(?:\\.moved-\\d+)?/");
-
-  /** The totals that end the output of glibc's malloc_info. */
-  private static final Pattern MALLOC_TOTALS =
-      Pattern.compile(
-          """
-          <total type="fast" count="\\d+" size="(?<fast>\\d+)"/>
-          <total type="rest" count="\\d+" size="(?<rest>\\d+)"/>
-          <total type="mmap" count="\\d+" size="(?<mapped>\\d+)"/>
-          <system type="current" size="(?<arenas>\\d+)"/>
-          """);
-
   private static final long UNKNOWN = -1;
 
   private ProcessSampler() {}
@@ -66,7 +54,7 @@ public final class ProcessSampler {
             pid,
             bytesBelow(data, file -> belongsTo(extraTopics, file)),
             young,
-            mallocBytes(JvmCommands.run(pid, "System.native_heap_info"))));
+            MallocUsage.bytesOf(pid)));
   }
 
   private static long entries(Path directory) {
@@ -92,19 +80,6 @@ public final class ProcessSampler {
     } catch (IOException | UncheckedIOException e) {
       return UNKNOWN;
     }
-  }
-
-  /** Returns the size of the arenas and the separately mapped blocks, less the free lists. */
-  private static long mallocBytes(String mallocInfo) {
-    Matcher totals = MALLOC_TOTALS.matcher(mallocInfo);
-    if (!totals.find()) {
-      return UNKNOWN;
-    }
-    ToLongFunction<String> bytes = name -> Long.parseLong(totals.group(name));
-    return bytes.applyAsLong("arenas")
-        + bytes.applyAsLong("mapped")
-        - bytes.applyAsLong("fast")
-        - bytes.applyAsLong("rest");
   }
 
   private static boolean belongsTo(Set<String> topics, Path file) {

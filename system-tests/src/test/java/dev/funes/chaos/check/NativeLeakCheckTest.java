@@ -26,7 +26,7 @@ class NativeLeakCheckTest {
       SplittableRandom random = new SplittableRandom(seed);
       List<Op> samples = new ArrayList<>();
       for (int second = 0; second <= SECONDS; second += 10) {
-        samples.add(sample(second, 0, leakedMib * second / SECONDS + random.nextInt(12)));
+        samples.add(sample(second, 0, leakedMib * second / SECONDS + random.nextInt(8)));
       }
 
       Verdict verdict = check(WITH_MALLOC, samples);

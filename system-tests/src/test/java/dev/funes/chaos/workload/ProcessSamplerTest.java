@@ -41,6 +41,7 @@ final class ProcessSamplerTest {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-XX:+UseG1GC",
             "-XX:+AlwaysPreTouch",
+            "-XX:NativeMemoryTracking=summary",
             "-Xms16m",
             "-Xmx16m",
             "-cp",
