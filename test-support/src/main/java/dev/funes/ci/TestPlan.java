@@ -48,7 +48,11 @@ final class TestPlan {
     List<TestBatch> rest = batches(Priority.ROTATING, rotating);
     Collections.shuffle(rest, random);
 
-    List<TestBatch> plan = batches(Priority.REQUIRED, required);
+    // No deadline ends the required classes, so they must not wait for each other in one JVM.
+    List<TestBatch> plan = new ArrayList<>();
+    for (TestClass test : required) {
+      plan.add(new TestBatch(Priority.REQUIRED, test.module(), List.of(test)));
+    }
     plan.addAll(batches(Priority.CHANGED, changed));
     plan.addAll(rest);
     return plan;

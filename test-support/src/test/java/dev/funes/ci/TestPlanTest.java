@@ -38,13 +38,15 @@ class TestPlanTest {
 
     List<TestBatch> plan = TestPlan.of(CLASSES, changed, "commit");
 
-    assertThat(plan.getFirst())
-        .isEqualTo(new TestBatch(Priority.REQUIRED, "system-tests", List.of(STORED_DATA, TOUR)));
-    assertThat(flatten(plan.subList(1, 3)))
+    assertThat(plan)
+        .startsWith(
+            new TestBatch(Priority.REQUIRED, "system-tests", List.of(STORED_DATA)),
+            new TestBatch(Priority.REQUIRED, "system-tests", List.of(TOUR)));
+    assertThat(flatten(plan.subList(2, 4)))
         .containsExactly(
             new TestClass("listeners/kafka", "dev.funes.Number7Test"),
             new TestClass("log-server", "dev.funes.Number3Test"));
-    assertThat(plan.subList(3, plan.size()))
+    assertThat(plan.subList(4, plan.size()))
         .allMatch(batch -> batch.priority() == Priority.ROTATING);
   }
 
