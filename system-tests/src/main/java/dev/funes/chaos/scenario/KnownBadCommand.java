@@ -144,7 +144,7 @@ public final class KnownBadCommand implements Callable<Integer> {
   }
 
   private CheckReport run(KnownBad bad, long runSeed, Path directory) throws IOException {
-    Scenario scenario = Scenarios.knownBad(bad);
+    Scenario scenario = KnownBadScenarios.of(bad);
     Set<OptionalWorkload> workloads = Scenarios.workloadsOf(scenario);
     return ScenarioRun.run(
         new RunPlan(

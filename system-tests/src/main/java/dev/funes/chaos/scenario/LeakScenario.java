@@ -56,7 +56,7 @@ final class LeakScenario {
 
   /** At this scenario's low rates, longer Raft logs would still grow in C13's first window. */
   private static ClusterOptions configure(ClusterOptions options) {
-    return Scenarios.withLargeDisks(options)
+    return ScenarioOptions.withLargeDisks(options)
         .withSetting("raft-log-keep-bytes", Integer.toString(8 << 20))
         .withJavaOptions(MEASURABLE_MEMORY);
   }

@@ -27,7 +27,7 @@ final class MoveScenarios {
         10_000,
         CheckLimits.DEFAULTS,
         ScenarioLoads.MOVING,
-        Scenarios::withLargeDisks,
+        ScenarioOptions::withLargeDisks,
         true);
   }
 

@@ -35,6 +35,7 @@ final class WrongDiskScenarios {
         Scenarios.LIMITS,
         ScenarioLoads.STANDARD,
         options ->
-            Scenarios.withLargeDisks(options).withSetting("new-cluster-needs-all-nodes", "true"));
+            ScenarioOptions.withLargeDisks(options)
+                .withSetting("new-cluster-needs-all-nodes", "true"));
   }
 }

@@ -21,14 +21,14 @@ class LoadsTest {
             Scenarios.all().values().stream(),
             Arrays.stream(KnownBad.values())
                 .filter(bad -> bad != KnownBad.NO_DIRECT_FSYNC)
-                .map(Scenarios::knownBad))
+                .map(KnownBadScenarios::of))
         .map(scenario -> Named.of(scenario.name(), scenario));
   }
 
   /** Retention would delete the lost records before the final read misses them. */
   @Test
   void theBuildWithoutDirectFsyncHasBulkLoadAndNoRetention() {
-    var load = Scenarios.knownBad(KnownBad.NO_DIRECT_FSYNC).load();
+    var load = KnownBadScenarios.of(KnownBad.NO_DIRECT_FSYNC).load();
 
     assertThat(load.bulk().isEnabled()).isTrue();
     assertThat(load.topics()).noneMatch(topic -> topic.retentionBytes() > 0);
