@@ -41,7 +41,8 @@ public record Checks(List<Check> checks) {
             new SqsDelivery(),
             new TierKept(),
             new BackupsRestore(),
-            new TransferredOnce()));
+            new TransferredOnce(),
+            new BrokenPathReported()));
   }
 
   /** Runs the applicable checks in sequence. */

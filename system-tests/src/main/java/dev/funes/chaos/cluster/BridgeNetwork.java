@@ -6,8 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Puts each node in its own network namespace, on a bridge shared with the harness. Rules in the
@@ -16,17 +15,18 @@ import java.util.regex.Pattern;
 public final class BridgeNetwork implements NodeNetwork {
   private static final int PORT = 7070;
   private static final int RAFT_PORT = 7080;
+  private static final int ENTRIES_PORT = 7081;
   private static final int KAFKA_PORT = 9092;
   private static final int AMQP_PORT = 5672;
   private static final int MQTT_PORT = 1883;
   private static final int AWS_PORT = 9324;
   private static final int SUBNET_MIN = 20;
   private static final int SUBNET_MAX = 250;
-  private static final Pattern PACKETS = Pattern.compile("counter packets (\\d+)");
 
   private final String runId;
   private final int subnet;
   private final RunLeftovers leftovers;
+  private final AtomicInteger filters = new AtomicInteger();
 
   private BridgeNetwork(String runId, int subnet, RunLeftovers leftovers) {
     this.runId = runId;
@@ -82,7 +82,7 @@ public final class BridgeNetwork implements NodeNetwork {
       Shell.must("ip", "-n", namespace, "link", "set", "lo", "up");
     }
     return new NodeAddress(
-        host(nodeId), PORT, RAFT_PORT, KAFKA_PORT, AMQP_PORT, MQTT_PORT, AWS_PORT);
+        host(nodeId), PORT, RAFT_PORT, ENTRIES_PORT, KAFKA_PORT, AMQP_PORT, MQTT_PORT, AWS_PORT);
   }
 
   @Override
@@ -104,37 +104,20 @@ public final class BridgeNetwork implements NodeNetwork {
     return "10.77." + subnet + ".1";
   }
 
-  /** Replaces a node's input rules, such as {@code ip saddr 10.77.20.11 counter drop}. */
-  public void rules(int nodeId, List<String> rules) throws IOException {
-    heal(nodeId);
-    StringBuilder script = new StringBuilder();
-    script.append("add table inet chaos\n");
-    script.append(
-        "add chain inet chaos incoming { type filter hook input priority 0; policy accept; }\n");
-    for (String rule : rules) {
-      script.append("add rule inet chaos incoming ").append(rule).append('\n');
-    }
-    in(nodeId, List.of("nft", "-f", "-"), script.toString());
+  /** Returns a filter that drops nothing yet. */
+  public PacketFilter newFilter() {
+    return new PacketFilter(this, "chaos" + filters.incrementAndGet());
   }
 
-  /** Counts the packets that a node's rules have matched. */
-  public long packets(int nodeId) throws IOException {
-    Matcher matcher =
-        PACKETS.matcher(in(nodeId, List.of("nft", "list", "table", "inet", "chaos"), ""));
-    long packets = 0;
-    while (matcher.find()) {
-      packets += Long.parseLong(matcher.group(1));
-    }
-    return packets;
+  /** Tries for a second to open a connection from one node's namespace to another node. */
+  public void tryToConnect(int fromNodeId, int toNodeId, int port) throws IOException {
+    List<String> command = new ArrayList<>(prefix(fromNodeId));
+    command.addAll(
+        List.of("timeout", "1", "bash", "-c", ": </dev/tcp/" + host(toNodeId) + "/" + port));
+    var _ = Shell.run(command, "");
   }
 
-  /** Removes a node's rules. */
-  public void heal(int nodeId) throws IOException {
-    // Add the table first: adding is idempotent, but deleting a missing table fails.
-    in(nodeId, List.of("nft", "-f", "-"), "add table inet chaos\ndelete table inet chaos\n");
-  }
-
-  private String in(int nodeId, List<String> command, String input) throws IOException {
+  String in(int nodeId, List<String> command, String input) throws IOException {
     List<String> whole = new ArrayList<>(prefix(nodeId));
     whole.addAll(command);
     return Shell.must(whole, input);

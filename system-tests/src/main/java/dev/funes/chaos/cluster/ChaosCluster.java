@@ -144,7 +144,8 @@ public final class ChaosCluster implements AutoCloseable {
     for (ChaosNode node : nodes.values()) {
       NodeNetwork.NodeAddress address = node.address();
       String listeners =
-          listener(ClusterOptions.Feature.KAFKA, address.kafkaPort())
+          listener(ClusterOptions.Feature.ENTRIES, address.entriesPort())
+              + listener(ClusterOptions.Feature.KAFKA, address.kafkaPort())
               + listener(ClusterOptions.Feature.AMQP, address.amqpPort())
               + listener(ClusterOptions.Feature.MQTT, address.mqttPort())
               + listener(ClusterOptions.Feature.AWS, address.awsPort());

@@ -32,6 +32,8 @@ public record ClusterOptions(
   public enum Feature {
     /** The disks are behind block devices that can fail, if the machine has the tools. */
     FAULTY_DEVICES,
+    /** The nodes receive Raft entries on a known port, so that a fault can block it. */
+    ENTRIES,
     /** The nodes serve Kafka clients. */
     KAFKA,
     /** The nodes serve AMQP clients. */

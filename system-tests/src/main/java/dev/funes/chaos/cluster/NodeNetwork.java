@@ -17,6 +17,7 @@ public sealed interface NodeNetwork permits LoopbackNetwork, BridgeNetwork {
    *
    * @param port for clients
    * @param raftPort for the other nodes
+   * @param entriesPort for Raft entries, if the cluster does not let the node choose one
    * @param kafkaPort for Kafka clients, if the cluster serves them
    * @param amqpPort for AMQP clients, if the cluster serves them
    * @param mqttPort the same for MQTT clients
@@ -26,6 +27,7 @@ public sealed interface NodeNetwork permits LoopbackNetwork, BridgeNetwork {
       String host,
       int port,
       int raftPort,
+      int entriesPort,
       int kafkaPort,
       int amqpPort,
       int mqttPort,

@@ -3,10 +3,11 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.BridgeNetwork;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.PacketFilter;
 import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Drops packets between all nodes, and between them and the clients, by chance. */
@@ -30,24 +31,14 @@ public record PacketLoss(String name) implements Fault {
     List<ChaosNode> nodes = context.shuffled();
     int percent = context.random().nextInt(PERCENT_MIN, PERCENT_MAX + 1);
     context.begin(name + "-" + percent + "-percent", nodes, FaultImpact.MINORITY);
-    List<Integer> set = new ArrayList<>();
-    long packets = 0;
+    long packets;
     long millis;
-    try {
+    try (PacketFilter filter = bridge.newFilter()) {
       for (ChaosNode node : nodes) {
-        set.add(node.id());
-        bridge.rules(
-            node.id(),
-            List.of("iifname eth0 numgen random mod 100 < " + percent + " counter drop"));
+        filter.drop(Map.of(node.id(), List.of("iifname eth0 numgen random mod 100 < " + percent)));
       }
       millis = context.hold();
-      for (int id : set) {
-        packets += bridge.packets(id);
-      }
-    } finally {
-      for (int id : set) {
-        bridge.heal(id);
-      }
+      packets = filter.packets();
     }
     if (packets == 0) {
       throw new NoEvidenceException("no packet was dropped in " + millis + " ms");

@@ -3,6 +3,7 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.BridgeNetwork;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
+import dev.funes.chaos.cluster.PacketFilter;
 import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
@@ -58,20 +59,12 @@ public record PartitionFault(Cut cut) implements Fault {
     long millis = 0;
     int times = cut == Cut.FLAPPING ? FLAPS : 1;
     for (int i = 0; i < times; i++) {
-      try {
-        for (Map.Entry<Integer, List<String>> each : rules.entrySet()) {
-          bridge.rules(each.getKey(), each.getValue());
-        }
+      try (PacketFilter filter = bridge.newFilter()) {
+        filter.drop(rules);
         long hold = context.holdMillis() / times;
         Shell.pause(hold);
         millis += hold;
-        for (int id : rules.keySet()) {
-          packets += bridge.packets(id);
-        }
-      } finally {
-        for (int id : rules.keySet()) {
-          bridge.heal(id);
-        }
+        packets += filter.packets();
       }
       if (times > 1) {
         Shell.pause(context.random().nextLong(100, 1_500));
@@ -104,6 +97,6 @@ public record PartitionFault(Cut cut) implements Fault {
   }
 
   private static void drop(Map<Integer, List<String>> rules, int at, String from) {
-    rules.computeIfAbsent(at, _ -> new ArrayList<>()).add("ip saddr " + from + " counter drop");
+    rules.computeIfAbsent(at, _ -> new ArrayList<>()).add("ip saddr " + from);
   }
 }

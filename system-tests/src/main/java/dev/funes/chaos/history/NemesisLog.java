@@ -65,6 +65,7 @@ public final class NemesisLog implements Closeable {
    *       same entries; {@code stuck}: they have not, which fails the run
    *   <li>{@code rot}: a file was corrupted; {@code detected}: the node reported it. Both details
    *       start with the id of the corruption
+   *   <li>those of {@link StatusMarks}: a node was asked for the status while a path was broken
    *   <li>{@code red}: the harness saw a violation, which the detail describes
    * </ul>
    */

@@ -1,5 +1,6 @@
 package dev.funes.chaos.scenario;
 
+import dev.funes.chaos.fault.BlockedPort;
 import dev.funes.chaos.fault.ClockJump;
 import dev.funes.chaos.fault.CorruptionFault;
 import dev.funes.chaos.fault.DiskFull;
@@ -8,6 +9,7 @@ import dev.funes.chaos.fault.Fault;
 import dev.funes.chaos.fault.FileCorruption;
 import dev.funes.chaos.fault.FileKind;
 import dev.funes.chaos.fault.KillFault;
+import dev.funes.chaos.fault.MtuBlackHole;
 import dev.funes.chaos.fault.OldCopy;
 import dev.funes.chaos.fault.PacketLoss;
 import dev.funes.chaos.fault.PartitionFault;
@@ -50,6 +52,8 @@ final class FaultCatalog {
           new PartitionFault(PartitionFault.Cut.ISOLATED));
   static final List<Fault> LINKS =
       List.of(new PacketLoss("packet-loss"), new SlowLink("slow-link"));
+  static final List<Fault> BLOCKED_PORTS = BlockedPort.all();
+  static final Fault MTU = new MtuBlackHole("mtu-black-hole");
 
   static final List<Fault> CALLS =
       List.of(

@@ -21,6 +21,10 @@ final class Scenarios {
   /** For two cores shared with a build: checks that writes resume, not how quickly. */
   static final CheckLimits SLOW_MACHINE = new CheckLimits(20_000, 30_000, 60_000, 50, 180);
 
+  /** Their clients stay on one node, which forwards their requests and stamps their messages. */
+  private static final Set<OptionalWorkload> MESSAGING =
+      Set.of(OptionalWorkload.QUEUES, OptionalWorkload.MQTT, OptionalWorkload.SQS);
+
   private static final Map<String, Scenario> ALL_SCENARIOS = make();
 
   private Scenarios() {}
@@ -34,6 +38,7 @@ final class Scenarios {
     return switch (scenario.name()) {
       case MixedScenarios.OVERLOAD -> EnumSet.allOf(OptionalWorkload.class);
       case LeakScenario.NAME -> LeakScenario.WORKLOADS;
+      case NetworkScenarios.BLOCKED_PORT, NetworkScenarios.MTU -> MESSAGING;
       default -> Set.of();
     };
   }
@@ -50,6 +55,8 @@ final class Scenarios {
             ProcessScenarios.powerLoss(),
             NetworkScenarios.partition(),
             NetworkScenarios.flapping(),
+            NetworkScenarios.blockedPort(),
+            NetworkScenarios.mtu(),
             ProcessScenarios.pause(),
             ProcessScenarios.catchUp(),
             ProcessScenarios.large(),
