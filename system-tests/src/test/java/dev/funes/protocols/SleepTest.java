@@ -3,7 +3,7 @@ package dev.funes.protocols;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.chaos.fault.ClockJump;
+import dev.funes.chaos.fault.WallClocks;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
@@ -53,7 +53,7 @@ class SleepTest {
     try (Distribution funes = new Distribution(directory);
         Admin admin = Admin.open(config);
         Producer producer = Producer.open(config)) {
-      ClockJump.environment().forEach(funes::setEnvironment);
+      WallClocks.environment().forEach(funes::setEnvironment);
       funes.setEnvironment("FAKETIME_TIMESTAMP_FILE", clock.toString());
       Process dev = funes.start("dev --data=data --port=%d %s".formatted(port, NO_LISTENERS));
       await().atMost(PATIENCE).ignoreExceptions().until(() -> admin.describeCluster().healthy());

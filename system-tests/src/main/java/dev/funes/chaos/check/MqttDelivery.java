@@ -2,6 +2,8 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.MessageOp.Destination;
+import dev.funes.chaos.history.MessageOp.KeptOffline;
+import dev.funes.chaos.history.MessageOp.ReceivedOffline;
 import dev.funes.chaos.history.MessageOp.Resumed;
 import java.util.List;
 
@@ -42,6 +44,20 @@ final class MqttDelivery implements Check {
         verdict.red(resumed.nanos(), resumed.client() + " lost its session");
       }
     }
+    checkOfflineSessions(history, verdict);
     return verdict.done("sessions resumed");
+  }
+
+  private static void checkOfflineSessions(History history, Verdict.Builder verdict) {
+    List<String> served =
+        history.all(ReceivedOffline.class).stream().map(ReceivedOffline::client).toList();
+    for (KeptOffline kept : history.all(KeptOffline.class)) {
+      verdict.count("offline sessions", 1);
+      if (!served.contains(kept.client())) {
+        verdict.red(
+            kept.nanos(),
+            kept.client() + " did not get the message that was sent while it was offline");
+      }
+    }
   }
 }

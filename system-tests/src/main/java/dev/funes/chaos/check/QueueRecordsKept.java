@@ -3,14 +3,15 @@ package dev.funes.chaos.check;
 import dev.funes.chaos.check.QueueFacts.Life;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
+import dev.funes.chaos.history.QueueOp.Delayed;
 import dev.funes.chaos.history.QueueOp.Delivered;
 import dev.funes.chaos.history.QueueOp.Ending;
 import dev.funes.chaos.history.QueueOp.Queue;
 import java.util.List;
 
 /**
- * C21: every confirmed record is delivered intact, and again until a consumer acknowledges it. At
- * the end the queues are empty.
+ * C21: every confirmed record is delivered intact and after its delay, and again until a consumer
+ * acknowledges it. At the end the queues are empty.
  */
 final class QueueRecordsKept implements Check {
   @Override
@@ -53,6 +54,17 @@ final class QueueRecordsKept implements Check {
         }
       }
       checkEnding(queue, history, verdict);
+    }
+    for (Delayed delayed : history.all(Delayed.class)) {
+      Life life = facts.lives.get(delayed.id());
+      if (life != null && !life.deliveries.isEmpty()) {
+        DelayRule.check(
+            life.toString(),
+            delayed.nanos(),
+            delayed.millis(),
+            life.deliveries.getFirst().nanos(),
+            verdict);
+      }
     }
     return verdict.done("deliveries");
   }

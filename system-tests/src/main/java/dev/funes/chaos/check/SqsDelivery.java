@@ -2,6 +2,7 @@ package dev.funes.chaos.check;
 
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.MessageOp;
+import dev.funes.chaos.history.MessageOp.Delayed;
 import dev.funes.chaos.history.MessageOp.Deleted;
 import dev.funes.chaos.history.MessageOp.Deleting;
 import dev.funes.chaos.history.MessageOp.Destination;
@@ -14,9 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * C25: an accepted message is delivered until it is deleted. A FIFO queue also stores it once,
- * keeps the order of its group, and hides it for the visibility timeout and after its deletion. A
- * standard queue may hold two copies, because HTTP clients repeat a request on a broken connection.
+ * C25: an accepted message is delivered after its delay, and until it is deleted. A FIFO queue also
+ * stores it once, keeps the order of its group, and hides it for the visibility timeout and after
+ * its deletion. A standard queue may hold two copies, because HTTP clients repeat a request on a
+ * broken connection.
  */
 final class SqsDelivery implements Check {
   @Override
@@ -40,12 +42,22 @@ final class SqsDelivery implements Check {
     Set<Long> deleting =
         history.all(Deleting.class).stream().map(Deleting::id).collect(Collectors.toSet());
     MessageFacts fifo = new MessageFacts(history, Destination.SQS_FIFO);
-    for (MessageFacts facts : List.of(new MessageFacts(history, Destination.SQS_STANDARD), fifo)) {
+    MessageFacts standard = new MessageFacts(history, Destination.SQS_STANDARD);
+    for (MessageFacts facts : List.of(standard, fifo)) {
       facts.checkDelivered(verdict);
       for (long id : facts.accepted) {
         if (facts.deliveries.containsKey(id) && !deleting.contains(id)) {
           facts.red(id, "is gone, but was not deleted", verdict);
         }
+      }
+    }
+    for (Delayed delayed : history.all(Delayed.class)) {
+      List<Received> all = standard.deliveries.get(delayed.id());
+      if (all != null) {
+        String message =
+            "message %d of %s".formatted(delayed.id(), Destination.SQS_STANDARD.address());
+        DelayRule.check(
+            message, delayed.nanos(), delayed.millis(), all.getFirst().nanos(), verdict);
       }
     }
     fifo.checkOrder(verdict);

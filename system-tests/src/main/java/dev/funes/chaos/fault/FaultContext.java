@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Gives faults access to the cluster and the history. Not thread-safe. */
@@ -23,6 +24,8 @@ public final class FaultContext {
   private final NemesisLog history;
   private final MembershipListener members;
   private final long holdMillisMax;
+  private List<Integer> plannedOrder = List.of();
+  private Set<Integer> stoppedByOthers = Set.of();
   private long open = -1;
   private boolean endsProcesses = true;
 
@@ -43,6 +46,24 @@ public final class FaultContext {
     this.history = history;
     this.members = members;
     this.holdMillisMax = holdMillisMax;
+  }
+
+  /**
+   * Returns a context for one of several faults that are active at once.
+   *
+   * @param order the ids of all nodes, with the fault's targets first
+   * @param stopped the ids of the nodes that the other faults stop, pause or restart
+   */
+  FaultContext forOverlap(RandomGenerator ownRandom, List<Integer> order, Set<Integer> stopped) {
+    FaultContext own =
+        new FaultContext(cluster, ownRandom, journal, history, members, holdMillisMax);
+    own.plannedOrder = order;
+    own.stoppedByOthers = stopped;
+    return own;
+  }
+
+  boolean isStoppedByAnotherFault(ChaosNode node) {
+    return stoppedByOthers.contains(node.id());
   }
 
   public ChaosCluster cluster() {
@@ -89,8 +110,11 @@ public final class FaultContext {
     throw new IOException("the nodes have no network namespaces");
   }
 
-  /** Returns the running nodes in random order. */
+  /** Returns the running nodes in random order, or all nodes in the order of an overlap's plan. */
   List<ChaosNode> shuffled() throws IOException {
+    if (!plannedOrder.isEmpty()) {
+      return plannedOrder.stream().map(cluster::node).toList();
+    }
     List<ChaosNode> running = new ArrayList<>(cluster.nodes());
     running.removeIf(node -> !node.runs());
     if (running.isEmpty()) {

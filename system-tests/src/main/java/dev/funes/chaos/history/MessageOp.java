@@ -41,6 +41,9 @@ public sealed interface MessageOp extends WorkloadEvent {
   /** Recorded before a message is first sent. Only FIFO messages have a group other than 0. */
   record Sent(long nanos, Destination destination, long id, int group) implements MessageOp {}
 
+  /** Recorded before an SQS message is sent that must not be delivered for this long. */
+  record Delayed(long nanos, long id, long millis) implements MessageOp {}
+
   /** A message was acknowledged to its writer. */
   record Accepted(long nanos, Destination destination, long id) implements MessageOp {}
 
@@ -63,4 +66,10 @@ public sealed interface MessageOp extends WorkloadEvent {
 
   /** An MQTT client reconnected, and the node said whether it still had the session. */
   record Resumed(long nanos, String client, boolean sessionPresent) implements MessageOp {}
+
+  /** A message was acknowledged that a session must keep while it is offline for the whole run. */
+  record KeptOffline(long nanos, String client) implements MessageOp {}
+
+  /** That session got its message at the end of the run. */
+  record ReceivedOffline(long nanos, String client) implements MessageOp {}
 }

@@ -11,7 +11,7 @@ public sealed interface QueueOp extends WorkloadEvent {
     WORK("chaos-work"),
     /** Is ordered by key. */
     ORDERED("chaos-ordered"),
-    /** Is bound to an exchange, and used only by AMQP 0-9-1 clients. */
+    /** Is bound to an exchange, and used only by AMQP 0-9-1 clients. Has delays and expiry. */
     AMQP("chaos-amqp"),
     /** Is used only by AMQP 1.0 clients. */
     AMQP10("chaos-amqp10");
@@ -44,6 +44,9 @@ public sealed interface QueueOp extends WorkloadEvent {
 
   /** Recorded before a record is sent. */
   record Send(long nanos, Queue queue, long id, int key) implements QueueOp {}
+
+  /** Recorded before a record is sent that must not be delivered for this long. */
+  record Delayed(long nanos, long id, long millis) implements QueueOp {}
 
   /** A record was acknowledged to its producer. */
   record Confirmed(long nanos, long id) implements QueueOp {}

@@ -4,11 +4,13 @@ import static dev.funes.chaos.scenario.FaultCatalog.CLOCK;
 import static dev.funes.chaos.scenario.ScenarioOptions.withLargeDisks;
 import static dev.funes.chaos.scenario.Scenarios.scenario;
 
-import dev.funes.chaos.fault.ClockJump;
+import dev.funes.chaos.cluster.ClusterOptions;
+import dev.funes.chaos.fault.WallClocks;
 import java.util.List;
 
 /** The scenarios in which wall clocks are wrong. */
 final class ClockScenarios {
+  static final String WRONG_CLOCK = "wrong-clock";
 
   private ClockScenarios() {}
 
@@ -20,6 +22,27 @@ final class ClockScenarios {
         8_000,
         4_000,
         List.of(CLOCK),
-        options -> withLargeDisks(options).withEnvironment(ClockJump.environment()));
+        ClockScenarios::configure);
+  }
+
+  static Scenario wrongClock() {
+    return scenario(
+            WRONG_CLOCK,
+            "the clocks of one, two or all nodes are wrong by minutes to years",
+            15,
+            40_000,
+            4_000,
+            List.of(
+                FaultCatalog.CLOCK_ONE,
+                FaultCatalog.CLOCK_RESTART,
+                FaultCatalog.CLOCK_RESTART,
+                FaultCatalog.CLOCK_TWO,
+                FaultCatalog.CLOCK_ALL),
+            ClockScenarios::configure)
+        .withLoad(ScenarioLoads.LIGHT);
+  }
+
+  private static ClusterOptions configure(ClusterOptions options) {
+    return withLargeDisks(options).withEnvironment(WallClocks.environment());
   }
 }

@@ -5,6 +5,7 @@ import dev.funes.chaos.cluster.ClusterJournal;
 import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.NodeNetwork;
 import dev.funes.chaos.cluster.StoreDirectory;
+import dev.funes.chaos.fault.WallClocks;
 import dev.funes.chaos.workload.ExtraWorkload;
 import dev.funes.chaos.workload.KeyedLoad;
 import dev.funes.chaos.workload.KeyedWorkload;
@@ -76,7 +77,11 @@ final class ExtraWorkloads implements AutoCloseable {
               load, () -> cluster.addresses(NodeNetwork.NodeAddress::amqpPort), share));
     }
     if (chosen.contains(OptionalWorkload.MQTT) || chosen.contains(OptionalWorkload.SQS)) {
-      started.add(MessageWorkload.start(load, cluster, chosen, share));
+      MessageWorkload messages = MessageWorkload.start(load, cluster, chosen, share);
+      started.add(messages);
+      if (chosen.contains(OptionalWorkload.MQTT) && WallClocks.areAdjustable(cluster)) {
+        messages.addOfflineSessions(() -> cluster.addresses(NodeNetwork.NodeAddress::mqttPort));
+      }
     }
     if (store != null) {
       started.add(StoreWorkload.start(load, cluster, store, chosen));

@@ -1,6 +1,7 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.fault.BlockedPort;
+import dev.funes.chaos.fault.ClockErrors;
 import dev.funes.chaos.fault.ClockJump;
 import dev.funes.chaos.fault.CorruptionFault;
 import dev.funes.chaos.fault.DiskFull;
@@ -20,6 +21,8 @@ import dev.funes.chaos.fault.RollingRestart;
 import dev.funes.chaos.fault.ShimRule;
 import dev.funes.chaos.fault.SlowLink;
 import dev.funes.chaos.fault.SlowNode;
+import dev.funes.chaos.fault.WrongClock;
+import dev.funes.chaos.fault.WrongClockRestart;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -42,6 +45,10 @@ final class FaultCatalog {
   static final Fault LONG_PAUSE = new PauseFault("long-pause", 60_000);
   static final Fault SLOW_NODE = new SlowNode("slow-node");
   static final Fault CLOCK = new ClockJump("clock-jump");
+  static final Fault CLOCK_ONE = new WrongClock(WrongClock.Nodes.ONE, ClockErrors.ANY);
+  static final Fault CLOCK_TWO = new WrongClock(WrongClock.Nodes.TWO, ClockErrors.ANY);
+  static final Fault CLOCK_ALL = new WrongClock(WrongClock.Nodes.ALL, ClockErrors.ANY);
+  static final Fault CLOCK_RESTART = new WrongClockRestart(ClockErrors.ANY);
   static final Fault ROLLING = new RollingRestart("rolling-restart");
   static final List<Fault> CUTS =
       List.of(

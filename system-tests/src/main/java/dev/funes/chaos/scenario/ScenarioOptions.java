@@ -1,7 +1,7 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.cluster.ClusterOptions;
-import dev.funes.chaos.fault.ClockJump;
+import dev.funes.chaos.fault.WallClocks;
 
 /** The cluster configurations that several scenarios share. */
 final class ScenarioOptions {
@@ -34,6 +34,6 @@ final class ScenarioOptions {
 
   /** For runs of an hour or more, in which disk usage must level off early. */
   static ClusterOptions forLongRuns(ClusterOptions options) {
-    return withShortRaftLogs(options).withEnvironment(ClockJump.environment());
+    return withShortRaftLogs(options).withEnvironment(WallClocks.environment());
   }
 }

@@ -12,6 +12,7 @@ import dev.funes.chaos.cluster.Shell;
 import dev.funes.chaos.cluster.StartupCache;
 import dev.funes.chaos.fault.MembershipListener;
 import dev.funes.chaos.fault.ScaleOut;
+import dev.funes.chaos.fault.WallClocks;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.LoadMarks;
 import dev.funes.chaos.history.NemesisLog;
@@ -142,6 +143,9 @@ final class ScenarioRun {
                 info,
                 history,
                 clock)) {
+      if (WallClocks.areAdjustable(cluster)) {
+        load.addIdleGroups();
+      }
       extras.start(load, cluster);
       if (plan.scenario().movesPartitions()) {
         extras.addMoves(load, cluster, journal);

@@ -38,7 +38,8 @@ final class Scenarios {
     return switch (scenario.name()) {
       case MixedScenarios.OVERLOAD -> EnumSet.allOf(OptionalWorkload.class);
       case LeakScenario.NAME -> LeakScenario.WORKLOADS;
-      case NetworkScenarios.BLOCKED_PORT, NetworkScenarios.MTU -> MESSAGING;
+      case NetworkScenarios.BLOCKED_PORT, NetworkScenarios.MTU, ClockScenarios.WRONG_CLOCK ->
+          MESSAGING;
       default -> Set.of();
     };
   }
@@ -61,6 +62,7 @@ final class Scenarios {
             ProcessScenarios.catchUp(),
             ProcessScenarios.large(),
             ClockScenarios.clock(),
+            ClockScenarios.wrongClock(),
             DiskScenarios.diskFull(),
             DiskScenarios.diskFault(),
             DiskScenarios.slowDisk(),

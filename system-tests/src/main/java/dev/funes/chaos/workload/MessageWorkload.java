@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The MQTT and SQS workloads. */
 public final class MessageWorkload implements ExtraWorkload {
@@ -24,6 +25,7 @@ public final class MessageWorkload implements ExtraWorkload {
   private final List<MessageRun> runs = new ArrayList<>();
   private final List<WorkloadClient> writers = new ArrayList<>();
   private final List<WorkloadClient> consumers = new ArrayList<>();
+  private @Nullable OfflineSessions offline;
 
   private MessageWorkload(WorkloadContext shared, double rateShare) {
     this.shared = shared;
@@ -68,6 +70,12 @@ public final class MessageWorkload implements ExtraWorkload {
     }
   }
 
+  /** Adds MQTT sessions that stay offline until the workload settles. */
+  public void addOfflineSessions(Supplier<List<String>> servers) {
+    offline = new OfflineSessions(shared, log, waits, new NodeRotation(servers, 0));
+    offline.leave();
+  }
+
   @Override
   public List<String> topics() {
     return runs.stream().map(run -> run.destination.topic()).distinct().toList();
@@ -90,6 +98,9 @@ public final class MessageWorkload implements ExtraWorkload {
     waits.stop(writers);
     var _ = waits.until(() -> runs.stream().allMatch(MessageRun::isDrained));
     waits.stop(consumers);
+    if (offline != null) {
+      offline.resume();
+    }
   }
 
   @Override

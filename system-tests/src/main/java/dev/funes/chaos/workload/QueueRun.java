@@ -22,6 +22,7 @@ final class QueueRun {
   static final int BURST_MAX = 10;
 
   private static final int KEYS = 32;
+  private static final int DELAY_MILLIS_MAX = 3_000;
 
   final WorkloadContext shared;
   final double recordsPerSecond;
@@ -52,6 +53,16 @@ final class QueueRun {
     Send send = new Send(now(), queue, ids.incrementAndGet(), random.nextInt(KEYS));
     log.add(send);
     return send;
+  }
+
+  /** Chooses and records a delay for one record in ten. Returns 0 for the others. */
+  int nextDelayMillis(long id, SplittableRandom random) {
+    if (random.nextInt(10) > 0) {
+      return 0;
+    }
+    int millis = 1 + random.nextInt(DELAY_MILLIS_MAX);
+    log.add(new QueueOp.Delayed(now(), id, millis));
+    return millis;
   }
 
   void confirmed(Queue queue, long id) {

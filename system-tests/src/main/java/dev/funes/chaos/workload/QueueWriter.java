@@ -13,8 +13,6 @@ import java.time.Duration;
 final class QueueWriter extends QueueClient {
   static final int PRIORITY_MAX = 3;
 
-  private static final int DELAY_MILLIS_MAX = 3_000;
-
   private final Queue queue;
   private final ClientPace pace = run.shared.pace(run.recordsPerSecond);
 
@@ -46,8 +44,7 @@ final class QueueWriter extends QueueClient {
       return record;
     }
     record = record.withPriority(random.nextInt(PRIORITY_MAX + 1));
-    return random.nextInt(10) == 0
-        ? record.withDelay(Duration.ofMillis(1 + random.nextInt(DELAY_MILLIS_MAX)))
-        : record;
+    int delayMillis = run.nextDelayMillis(send.id(), random);
+    return delayMillis > 0 ? record.withDelay(Duration.ofMillis(delayMillis)) : record;
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.chaos.workload;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.TopicPartition;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,11 @@ final class StoredWatcher extends WorkloadClient {
 
   private final WorkloadContext shared;
   private final List<String> groups;
+  private final Duration interval;
 
-  StoredWatcher(WorkloadContext shared, List<String> groups) {
-    super(shared, "stored");
+  StoredWatcher(WorkloadContext shared, String name, List<String> groups, Duration interval) {
+    super(shared, name);
+    this.interval = interval;
     this.shared = shared;
     this.groups = groups;
   }
@@ -28,7 +31,7 @@ final class StoredWatcher extends WorkloadClient {
     try (Admin admin = Admin.open(shared.access.user().servers(shared.servers()).build())) {
       while (!isStopped()) {
         groups.forEach(group -> poll(admin, group));
-        LockSupport.parkNanos(PAUSE_NANOS);
+        pause(interval.toMillis());
       }
       groups.forEach(group -> poll(admin, group));
     }

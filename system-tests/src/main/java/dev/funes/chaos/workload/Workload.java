@@ -1,9 +1,12 @@
 package dev.funes.chaos.workload;
 
+import dev.funes.chaos.history.OpOutcome;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
+import dev.funes.chaos.history.WorkLog;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.Consumer;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
@@ -12,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The clients of a run, which write, read and commit until stopped and record every operation. Not
@@ -22,6 +27,7 @@ import java.util.function.Supplier;
 public final class Workload implements AutoCloseable {
   private static final Duration CREATE_TIMEOUT = Duration.ofSeconds(60);
   private static final long STOP_MILLIS_MAX = 60_000;
+  private static final int IDLE_GROUPS = 9;
   private static final long CATCH_UP_POLL_MILLIS = 100;
 
   private final WorkloadContext shared;
@@ -124,7 +130,7 @@ public final class Workload implements AutoCloseable {
       }
     }
     if (!groups.isEmpty()) {
-      readers.add(new StoredWatcher(shared, groups));
+      readers.add(new StoredWatcher(shared, "stored", List.copyOf(groups), Duration.ofSeconds(1)));
     }
     if (settings.kafka().isEnabled()) {
       addKafkaClients(settings.kafka());
@@ -162,6 +168,31 @@ public final class Workload implements AutoCloseable {
     readers.add(watcher);
     reader.start();
     watcher.start();
+  }
+
+  /**
+   * Commits an offset for groups that never have a member, and watches it from then on. Only such
+   * groups can expire. There are enough of them for every Raft group to get some.
+   */
+  public void addIdleGroups() {
+    List<String> idle = IntStream.range(0, IDLE_GROUPS).mapToObj(i -> "group-idle-" + i).toList();
+    try (WorkLog log = shared.log("idle-groups")) {
+      idle.forEach(group -> commitStart(group, log));
+    }
+    shared.groups.addAll(idle);
+    StoredWatcher watcher = new StoredWatcher(shared, "stored-idle", idle, Duration.ofSeconds(10));
+    readers.add(watcher);
+    watcher.start();
+  }
+
+  private void commitStart(String group, WorkLog log) {
+    ClientConfig config =
+        shared.access.user().servers(shared.servers()).requestTimeout(CREATE_TIMEOUT).build();
+    try (Consumer consumer = Consumer.open(config, group)) {
+      long commit = log.committing(group, "", 0, 0, 0);
+      consumer.commit(Map.of(shared.partitions.getFirst(), 0L));
+      log.committed(commit, OpOutcome.OK, "");
+    }
   }
 
   /** Adds a node to the bootstrap list, and starts reading its replicas. */

@@ -56,6 +56,9 @@ final class MessageChecksTest {
       }
     }
     ops.add(new Sent(9, MQTT_QOS_2, 9, 0));
+    ops.add(new MessageOp.Delayed(5, 5, 5_000));
+    ops.add(new MessageOp.KeptOffline(1, "sleeper"));
+    ops.add(new MessageOp.ReceivedOffline(seconds(20), "sleeper"));
     ops.add(new Resumed(9, "subscriber", true));
     ops.add(received(9, MQTT_QOS_1, 1, 0));
     ops.add(new Deleted(seconds(8), seconds(7), 7));
@@ -82,6 +85,8 @@ final class MessageChecksTest {
             "C24",
             "NOT EVALUATED",
             op -> op instanceof Accepted each && each.destination() == MQTT_QOS_2),
+        replacing("C24", "sleeper did not get", MessageOp.ReceivedOffline.class::isInstance),
+        adding("C25", "had a delay of 7000 ms", new MessageOp.Delayed(6, 6, 7_000)),
         replacing("C25", "never delivered", deliveries(5)),
         replacing("C25", "was not deleted", op -> op instanceof Deleting each && each.id() == 6),
         replacing("C25", "overtaken by message 8", deliveries(8), received(6, SQS_FIFO, 8, 1)),

@@ -45,6 +45,7 @@ final class QueueChecksTest {
           new Send(1, Queue.ORDERED, 3, 7),
           new Send(1, Queue.AMQP, 4, 0),
           new Send(1, Queue.AMQP10, 5, 0),
+          new QueueOp.Delayed(1, 1, 200),
           new Confirmed(2, 1),
           new Confirmed(2, 2),
           new Confirmed(2, 3),
@@ -89,6 +90,7 @@ final class QueueChecksTest {
         new Fault("C21", "never sent", new Delivered(3, "a", 9, 1, 10, true, true)),
         new Fault("C21", "never sent", new Delivered(40, "c", 4, NONE, NONE, false, false)),
         new Fault("C28", "has 0 copies", new TransferOp.Offered(1, 7), new TransferOp.Stored(2, 7)),
+        new Fault("C21", "had a delay of 2000 ms", new QueueOp.Delayed(1, 4, 2_000)),
         new Fault("C21", "1 unsettled", new Ending(21 * SECOND, Queue.WORK, 1, 0)),
         new Fault(
             "C22",
