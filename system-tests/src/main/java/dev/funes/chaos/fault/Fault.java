@@ -3,12 +3,18 @@ package dev.funes.chaos.fault;
 import dev.funes.chaos.cluster.ChaosCluster;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A fault that can be injected into a cluster. */
 public interface Fault {
 
   /** Returns the hyphenated name used in listings and histories. */
   String name();
+
+  /** Returns the faults that it consists of, or itself. */
+  default Stream<Fault> parts() {
+    return Stream.of(this);
+  }
 
   /** Returns why this cluster or machine does not support the fault; empty if it does. */
   Optional<String> unsupportedReason(ChaosCluster cluster);

@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Gives faults access to the cluster and the history. Not thread-safe. */
+/** Gives faults access to the cluster and the history. Each thread needs its own. */
 public final class FaultContext {
   private final ChaosCluster cluster;
   private final RandomGenerator random;

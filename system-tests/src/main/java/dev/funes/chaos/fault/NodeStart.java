@@ -17,6 +17,8 @@ final class NodeStart {
     STARTED(" started with client address "),
     /** It needs entries that a leader has purged. */
     COPYING(": copying a checkpoint from node "),
+    /** It has copied one checkpoint. */
+    COPIED(": copied the checkpoint of index "),
     /** It has caught up. */
     READY(" is ready");
 

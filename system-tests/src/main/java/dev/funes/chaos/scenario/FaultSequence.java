@@ -23,7 +23,7 @@ import java.util.TreeSet;
 
 /**
  * Injects faults one at a time, each into a recovered cluster, and records violations in the
- * history. Not thread-safe.
+ * history. A fault may itself consist of several that overlap. Not thread-safe.
  */
 final class FaultSequence {
   private static final long GAP_MILLIS_MIN = 300;

@@ -19,7 +19,11 @@ public final class ScenarioListCommand implements Callable<Integer> {
           "%-16s %s faults, chosen from: %s%n",
           "",
           scenario.faultCount() == Integer.MAX_VALUE ? "repeated" : scenario.faultCount(),
-          scenario.faults().stream().map(Fault::name).distinct().collect(Collectors.joining(", ")));
+          scenario.faults().stream()
+              .flatMap(Fault::parts)
+              .map(Fault::name)
+              .distinct()
+              .collect(Collectors.joining(", ")));
     }
     return 0;
   }

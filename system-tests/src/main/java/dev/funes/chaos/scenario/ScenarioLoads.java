@@ -98,6 +98,17 @@ final class ScenarioLoads {
           .withKafka(LIGHT_KAFKA);
 
   /**
+   * Rolls the Raft log of one Raft group often enough that a stopped node soon needs a checkpoint.
+   */
+  static final WorkloadSettings OVERLAPPING =
+      fewClients(
+              400,
+              BULK,
+              TopicPlan.of("chaos-a", 3, MIB),
+              TopicPlan.of(BULK_TOPIC, 1, 4 * MIB).keeping(32 * MIB))
+          .withKafka(LIGHT_KAFKA);
+
+  /**
    * Rolls the Raft log of one raft group every two seconds. Small records are rare, so that the
    * last entries that a follower receives before a pause are mostly large ones.
    */

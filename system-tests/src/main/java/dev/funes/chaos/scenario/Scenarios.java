@@ -38,7 +38,10 @@ final class Scenarios {
     return switch (scenario.name()) {
       case MixedScenarios.OVERLOAD -> EnumSet.allOf(OptionalWorkload.class);
       case LeakScenario.NAME -> LeakScenario.WORKLOADS;
-      case NetworkScenarios.BLOCKED_PORT, NetworkScenarios.MTU, ClockScenarios.WRONG_CLOCK ->
+      case NetworkScenarios.BLOCKED_PORT,
+          NetworkScenarios.MTU,
+          ClockScenarios.WRONG_CLOCK,
+          OverlapScenarios.OVERLAP ->
           MESSAGING;
       default -> Set.of();
     };
@@ -81,6 +84,7 @@ final class Scenarios {
             MoveScenarios.moves(),
             MoveScenarios.spread(),
             MixedScenarios.mixed(),
+            OverlapScenarios.overlap(),
             MixedScenarios.shortRun())
         .forEach(scenario -> all.put(scenario.name(), scenario));
     return Collections.unmodifiableMap(all);
