@@ -104,8 +104,9 @@ public final class ChaosCluster implements AutoCloseable {
             address,
             disk,
             log,
-            () -> {
-              Process process = NodeCommand.start(options, network, id, config, log, join);
+            options.funes(),
+            funes -> {
+              Process process = NodeCommand.start(funes, options, network, id, config, log, join);
               leftovers.process(process.pid());
               return process;
             },

@@ -29,6 +29,7 @@ public final class ChaosNode implements AutoCloseable {
   private final Thread supervisor;
 
   // Guarded by this.
+  private Path funes;
   private boolean wanted;
   private boolean closed;
   private boolean exitExpected;
@@ -39,7 +40,7 @@ public final class ChaosNode implements AutoCloseable {
   /** Starts one process of the node. */
   @FunctionalInterface
   interface Starter {
-    Process start() throws IOException;
+    Process start(Path funes) throws IOException;
   }
 
   ChaosNode(
@@ -47,12 +48,14 @@ public final class ChaosNode implements AutoCloseable {
       NodeNetwork.NodeAddress address,
       NodeDisk disk,
       Path log,
+      Path funes,
       Starter starter,
       ClusterJournal journal) {
     this.id = id;
     this.address = address;
     this.disk = disk;
     this.log = log;
+    this.funes = funes;
     this.starter = starter;
     this.journal = journal;
     this.supervisor =
@@ -85,6 +88,16 @@ public final class ChaosNode implements AutoCloseable {
   /** Returns all exits of this node, oldest first. */
   public List<NodeExit> exits() {
     return List.copyOf(exits);
+  }
+
+  /** Returns the launcher of the distribution with which the node starts. */
+  public synchronized Path funes() {
+    return funes;
+  }
+
+  /** Lets the node use another distribution from its next start on. */
+  public synchronized void install(Path launcher) {
+    funes = launcher;
   }
 
   /** Lets the supervisor keep the node running. */
@@ -209,7 +222,7 @@ public final class ChaosNode implements AutoCloseable {
           if (closed) {
             return;
           }
-          started = starter.start();
+          started = starter.start(funes);
           process = started;
           startedAtNanos = System.nanoTime();
         }

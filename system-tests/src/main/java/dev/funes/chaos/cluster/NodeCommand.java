@@ -21,7 +21,13 @@ public final class NodeCommand {
   private NodeCommand() {}
 
   static Process start(
-      ClusterOptions options, NodeNetwork network, int nodeId, Path config, Path log, boolean join)
+      Path funes,
+      ClusterOptions options,
+      NodeNetwork network,
+      int nodeId,
+      Path config,
+      Path log,
+      boolean join)
       throws IOException {
     List<String> command = new ArrayList<>(network.prefix(nodeId));
     if (!command.isEmpty()) {
@@ -31,7 +37,7 @@ public final class NodeCommand {
     }
     command.addAll(
         List.of(
-            options.funes().toString(),
+            funes.toString(),
             "server",
             "--config",
             config.toString(),

@@ -156,6 +156,7 @@ public final class KnownBadCommand implements Callable<Integer> {
             Scenarios.durationOf(scenario),
             directory,
             places.funes(),
+            places.funes(),
             places.plain(),
             places.keepData(),
             List.of(bad.write(places.funes(), directory.resolve("front"))),

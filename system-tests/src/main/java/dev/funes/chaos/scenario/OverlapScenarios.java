@@ -15,6 +15,7 @@ import dev.funes.chaos.fault.OverlapChoice;
 import dev.funes.chaos.fault.PacketLoss;
 import dev.funes.chaos.fault.PartitionFault;
 import dev.funes.chaos.fault.SlowLink;
+import dev.funes.chaos.fault.UpgradeStep;
 import dev.funes.chaos.fault.WallClocks;
 import java.util.List;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /** The scenarios in which two or three faults are active at once. */
 final class OverlapScenarios {
   static final String OVERLAP = "overlap";
+  static final String UPGRADE = "overlap-upgrade";
 
   private static final int ALL = Integer.MAX_VALUE;
   private static final long HOLD_MILLIS_MAX = 25_000;
@@ -69,7 +71,7 @@ final class OverlapScenarios {
           PORT,
           OverlapChoice.of(FaultCatalog.MTU, NETWORK, 1));
 
-  static final Overlap ANY_FAULTS =
+  private static final Overlap ANY_FAULTS =
       new Overlap(
           OVERLAP,
           Stream.concat(CRASHES_AND_PARTITIONS.stream(), CLOCKS_AND_PORTS.stream()).toList());
@@ -86,6 +88,38 @@ final class OverlapScenarios {
             List.of(ANY_FAULTS),
             OverlapScenarios::configure)
         .withLoad(ScenarioLoads.OVERLAPPING);
+  }
+
+  /**
+   * The old release trusts its clock and overlooks blocked ports, so those faults begin when the
+   * upgrade is complete. All checks have their usual limits throughout.
+   */
+  static Scenario upgrade() {
+    Overlap mixedVersions = new Overlap(OVERLAP, CRASHES_AND_PARTITIONS);
+    Fault step = new UpgradeStep(mixedVersions);
+    List<Fault> faults =
+        List.of(
+            step,
+            mixedVersions,
+            step,
+            mixedVersions,
+            step,
+            step,
+            ANY_FAULTS,
+            ANY_FAULTS,
+            ANY_FAULTS,
+            ANY_FAULTS);
+    return new Scenario(
+        UPGRADE,
+        "overlapping faults during and after a rolling upgrade from the release in --from",
+        faults,
+        true,
+        faults.size(),
+        HOLD_MILLIS_MAX,
+        GAP_MILLIS_MAX,
+        Scenarios.LIMITS,
+        ScenarioLoads.OVERLAPPING,
+        OverlapScenarios::configure);
   }
 
   private static ClusterOptions configure(ClusterOptions options) {

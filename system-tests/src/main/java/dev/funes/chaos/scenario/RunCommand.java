@@ -3,6 +3,7 @@ package dev.funes.chaos.scenario;
 import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.workload.OptionalWorkload;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Spec;
       "  funes-chaos run power-loss --compaction --transactions",
       "  funes-chaos run partition --all-workloads --cpu-percent 60 --faults 20",
       "  funes-chaos run mixed --duration 1h",
+      "  funes-chaos run overlap-upgrade --from /opt/funes-1.1.0/bin/funes",
       "  funes-chaos run short --seed 1",
       "",
       "Exit codes: 0 all checks passed, 1 a check did not, 2 invalid usage, 3 the run itself failed,",
@@ -49,7 +51,8 @@ public final class RunCommand implements Callable<Integer> {
 
   @Option(
       names = "--faults",
-      description = "Number of faults. Default: the scenario's, or as many as fit into --duration.")
+      description =
+          "Number of faults; those that overlap count as one. Default: the scenario's, or as many as fit into --duration.")
   private @Nullable Integer faults;
 
   @Option(
@@ -69,7 +72,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--kafka",
       negatable = true,
       description =
-          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition, overload, leaks, moves, spread and short.")
+          "Run Kafka clients beside the native ones. Default: in kill, power-loss, partition, overload, leaks, moves, spread, short, and the scenarios with wrong clocks, blocked ports or overlaps.")
   private @Nullable Boolean kafka;
 
   @Mixin private ExtraOptions workloads;
@@ -85,6 +88,12 @@ public final class RunCommand implements Callable<Integer> {
       names = "--secure",
       description = "Run with TLS, passwords and access rules. Not for scenarios that add nodes.")
   private boolean secure;
+
+  @Option(
+      names = "--from",
+      paramLabel = "PATH",
+      description = "The bin/funes of the release that overlap-upgrade starts with.")
+  private @Nullable Path from;
 
   @Mixin private PathOptions places;
 
@@ -113,6 +122,7 @@ public final class RunCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--cpu-percent must be from 20 to 90, was " + cpuPercent);
     }
+    checkOldRelease();
     Set<OptionalWorkload> extras = EnumSet.noneOf(OptionalWorkload.class);
     extras.addAll(Scenarios.workloadsOf(chosen));
     extras.addAll(workloads.chosen());
@@ -139,6 +149,24 @@ public final class RunCommand implements Callable<Integer> {
     } catch (WorkloadTurns.NeededException e) {
       System.out.println(e.getMessage() + "; the workloads take turns");
       return runInTurns(chosen, whole);
+    }
+  }
+
+  private void checkOldRelease() throws IOException {
+    if (scenario.equals(OverlapScenarios.UPGRADE) != (from != null)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          from == null
+              ? scenario + " needs --from, the bin/funes of an earlier release"
+              : "--from cannot be used with " + scenario);
+    }
+    if (from != null && !Files.isExecutable(from)) {
+      throw new ParameterException(
+          spec.commandLine(), "--from: " + from + " is not an executable file");
+    }
+    if (from != null && from.toRealPath().equals(places.funes())) {
+      throw new ParameterException(
+          spec.commandLine(), "--from: " + from + " is the distribution under test");
     }
   }
 
@@ -181,6 +209,7 @@ public final class RunCommand implements Callable<Integer> {
             part.time(),
             part.directory(),
             places.funes(),
+            from == null ? places.funes() : from.toRealPath(),
             places.plain(),
             places.keepData(),
             List.<Path>of(),
@@ -205,6 +234,9 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (cpuPercent != null) {
       command.append(" --cpu-percent ").append(cpuPercent);
+    }
+    if (from != null) {
+      command.append(" --from ").append(from);
     }
     command.append(ExtraOptions.repeat(part.extras()));
     return command + (secure ? " --secure" : "") + (places.plain() ? " --plain" : "");

@@ -126,6 +126,7 @@ final class ScenarioRun {
   }
 
   private void inject(ChaosCluster cluster, RunInfo info, NemesisLog nemesis) throws IOException {
+    cluster.nodes().forEach(node -> node.install(plan.firstFunes()));
     cluster.startAll();
     Duration started = cluster.awaitRecovered();
     journal.say(

@@ -41,7 +41,8 @@ final class Scenarios {
       case NetworkScenarios.BLOCKED_PORT,
           NetworkScenarios.MTU,
           ClockScenarios.WRONG_CLOCK,
-          OverlapScenarios.OVERLAP ->
+          OverlapScenarios.OVERLAP,
+          OverlapScenarios.UPGRADE ->
           MESSAGING;
       default -> Set.of();
     };
@@ -85,6 +86,7 @@ final class Scenarios {
             MoveScenarios.spread(),
             MixedScenarios.mixed(),
             OverlapScenarios.overlap(),
+            OverlapScenarios.upgrade(),
             MixedScenarios.shortRun())
         .forEach(scenario -> all.put(scenario.name(), scenario));
     return Collections.unmodifiableMap(all);

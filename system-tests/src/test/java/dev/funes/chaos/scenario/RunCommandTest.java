@@ -49,6 +49,20 @@ class RunCommandTest {
   }
 
   @Test
+  void anUpgradeNeedsAnotherReleaseAndNoOtherScenarioTakesOne() {
+    assertThat(run("overlap-upgrade")).isEqualTo(2);
+    assertThat(run("overlap-upgrade", "--from", "" + directory.resolve("none"))).isEqualTo(2);
+    assertThat(run("overlap-upgrade", "--from", "/bin/true", "--funes", "/bin/true")).isEqualTo(2);
+    assertThat(run("kill", "--from", "/bin/true")).isEqualTo(2);
+    assertThat(errors.toString())
+        .contains(
+            "overlap-upgrade needs --from",
+            "is not an executable file",
+            "is the distribution under test",
+            "--from cannot be used with kill");
+  }
+
+  @Test
   void eachWorkloadHasAnOptionAndOneOptionChoosesAll() {
     for (OptionalWorkload extra : OptionalWorkload.values()) {
       assertThat(chosen(extra.option()))
