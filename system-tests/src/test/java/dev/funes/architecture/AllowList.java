@@ -53,6 +53,7 @@ final class AllowList {
     }
     List<String> allowed = new ArrayList<>(ALLOWED_EVERYWHERE);
     allowed.add(ROOT + name);
+    allowed.addAll(packagesAbove("time").toList());
     for (String word : imports) {
       List<String> found = libraries.getOrDefault(word, packagesAbove(word).toList());
       if (found.isEmpty()) {

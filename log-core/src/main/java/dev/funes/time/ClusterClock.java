@@ -1,0 +1,205 @@
+package dev.funes.time;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster time of a running node. It advances with the monotonic clock, and each round of calls
+ * to the other nodes corrects it. Thread-safe.
+ */
+public final class ClusterClock implements ClusterTime {
+  /** How long a jump of the majority's clocks must last before anything expires by it. */
+  public static final Duration HOLD = Duration.ofMinutes(10);
+
+  /** The longest pause between two calls of {@link #update}. */
+  public static final long ROUND_MILLIS_MAX = 10_000;
+
+  /** After a longer silence, the process was frozen or its monotonic clock has jumped. */
+  private static final long TRUSTED_MICROS_MAX = 3 * ROUND_MILLIS_MAX * 1_000;
+
+  private final HostClock host;
+  private final long holdMicros;
+  private final long steadyOffset;
+  private volatile State state;
+  private volatile Runnable onJump = () -> {};
+
+  /**
+   * @param own the offset of the wall clock from the monotonic one
+   * @param checkedMicros the monotonic time at which that was read
+   * @param floorMicros time stands still at this value during a small correction backwards
+   * @param isAlone true if no other node has a vote
+   */
+  private record State(
+      Timeline line,
+      long own,
+      long checkedMicros,
+      long floorMicros,
+      boolean isAgreed,
+      boolean isAlone) {
+
+    long millis(long micros) {
+      return Math.floorDiv(Math.max(floorMicros, micros), 1_000);
+    }
+  }
+
+  /**
+   * @param stored what {@link #reading} returned before the node stopped; null if nothing
+   */
+  public ClusterClock(HostClock host, @Nullable TimeState stored, Duration hold) {
+    this.host = host;
+    this.holdMicros = hold.toMillis() * 1_000;
+    long own = readOwn();
+    long now = host.monotonicMicros();
+    this.steadyOffset = own;
+    this.state = new State(Timeline.starting(stored, own, now), own, now, 0, false, false);
+  }
+
+  @Override
+  public HostClock wall() {
+    return host;
+  }
+
+  /** Sets what runs when this node's clocks jump. It must not block, and should cause an update. */
+  public void onJump(Runnable action) {
+    onJump = action;
+  }
+
+  @Override
+  public long millis() {
+    State now = current();
+    return now.millis(host.monotonicMicros() + now.line.latest());
+  }
+
+  @Override
+  public Moment moment() {
+    State now = current();
+    Timeline line = now.line;
+    long micros = host.monotonicMicros();
+    // The process may have been frozen since current() returned.
+    long trusted = Math.min(micros, now.checkedMicros + TRUSTED_MICROS_MAX);
+    Timeline.Hold hold = line.agreed() > line.accepted() ? line.hold() : null;
+    return new Moment(
+        now.millis(micros + line.latest()),
+        now.millis(trusted + line.accepted()),
+        hold == null ? 0 : Math.max(0, hold.endMicros() - micros) / 1_000);
+  }
+
+  @Override
+  public InstantSource steady() {
+    return () -> Instant.ofEpochMilli((host.monotonicMicros() + steadyOffset) / 1_000);
+  }
+
+  @Override
+  public long toSteady(long millis, long setMillis) {
+    Moment now = moment();
+    // From the offsets, because two readings could differ by a millisecond and reorder deadlines.
+    long leadMillis = Math.round((state.line.accepted() - steadyOffset) / 1e3);
+    return now.toSteady(millis, setMillis, now.expiryMillis() - leadMillis);
+  }
+
+  /** What this node tells the others, and stores. */
+  public ClockReading reading() {
+    Timeline line = current().line;
+    return new ClockReading(
+        host.wallMicros(), line.start() == null ? line.state(host.monotonicMicros()) : null);
+  }
+
+  public ClockStatus status() {
+    State now = current();
+    TimeState times = now.line.state(host.monotonicMicros());
+    return new ClockStatus(
+        (now.own - now.line.agreed()) / 1_000,
+        now.isAgreed,
+        now.line.start() == null ? (times.agreedMicros() - times.acceptedMicros()) / 1_000 : 0,
+        Math.max(0, times.holdMicros()) / 1_000);
+  }
+
+  /** False until a majority has agreed on the time, or a node that knows it has responded. */
+  public boolean isEstablished() {
+    return state.line.start() == null;
+  }
+
+  /**
+   * Corrects the time by the responses of one round.
+   *
+   * @param peers the other voters that have responded
+   * @param voters the number of nodes whose clocks vote
+   * @param isVoter whether this node is one of them
+   */
+  public synchronized void update(List<PeerSample> peers, int voters, boolean isVoter) {
+    State before = checked();
+    ClockVote vote = new ClockVote(before.own, isVoter, peers, voters);
+    long now = before.checkedMicros;
+    Timeline line = before.line.after(vote, now, holdMicros);
+    long backwards = before.line.accepted() - line.accepted();
+    long floor =
+        backwards > Timeline.JUMP_MICROS
+            ? 0
+            : Math.max(before.floorMicros, host.monotonicMicros() + before.line.accepted());
+    state =
+        new State(
+            line,
+            before.own,
+            now,
+            floor - now - line.accepted() > Timeline.JUMP_MICROS ? 0 : floor,
+            vote.agreement().isPresent(),
+            isVoter && voters == 1);
+  }
+
+  /** Notices a jump at the first reading after it, so that no timestamp is lost in the gap. */
+  private State current() {
+    State now = state;
+    long micros = host.monotonicMicros();
+    long sinceMicros = micros - now.checkedMicros;
+    boolean isUnchanged =
+        sinceMicros >= 0
+            && sinceMicros <= TRUSTED_MICROS_MAX
+            && Math.abs(host.wallMicros() - micros - now.own) <= ClockVote.AGREEMENT_MICROS;
+    return isUnchanged ? now : afterJump();
+  }
+
+  private State afterJump() {
+    synchronized (this) {
+      state = checked();
+      if (state.isAlone) {
+        update(List.of(), 1, true);
+      }
+    }
+    onJump.run();
+    return state;
+  }
+
+  private State checked() {
+    State before = state;
+    long own = readOwn();
+    long now = host.monotonicMicros();
+    long sinceMicros = now - before.checkedMicros;
+    long untrusted = sinceMicros - Math.clamp(sinceMicros, 0, TRUSTED_MICROS_MAX);
+    return new State(
+        untrusted == 0 ? before.line : before.line.without(untrusted),
+        own,
+        now,
+        before.floorMicros,
+        before.isAgreed,
+        before.isAlone);
+  }
+
+  /** The thread may be preempted between two readings, so the fastest of a few attempts counts. */
+  private long readOwn() {
+    long own = 0;
+    long fastest = Long.MAX_VALUE;
+    for (int attempt = 0; attempt < 3; attempt++) {
+      long before = host.monotonicMicros();
+      long wall = host.wallMicros();
+      long took = host.monotonicMicros() - before;
+      if (took < fastest) {
+        fastest = took;
+        own = wall - before;
+      }
+    }
+    return own;
+  }
+}

@@ -1,0 +1,27 @@
+package dev.funes.time;
+
+import java.time.InstantSource;
+
+/** See {@link ClusterTime#of}. */
+record TrustedClock(InstantSource steady) implements ClusterTime {
+  @Override
+  public long millis() {
+    return steady.millis();
+  }
+
+  @Override
+  public long toSteady(long millis, long setMillis) {
+    Moment now = moment();
+    return now.toSteady(millis, setMillis, now.millis());
+  }
+
+  @Override
+  public InstantSource wall() {
+    return steady;
+  }
+
+  @Override
+  public Moment moment() {
+    return Moment.at(millis());
+  }
+}
