@@ -1,7 +1,7 @@
 package dev.funes.broker;
 
 import dev.funes.concurrent.Scheduler;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,11 +15,7 @@ import java.util.concurrent.Executor;
  * @param components protocol-specific settings and parts of the node, looked up by type
  */
 public record ListenerContext(
-    Broker broker,
-    Executor executor,
-    Scheduler timer,
-    InstantSource clock,
-    List<Object> components) {
+    Broker broker, Executor executor, Scheduler timer, ClusterTime clock, List<Object> components) {
   public ListenerContext {
     components = List.copyOf(components);
   }

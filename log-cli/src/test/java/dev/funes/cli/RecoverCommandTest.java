@@ -17,6 +17,7 @@ import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.grpc.transport.PeerDialer;
+import dev.funes.time.ClusterTime;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -164,7 +165,8 @@ class RecoverCommandTest {
               directory,
               StoredIdentity.read(cluster.data(1).resolve("raft")),
               FeatureLevel.IDENTIFIED_PEERS,
-              InstantSource.system());
+              ClusterTime.of(InstantSource.system()),
+              0);
 
       cluster.spawn(3);
       ManagedChannel channel =

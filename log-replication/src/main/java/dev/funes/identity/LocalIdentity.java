@@ -6,8 +6,10 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,10 @@ public final class LocalIdentity {
   private static final Logger LOG = LoggerFactory.getLogger(LocalIdentity.class);
 
   private final Path directory;
+
+  /** Counts on from the start, so that the stored time always grows while the node runs. */
   private final InstantSource clock;
+
   private final AtomicReference<StoredIdentity> current;
   private final MovedNodes moved = new MovedNodes();
   private final AtomicLong rejections = new AtomicLong();
@@ -42,12 +47,28 @@ public final class LocalIdentity {
     private final Map<String, NodeId> admitted = new ConcurrentHashMap<>();
   }
 
-  /** Ends the node's downtime, and stores that in the directory of the Raft logs. */
-  public LocalIdentity(Path directory, StoredIdentity stored, int featureLevel, InstantSource clock)
+  /**
+   * Ends the node's downtime, and stores that in the directory of the Raft logs.
+   *
+   * @param downtimeMillis how long the node was down, as far as that is known
+   */
+  public LocalIdentity(
+      Path directory,
+      StoredIdentity stored,
+      int featureLevel,
+      ClusterTime time,
+      long downtimeMillis)
       throws IOException {
     this.directory = directory;
-    this.clock = clock;
-    this.durable = stored.with(stored.identity().startedAt(clock.millis()));
+    // A wrong clock may have stored a time far ahead. Downtimes must have a length all the same.
+    long seenMillis = stored.identity().own().seenMillis();
+    long nowMillis = time.millis();
+    long startMillis = nowMillis > seenMillis ? nowMillis : seenMillis + downtimeMillis;
+    this.durable = stored.with(stored.identity().startedAt(startMillis));
+    InstantSource steady = time.steady();
+    this.clock =
+        InstantSource.offset(
+            steady, Duration.ofMillis(durable.identity().own().seenMillis() - steady.millis()));
     this.current = new AtomicReference<>(durable);
     this.rejectsOlderVersions =
         featureLevel >= FeatureLevel.IDENTIFIED_PEERS || stored.identity().isRecovered();

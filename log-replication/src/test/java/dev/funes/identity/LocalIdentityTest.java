@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.identity.IdentityRulesTest.Disk;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LocalIdentityTest {
+  private static final ClusterTime TIME = ClusterTime.of(InstantSource.system());
+
   @TempDir Path directory;
 
   @Test
@@ -25,8 +30,7 @@ class LocalIdentityTest {
     assertThat(StoredIdentity.read(directory).identity().knowsDataOf(peer)).isFalse();
     local.admit(IdentityText.encode(peer), true);
 
-    var restarted =
-        new LocalIdentity(directory, StoredIdentity.read(directory), 0, InstantSource.system());
+    var restarted = new LocalIdentity(directory, StoredIdentity.read(directory), 0, TIME, 0);
     assertThat(restarted.admit(IdentityText.encode(peer), true)).isEqualTo(peer.id());
     assertThatThrownBy(() -> restarted.admit(IdentityText.encode(peer.withDataId("wiped")), true))
         .hasMessageContaining("different data directories");
@@ -65,9 +69,32 @@ class LocalIdentityTest {
     }
   }
 
+  @Test
+  void anOlderCopyIsRecognizedAfterAWrongClockStoredATimeFarAhead() throws Exception {
+    AtomicLong now = new AtomicLong(1_800_000_000_000L);
+    ClusterTime time = ClusterTime.of(() -> Instant.ofEpochMilli(now.get()));
+    PeerIdentity ahead =
+        IdentityRulesTest.identity(Disk.CURRENT, 1, true).runningAt(now.get() + 31_536_000_000L);
+    LocalIdentity original =
+        new LocalIdentity(directory, new StoredIdentity(ahead, List.of(ahead.node())), 0, time, 0);
+    StoredIdentity copy = original.current();
+    now.addAndGet(27_000);
+    original.store();
+    PeerIdentity peer =
+        IdentityRulesTest.identity(Disk.CURRENT, 2, true).having(original.current().identity());
+    now.addAndGet(3_000);
+
+    var restarted = new LocalIdentity(directory, original.current(), 0, time, 3_000);
+    var fromCopy = new LocalIdentity(directory, copy, 0, time, 30_000);
+
+    assertThat(peer.agreesWith(restarted.current().identity())).isTrue();
+    assertThat(peer.agreesWith(copy.identity().whileDown())).isFalse();
+    assertThat(peer.agreesWith(fromCopy.current().identity())).isFalse();
+  }
+
   private LocalIdentity open(Disk disk, int level) throws IOException {
     PeerIdentity own = IdentityRulesTest.identity(disk, 1, true);
     return new LocalIdentity(
-        directory, new StoredIdentity(own, List.of(own.node())), level, InstantSource.system());
+        directory, new StoredIdentity(own, List.of(own.node())), level, TIME, 0);
   }
 }

@@ -4,6 +4,7 @@ import dev.funes.broker.DeclarationApi;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.diagnostics.FoundingRule;
+import dev.funes.broker.metrics.ClockMeters;
 import dev.funes.broker.metrics.NodeRegistry;
 import dev.funes.broker.metrics.SecurityMeters;
 import dev.funes.broker.node.BrokerParts;
@@ -20,12 +21,12 @@ import dev.funes.replication.node.Replica;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.definitions.Definitions;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.peer.ClockRounds;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import dev.funes.server.grpc.transport.PeerDialer;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,7 @@ public final class FunesNode implements AutoCloseable {
 
   private final NodeConfig config;
   private final DataDirectory directory;
+  private final NodeClock clock;
   private final TlsReloader reloader;
   private final IdentityWatch watch;
   private final Replica replica;
@@ -58,6 +60,7 @@ public final class FunesNode implements AutoCloseable {
   private FunesNode(
       NodeConfig config,
       DataDirectory directory,
+      NodeClock clock,
       TlsReloader reloader,
       IdentityWatch watch,
       Replica replica,
@@ -65,6 +68,7 @@ public final class FunesNode implements AutoCloseable {
       FatalHandler fatal) {
     this.config = config;
     this.directory = directory;
+    this.clock = clock;
     this.reloader = reloader;
     this.watch = watch;
     this.replica = replica;
@@ -104,8 +108,19 @@ public final class FunesNode implements AutoCloseable {
       int contactMillis,
       boolean waitsForFounders,
       UnaryOperator<RaftSettings> raft) {
+    return start(config, fatal, contactMillis, waitsForFounders, raft, NodeClock.Settings.DEFAULTS);
+  }
+
+  static FunesNode start(
+      NodeConfig config,
+      FatalHandler fatal,
+      int contactMillis,
+      boolean waitsForFounders,
+      UnaryOperator<RaftSettings> raft,
+      NodeClock.Settings clocks) {
     NodeEndpoint endpoint = config.endpoint();
-    NodeSecurity security = config.loadSecurity();
+    NodeClock clock = new NodeClock(config, clocks);
+    NodeSecurity security = config.loadSecurity(clock.time());
     NodeTls tls = security == null ? null : security.tls();
     PeerDialer anonymous = PeerDialer.of(security);
     DataDirectory directory = DataDirectory.open(config.data());
@@ -125,6 +140,10 @@ public final class FunesNode implements AutoCloseable {
       if (contactMillis > 0) {
         check.run();
       }
+      ClockRounds rounds = clock.start(anonymous, check.stored(), check.hasRunningPeer());
+      if (tls != null && clock.time().isEstablished()) {
+        SecurityConfig.requireUnexpired(config.self(), tls);
+      }
       NodeIdentity identity =
           StartupCheck.store(
               config,
@@ -134,7 +153,8 @@ public final class FunesNode implements AutoCloseable {
               anonymous);
       directory.add(config.raftData());
       RaftData.claim(config, identity);
-      LocalIdentity local = check.open(identity);
+      clock.startStoring();
+      LocalIdentity local = check.open(identity, clock.time(), clock.downtimeMillis());
       PeerDialer dialer = anonymous.withIdentity(local);
       watch = new IdentityWatch(new PeerComparison(config, anonymous), local, fatal);
       if (security != null) {
@@ -151,7 +171,7 @@ public final class FunesNode implements AutoCloseable {
                   StartupCheck.placement(config, identity),
                   config.data(),
                   config.replicaLimits(),
-                  InstantSource.system(),
+                  clock.time(),
                   identity.isFounding(),
                   config.compactionLimits(),
                   config.objectStore() != null),
@@ -164,6 +184,7 @@ public final class FunesNode implements AutoCloseable {
               holdsElections);
       replica.heapBudget().limitTo(config.objectHeapBytesMax());
       watch.start(replica);
+      clock.follow(replica, local);
       if (config.objectStore() != null) {
         replica.useObjectStore(config.objectStore().open(), config.tierLimits());
       }
@@ -178,6 +199,7 @@ public final class FunesNode implements AutoCloseable {
       FunctionCounter.builder("peer.rejections", local, LocalIdentity::rejections)
           .description("Calls between nodes that were rejected because their histories differ")
           .register(registry);
+      ClockMeters.register(registry, clock.time()::status);
       FoundingRule.register(registry, config.newClusterNeedsAllNodes());
       if (security != null) {
         SecurityMeters.register(registry, security);
@@ -192,7 +214,7 @@ public final class FunesNode implements AutoCloseable {
                   securityStatus,
                   config.listeners(),
                   new GrpcPeerNetwork(replica, dialer),
-                  InstantSource.system(),
+                  clock.time(),
                   identity.initialFeatureLevel(),
                   config.initialRebalanceDelayMillis(),
                   config.objectStore(),
@@ -204,6 +226,7 @@ public final class FunesNode implements AutoCloseable {
               replica,
               dialer,
               local,
+              rounds,
               config.apiAddresses(),
               config.limits(),
               config.autoCreation(),
@@ -216,6 +239,7 @@ public final class FunesNode implements AutoCloseable {
             StartupCheck.markRejected(config.data(), why);
             fatal.fatal(why, cause);
           });
+      rounds.announce();
       NodesNotice.listen(replica.metadata(), config.placement());
       LOG.info(
           "node {} of cluster {} started with client address {} and data directory {}",
@@ -223,12 +247,12 @@ public final class FunesNode implements AutoCloseable {
           config.placement().clusterId(),
           config.apiAddresses().clientAddress(endpoint),
           config.data());
-      return new FunesNode(config, directory, reloader, watch, replica, broker, fatal);
+      return new FunesNode(config, directory, clock, reloader, watch, replica, broker, fatal);
     } catch (IOException e) {
-      release(directory, reloader, watch, replica, broker);
+      release(directory, clock, reloader, watch, replica, broker);
       throw new StartException(String.valueOf(e.getMessage()), e);
     } catch (RuntimeException e) {
-      release(directory, reloader, watch, replica, broker);
+      release(directory, clock, reloader, watch, replica, broker);
       throw e;
     }
   }
@@ -294,7 +318,7 @@ public final class FunesNode implements AutoCloseable {
 
   private void closeParts() {
     try (CloseDeadline _ = CloseDeadline.begin(CLOSE_SECONDS_MAX, fatal)) {
-      release(directory, reloader, watch, replica, broker);
+      release(directory, clock, reloader, watch, replica, broker);
     } finally {
       closed.countDown();
       LOG.info("node {} has shut down", config.self());
@@ -315,11 +339,13 @@ public final class FunesNode implements AutoCloseable {
 
   private static void release(
       DataDirectory directory,
+      NodeClock clock,
       TlsReloader reloader,
       @Nullable IdentityWatch watch,
       @Nullable Replica replica,
       @Nullable LocalBroker broker) {
     try (directory;
+        clock;
         reloader;
         watch;
         replica) {

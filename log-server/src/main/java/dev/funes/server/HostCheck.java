@@ -11,6 +11,8 @@ import dev.funes.proto.v1.Severity;
 import dev.funes.server.grpc.peer.GrpcPeerClient;
 import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +26,7 @@ public final class HostCheck {
    * @throws StartException if the node's TLS files cannot be used
    */
   public static List<Finding> run(NodeConfig config) {
-    NodeSecurity security = config.loadSecurity();
+    NodeSecurity security = config.loadSecurity(ClusterTime.of(HostClock.SYSTEM));
     try (PeerClient peers =
         new GrpcPeerClient(new PeerChannels(config::placement, PeerDialer.of(security)))) {
       LocalChecks checks = new LocalChecks(config.placement(), config.self(), peers);

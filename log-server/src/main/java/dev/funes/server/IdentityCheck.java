@@ -16,8 +16,8 @@ import dev.funes.server.grpc.peer.IdentityService;
 import dev.funes.server.grpc.peer.IdentitySurvey;
 import dev.funes.server.grpc.service.WaitingServer;
 import dev.funes.server.grpc.transport.PeerDialer;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -193,18 +193,23 @@ final class IdentityCheck {
     return own.identity().isRecovered();
   }
 
+  StoredIdentity stored() {
+    return own;
+  }
+
   boolean hasRunningPeer() {
     return hasRunningPeer;
   }
 
   /** Stores the identity. The directory of the Raft logs must be locked. */
-  LocalIdentity open(NodeIdentity node) throws IOException {
+  LocalIdentity open(NodeIdentity node, ClusterTime time, long downtimeMillis) throws IOException {
     LocalIdentity local =
         new LocalIdentity(
             config.raftData(),
             own.with(own.identity().withDataId(node.dataId())),
             node.featureLevel(),
-            InstantSource.system());
+            time,
+            downtimeMillis);
     responses.forEach(local::observe);
     return local;
   }

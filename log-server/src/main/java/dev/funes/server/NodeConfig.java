@@ -26,6 +26,8 @@ import dev.funes.server.config.StoreSection;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import dev.funes.transaction.TransactionLimits;
 import java.nio.file.Path;
 import java.util.List;
@@ -236,7 +238,7 @@ public record NodeConfig(
   }
 
   /** Reads the certificates, or returns null without security. Throws {@link StartException}. */
-  @Nullable NodeSecurity loadSecurity() {
+  @Nullable NodeSecurity loadSecurity(ClusterTime time) {
     return security == null
         ? null
         : security.load(
@@ -247,7 +249,8 @@ public record NodeConfig(
                 .filter(host -> !HostPort.isWildcard(host))
                 .map(host -> host.replaceAll("[\\[\\]]|%.*", ""))
                 .distinct()
-                .toList());
+                .toList(),
+            time);
   }
 
   /**
@@ -255,7 +258,7 @@ public record NodeConfig(
    * StartException}.
    */
   public List<String> checkCertificates() {
-    NodeSecurity loaded = loadSecurity();
+    NodeSecurity loaded = loadSecurity(ClusterTime.of(HostClock.SYSTEM));
     return loaded == null ? List.of() : loaded.tls().warnings(SecurityStatus.EXPIRY_NOTICE);
   }
 

@@ -1,12 +1,15 @@
 package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
+import dev.funes.cluster.NodeId;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsSettings;
 import dev.funes.security.token.JwksUrl;
 import dev.funes.security.token.TokenVerifier;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,13 +60,13 @@ public record SecurityConfig(
    * @throws StartException if a file cannot be used
    */
   public NodeSecurity load() {
-    return load(List.of());
+    return load(List.of(), ClusterTime.of(HostClock.SYSTEM));
   }
 
-  NodeSecurity load(List<String> advertisedHosts) {
+  NodeSecurity load(List<String> advertisedHosts, ClusterTime time) {
     try {
       return new NodeSecurity(
-          NodeTls.load(tls, advertisedHosts),
+          NodeTls.load(tls, advertisedHosts, time),
           superUsers,
           tokens == null ? null : verifier(tokens).withAudienceClaim(audienceClaim),
           auditLog);
@@ -76,6 +79,15 @@ public record SecurityConfig(
                   e.getMessage(),
                   isSetUp ? "" : "; create the certificates with 'funes security init'"),
           e);
+    }
+  }
+
+  /** Throws {@link StartException} if a certificate is not valid at the cluster's time. */
+  static void requireUnexpired(NodeId node, NodeTls tls) {
+    try {
+      tls.requireUnexpired();
+    } catch (TlsFileException e) {
+      throw new StartException("node %s: %s".formatted(node, e.getMessage()), e);
     }
   }
 

@@ -85,7 +85,7 @@ public final class ProtocolServer implements Listener.Running {
     this.factory = factory;
     this.readsHeader = readsHeader;
     this.memory = new MemoryBudget(Math.max(BUDGET_BYTES_MIN, budget));
-    CloseLog log = new CloseLog(protocol, node.clock());
+    CloseLog log = new CloseLog(protocol, node.clock().steady());
     ConnectionAcceptor acceptor =
         new ConnectionAcceptor(node.broker(), address.listener(), log, this::serve);
     port = ServerPort.open(protocol, node, address, acceptor::accept);

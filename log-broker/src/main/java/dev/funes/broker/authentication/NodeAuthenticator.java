@@ -10,8 +10,8 @@ import dev.funes.concurrent.Scheduler;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramMechanism;
 import dev.funes.security.token.TokenVerifier;
+import dev.funes.time.ClusterTime;
 import java.security.cert.CertificateException;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +28,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   private final @Nullable TokenVerifier tokens;
   private final Routing routing;
   private final AuditLog audit;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final LoginThreads threads = new LoginThreads();
   private final PasswordVerifier passwords;
   private final AccessKeyVerifier signatures;
@@ -37,7 +37,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
    * @param security null if security is off
    */
   public NodeAuthenticator(
-      @Nullable NodeSecurity security, Routing routing, AuditLog audit, InstantSource clock) {
+      @Nullable NodeSecurity security, Routing routing, AuditLog audit, ClusterTime clock) {
     this.security = security;
     this.tokens = security == null ? null : security.tokens();
     this.routing = routing;
@@ -121,7 +121,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
 
   @Override
   public boolean isRevoked(Principal principal) {
-    return routing.replica().view().security().isRevoked(principal, clock.millis())
+    return routing.replica().view().security().isRevoked(principal, clock.expiryMillis())
         || (principal.kind() == Principal.Kind.TOKEN
             && tokens != null
             && !tokens.hasKeyOf(principal));

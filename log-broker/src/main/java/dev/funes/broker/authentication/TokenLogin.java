@@ -4,7 +4,9 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.security.Principal;
 import dev.funes.security.token.InvalidTokenException;
 import dev.funes.security.token.TokenVerifier;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
+import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -15,7 +17,7 @@ import java.util.function.Function;
 final class TokenLogin {
   private final TokenVerifier verifier;
   private final LoginThreads threads;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final LoginAttempt attempt;
   private final String user;
   private final String token;
@@ -24,7 +26,7 @@ final class TokenLogin {
   TokenLogin(
       TokenVerifier verifier,
       LoginThreads threads,
-      InstantSource clock,
+      ClusterTime clock,
       LoginAttempt attempt,
       String user,
       String token) {
@@ -60,10 +62,22 @@ final class TokenLogin {
         .thenCompose(result -> result);
   }
 
+  private Principal verifyAtAnyTime() throws InvalidTokenException {
+    List<Instant> times = clock.candidates();
+    try {
+      return verifier.verify(token, times.getFirst());
+    } catch (InvalidTokenException e) {
+      if (times.size() == 1) {
+        throw e;
+      }
+      return verifier.verify(token, times.getLast());
+    }
+  }
+
   private CompletableFuture<Principal> verify(
       Function<String, CompletableFuture<Principal>> onUnknownKey) {
     try {
-      Principal principal = verifier.verify(token, clock.instant());
+      Principal principal = verifyAtAnyTime();
       return user.isEmpty() || user.equals(principal.name())
           ? CompletableFuture.completedFuture(attempt.accept(principal))
           : attempt.reject(user, "the token belongs to another user");

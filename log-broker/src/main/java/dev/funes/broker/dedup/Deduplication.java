@@ -20,8 +20,8 @@ import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.record.Compression;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
+import dev.funes.time.ClusterTime;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +41,7 @@ public final class Deduplication implements DeduplicationApi {
   private final Routing routing;
   private final PeerClient peers;
   private final SchemaCheck schemas;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final Executor executor;
   private final IdMemory memory;
   private final DeduplicationMeters meters;
@@ -57,7 +57,7 @@ public final class Deduplication implements DeduplicationApi {
       PeerClient peers,
       SchemaCheck schemas,
       MeterRegistry registry,
-      InstantSource clock,
+      ClusterTime clock,
       Executor executor) {
     this.routing = routing;
     this.peers = peers;

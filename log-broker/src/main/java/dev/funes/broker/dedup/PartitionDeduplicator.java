@@ -11,8 +11,8 @@ import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.Outcome;
 import dev.funes.state.ProducerState;
+import dev.funes.time.ClusterTime;
 import java.nio.ByteBuffer;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ final class PartitionDeduplicator {
 
   private final LedPartition partition;
   private final DeduplicationMeters meters;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final Executor executor;
 
   // Only the current turn uses these.
@@ -57,7 +57,7 @@ final class PartitionDeduplicator {
       LedPartition partition,
       IdMemory memory,
       DeduplicationMeters meters,
-      InstantSource clock,
+      ClusterTime clock,
       Executor executor) {
     this.partition = partition;
     this.ids = new RecentIds(memory);
@@ -89,7 +89,7 @@ final class PartitionDeduplicator {
       forget();
       return true;
     }
-    ids.expire(clock.millis());
+    ids.expire(clock.steady().millis());
     return false;
   }
 
@@ -101,7 +101,6 @@ final class PartitionDeduplicator {
   private CompletableFuture<Void> load() {
     long current = partition.term();
     PartitionLog log = partition.log();
-    long now = clock.millis();
     if (current == NO_TERM) {
       return failed(BrokerErrors.unavailable("this node is not the leader, or is not ready yet"));
     }
@@ -110,15 +109,15 @@ final class PartitionDeduplicator {
       forget();
       loadedLog = log;
       termStartOffset = log == null ? 0 : log.endOffset();
-      loadedOffset = log == null ? 0 : StoredIds.firstRecent(log, now);
+      loadedOffset = log == null ? 0 : StoredIds.firstRecent(log, clock.moment());
       term = current;
     }
-    ids.expire(now);
+    ids.expire(clock.steady().millis());
     if (log == null || loadedOffset >= termStartOffset) {
       return completedFuture(null);
     }
     requireRoom();
-    loadedOffset = StoredIds.load(log, loadedOffset, ids, now);
+    loadedOffset = StoredIds.load(log, loadedOffset, ids, clock);
     return completedFuture(null).thenComposeAsync(_ -> load(), executor);
   }
 
@@ -133,7 +132,7 @@ final class PartitionDeduplicator {
               BrokerErrors.unknownOutcome("the batch was repeated too late to find its duplicates"))
           : completedFuture(again.response(stored.baseOffset(), messageIds(again)).build());
     }
-    long now = clock.millis();
+    long now = clock.steady().millis();
     DuplicateSelection selection = DuplicateSelection.ofNew(batch, ids, now);
     if (selection.hasNewIds()) {
       requireRoom();
@@ -144,7 +143,7 @@ final class PartitionDeduplicator {
       meters.duplicates().increment(selection.duplicateCount());
       return completedFuture(selection.response(0, messageIds).build());
     }
-    ByteBuffer kept = selection.build(now);
+    ByteBuffer kept = selection.build(clock.millis());
     return propose(kept, false)
         .thenApply(
             baseOffset -> {

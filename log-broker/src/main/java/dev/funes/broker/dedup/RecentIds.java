@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The offsets of the deduplication ids that one partition has stored recently. They are in a series
- * of hash tables of 32 bytes per id, each of which is dropped when all of its ids have expired. Not
- * thread-safe.
+ * of hash tables of 32 bytes per id, each of which is dropped when all of its ids have expired.
+ * Times are those of the steady clock. Not thread-safe.
  */
 final class RecentIds {
   static final long WINDOW_MILLIS = TimeUnit.MINUTES.toMillis(5);

@@ -4,10 +4,13 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.SegmentInfo;
 import dev.funes.log.UnmappedRead;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
 import dev.funes.record.RecordBatch;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.Moment;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -23,14 +26,27 @@ public final class StoredIds {
   private StoredIds() {}
 
   /** Returns the offset of the first record whose id may still matter. */
-  static long firstRecent(PartitionLog log, long nowMillis) {
+  static long firstRecent(PartitionLog log, Moment now) {
+    long since = now.expiryMillis() - RecentIds.KEPT_MILLIS;
     try {
-      var first = log.findByTimestamp(Math.max(0, nowMillis - RecentIds.KEPT_MILLIS));
-      return first == null ? log.endOffset() : first.offset();
+      var first = log.findByTimestamp(Math.max(0, since));
+      return first == null ? log.endOffset() : Math.max(first.offset(), appendedSince(log, since));
     } catch (CorruptSegmentException e) {
       throw new BrokerException(
           BrokerErrors.unavailable("the replica on this node is corrupt and is awaiting repair"));
     }
+  }
+
+  /** A producer whose clock is ahead must not make each new leader read all that follows. */
+  private static long appendedSince(PartitionLog log, long sinceMillis) {
+    long offset = log.endOffset();
+    for (SegmentInfo segment : log.segments().reversed()) {
+      if (segment.lastAppendMillis() < sinceMillis) {
+        break;
+      }
+      offset = segment.baseOffset();
+    }
+    return offset;
   }
 
   /**
@@ -38,16 +54,13 @@ public final class StoredIds {
    *
    * @param from the start of a batch. Earlier records are ignored
    */
-  public static long firstNeeded(PartitionLog log, long from, long end, long nowMillis) {
+  public static long firstNeeded(PartitionLog log, long from, long end, Moment now) {
     AtomicLong first = new AtomicLong(Math.min(end, log.endOffset()));
-    long offset = Math.max(from, firstRecent(log, nowMillis));
+    long offset = Math.max(from, firstRecent(log, now));
     while (offset < first.get()) {
       long next =
           readRecent(
-              log,
-              offset,
-              nowMillis,
-              (record, _) -> first.accumulateAndGet(record.offset(), Math::min));
+              log, offset, now, (record, _) -> first.accumulateAndGet(record.offset(), Math::min));
       if (next <= offset) {
         return offset; // The log was closed.
       }
@@ -57,22 +70,25 @@ public final class StoredIds {
   }
 
   /** Adds the recent ids of some batches from the offset on, and returns the next offset. */
-  static long load(PartitionLog log, long offset, RecentIds ids, long nowMillis) {
+  static long load(PartitionLog log, long offset, RecentIds ids, ClusterTime time) {
     return readRecent(
         log,
         offset,
-        nowMillis,
-        (record, id) -> ids.add(id, record.offset(), record.timestampMillis()));
+        time.moment(),
+        (record, id) -> {
+          long stamped = record.timestampMillis();
+          ids.add(id, record.offset(), time.toSteady(stamped, stamped));
+        });
   }
 
   private static long readRecent(
       PartitionLog log,
       long offset,
-      long nowMillis,
+      Moment now,
       BiConsumer<LogRecord, DeduplicationFingerprint> visitor) {
-    long since = nowMillis - RecentIds.KEPT_MILLIS;
+    long since = now.expiryMillis() - RecentIds.KEPT_MILLIS;
     // A producer may set any timestamp, and an id from the far future would never expire.
-    long until = nowMillis + RecentIds.KEPT_MILLIS;
+    long until = now.millis() + RecentIds.KEPT_MILLIS;
     return read(
         log,
         offset,

@@ -235,7 +235,7 @@ public final class Diagnostics implements DiagnosticsApi {
     var clock =
         id.equals(node.routing().replica().self())
             ? CompletableFuture.completedFuture(Optional.of(ClockOffset.ZERO))
-            : ClockOffset.measure(node.peers(), id, node.clock());
+            : ClockOffset.measure(node.peers(), id, node.clock().wall());
     return reports
         .of(id, true)
         .thenCombine(

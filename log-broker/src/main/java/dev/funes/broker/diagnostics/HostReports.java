@@ -77,7 +77,7 @@ final class HostReports {
   CompletableFuture<HostReport> own(boolean probe) {
     HostReport.Builder report =
         HostReport.newBuilder()
-            .setTimeMicros(ClockOffset.micros(node.clock().instant()))
+            .setTimeMicros(ClockOffset.micros(node.clock().wall().instant()))
             .setOpenFilesMax(limits.openFilesMax())
             .setMappingsMax(limits.mappingsMax())
             .setDiskTotalBytes(replica.diskReserve().totalBytes())

@@ -81,7 +81,7 @@ final class HostRules {
         .advice(
             severity == Severity.SEVERITY_OK
                 ? ""
-                : "Synchronize the clocks with NTP. Retention, lag in seconds and the expiry of tokens depend on them.")
+                : "Synchronize the clocks with NTP. The cluster corrects for one wrong clock, but not for a majority of them.")
         .with(FindingFigures.millis("offset", offset.millis()))
         .with(FindingFigures.millis("uncertainty", offset.uncertaintyMillis()));
   }

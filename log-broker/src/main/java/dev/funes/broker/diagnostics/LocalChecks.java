@@ -15,11 +15,11 @@ import dev.funes.proto.v1.PortProbe;
 import dev.funes.proto.v1.Severity;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.ProcessLimits;
+import dev.funes.time.HostClock;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -137,7 +137,7 @@ public final class LocalChecks {
     for (Node node : running) {
       int id = node.getAddress().getNodeId();
       if (id != self.value()) {
-        ClockOffset.measure(peers, new NodeId(id), InstantSource.system())
+        ClockOffset.measure(peers, new NodeId(id), HostClock.SYSTEM)
             .join()
             .ifPresent(offset -> HostRules.clock(ClockOffset.ZERO.from(offset), id, findings));
       }

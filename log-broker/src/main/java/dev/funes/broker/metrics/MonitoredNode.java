@@ -7,8 +7,8 @@ import dev.funes.broker.TopicApi;
 import dev.funes.broker.TopologyApi;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.routing.Routing;
+import dev.funes.time.ClusterTime;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 /**
@@ -26,5 +26,5 @@ public record MonitoredNode(
     GroupApi groups,
     ClusterApi cluster,
     TopologyApi topology,
-    InstantSource clock,
+    ClusterTime clock,
     Executor executor) {}

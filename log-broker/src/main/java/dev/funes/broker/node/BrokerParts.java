@@ -70,9 +70,9 @@ import dev.funes.cluster.BuildInfo;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
 import dev.funes.store.StoreSettings;
+import dev.funes.time.ClusterTime;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ public final class BrokerParts {
   final BrokerLimits limits;
   final @Nullable NodeSecurity security;
   final PeerNetwork network;
-  final InstantSource clock;
+  final ClusterTime clock;
   final BrokerThreads threads = BrokerThreads.start();
   private final @Nullable FileAuditLog audit;
   final NodeLoad load;
@@ -140,7 +140,7 @@ public final class BrokerParts {
       SecurityStatus securityStatus,
       List<ListenerAddress> addresses,
       PeerNetwork network,
-      InstantSource clock,
+      ClusterTime clock,
       int initialFeatureLevel,
       long initialRebalanceDelayMillis,
       @Nullable StoreSettings objectStore,

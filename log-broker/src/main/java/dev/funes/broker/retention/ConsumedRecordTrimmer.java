@@ -20,7 +20,7 @@ import dev.funes.replication.compaction.PendingRemovals;
 import dev.funes.replication.data.PartitionAgenda;
 import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.node.Replica;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +48,7 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
   private final Replica replica;
   private final CatalogApi catalog;
   private final QueueEngine engine;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final PendingRemovals pending;
   private final PartitionAgenda agenda = new PartitionAgenda();
   private final ChangeJournal.Cursor queueChanges = new ChangeJournal.Cursor();
@@ -61,7 +61,7 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
 
   /** Starts the rounds. */
   public ConsumedRecordTrimmer(
-      Replica replica, CatalogApi catalog, QueueEngine engine, InstantSource clock) {
+      Replica replica, CatalogApi catalog, QueueEngine engine, ClusterTime clock) {
     this.replica = replica;
     this.catalog = catalog;
     this.engine = engine;
@@ -130,7 +130,8 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
           .forEach(agenda::wake);
     }
     List<Trim> trims = new ArrayList<>();
-    for (PartitionAgenda.Visit visit : agenda.due(replica.dataGroups(), view, clock.millis())) {
+    for (PartitionAgenda.Visit visit :
+        agenda.due(replica.dataGroups(), view, clock.expiryMillis())) {
       PartitionId partition = visit.partition().id();
       PartitionLog log = visit.partition().log();
       Topic topic = view.topic(partition.topicId());
@@ -160,7 +161,7 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
   /** Returns {@link RetentionFloor#UNKNOWN} if there is nothing to trim. */
   private long unneededBelow(PartitionId partition, PartitionLog log, long consumed) {
     try {
-      long offset = StoredIds.firstNeeded(log, 0, consumed, clock.millis());
+      long offset = StoredIds.firstNeeded(log, 0, consumed, clock.moment());
       return offset > log.logStartOffset() ? offset : RetentionFloor.UNKNOWN;
     } catch (BrokerException e) {
       LOG.debug("cannot read the deduplication ids of {}", partition, e);

@@ -9,7 +9,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.PartitionLog;
 import dev.funes.replication.compaction.NeededRecords.UnknownException;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 record LedPartitionReaders(
     CatalogApi catalog,
     QueueNeedsReader queues,
-    InstantSource clock,
+    ClusterTime clock,
     Topic topic,
     PartitionId partition,
     PartitionLog log)
@@ -46,7 +46,7 @@ record LedPartitionReaders(
   @Override
   public boolean hasRecentIds(long from, long to) {
     try {
-      return StoredIds.firstNeeded(log, from, to, clock.millis()) < to;
+      return StoredIds.firstNeeded(log, from, to, clock.moment()) < to;
     } catch (BrokerException e) {
       throw new UnknownException("cannot read the deduplication ids: " + e.getMessage());
     }

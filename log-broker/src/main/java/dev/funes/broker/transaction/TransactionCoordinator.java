@@ -17,10 +17,10 @@ import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.replication.node.Replica;
+import dev.funes.time.ClusterTime;
 import dev.funes.transaction.TransactionLimits;
 import dev.funes.transaction.TransactionRows;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -44,7 +44,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
       QueueSlots queues,
       BrokerLimits limits,
       MeterRegistry registry,
-      InstantSource clock,
+      ClusterTime clock,
       Executor executor) {
     Replica replica = routing.replica();
     LeaderCalls calls = new LeaderCalls(routing, peers);

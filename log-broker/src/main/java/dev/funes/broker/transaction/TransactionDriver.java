@@ -5,11 +5,11 @@ import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.node.Replica;
 import dev.funes.state.StateClosedException;
+import dev.funes.time.ClusterTime;
 import dev.funes.transaction.Transaction;
 import dev.funes.transaction.TransactionEnd;
 import dev.funes.transaction.TransactionRecord;
 import dev.funes.transaction.TransactionRows;
-import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +36,7 @@ final class TransactionDriver implements Runnable {
   private final Replica replica;
   private final DecisionDeliveries deliveries;
   private final TransactionMeters meters;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final Set<Command> inFlight = ConcurrentHashMap.newKeySet();
   private final TransactionTimers timers;
   private boolean idle;
@@ -49,15 +49,12 @@ final class TransactionDriver implements Runnable {
   }
 
   TransactionDriver(
-      Replica replica,
-      DecisionDeliveries deliveries,
-      TransactionMeters meters,
-      InstantSource clock) {
+      Replica replica, DecisionDeliveries deliveries, TransactionMeters meters, ClusterTime clock) {
     this.replica = replica;
     this.deliveries = deliveries;
     this.meters = meters;
     this.clock = clock;
-    this.timers = new TransactionTimers(clock, System::nanoTime);
+    this.timers = new TransactionTimers(clock.expiry(), System::nanoTime);
   }
 
   long pauseMillis() {

@@ -14,6 +14,7 @@ import dev.funes.record.MessageHeaders;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
 import dev.funes.replication.command.Outcome;
+import dev.funes.time.ClusterTime;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +49,11 @@ class PartitionDeduplicatorTest {
     partition = new FaultyPartition(directory);
     deduplicator =
         new PartitionDeduplicator(
-            partition, memory, meters, () -> Instant.ofEpochMilli(now.get()), executor);
+            partition,
+            memory,
+            meters,
+            ClusterTime.of(() -> Instant.ofEpochMilli(now.get())),
+            executor);
   }
 
   @AfterEach

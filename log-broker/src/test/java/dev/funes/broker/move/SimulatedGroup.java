@@ -15,6 +15,7 @@ import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.state.RowRange;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ final class SimulatedGroup implements AutoCloseable {
     var context =
         new DataGroupState.Context(
             ReplicaLimits.DEFAULTS.withCheckpoints(Long.MAX_VALUE, Long.MAX_VALUE / 2),
-            InstantSource.fixed(Instant.EPOCH),
+            ClusterTime.of(InstantSource.fixed(Instant.EPOCH)),
             Runnable::run,
             fatal,
             () -> 8,

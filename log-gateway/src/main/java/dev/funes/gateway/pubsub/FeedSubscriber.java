@@ -219,7 +219,7 @@ public final class FeedSubscriber {
         key -> keys.allows(key, Scope.NAME),
         keys.topics().isUniform() ? null : each -> access.allows(keys, each));
     outbox.expiry.applyPolicies(caller);
-    List<TopicDelivery> batch = takes ? outbox.take(node.clock.millis()) : List.of();
+    List<TopicDelivery> batch = takes ? outbox.take(node.clock.expiryMillis()) : List.of();
     List<Integer> released = outbox.takeReleases();
     if (outbox.backlog.isNodeFull()) {
       outbox.dropRetained();

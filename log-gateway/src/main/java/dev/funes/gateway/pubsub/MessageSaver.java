@@ -95,7 +95,8 @@ public final class MessageSaver implements ForwardingWorkers.Task {
     List<SavedPosition> page = SavedMessages.peekPositions(rows, shard, 0);
     while (!page.isEmpty()) {
       for (SavedPosition each : page) {
-        boolean isIdle = node.clock.millis() - each.getWrittenAtMillis() > IDLE_MILLIS_MAX;
+        boolean isIdle =
+            Math.abs(node.clock.millis() - each.getWrittenAtMillis()) > IDLE_MILLIS_MAX;
         if (isDeleted(each.getTopicId())
             || (isIdle && new SavedMessages(rows, each.getTopicId()).peekAny())) {
           round(each.getVirtualHost(), each.getTopicId(), 0);

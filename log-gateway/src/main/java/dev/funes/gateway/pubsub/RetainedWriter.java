@@ -98,7 +98,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
       List<TopicRecord> retained = page.records().stream().filter(TopicRecord::retain).toList();
       if (offset == stored.getOffset()) {
         skippedBytes = 0;
-        skippedSinceMillis = node.clock.millis();
+        skippedSinceMillis = node.clock.steady().millis();
       }
       offset = page.next();
       long bytes = page.records().stream().mapToLong(TopicRecord::bytes).sum();
@@ -126,12 +126,12 @@ final class RetainedWriter implements ForwardingWorkers.Task {
       while (leads()) {
         if (offset > stored.getOffset()
             && (skippedBytes >= SKIPPED_BYTES_MAX
-                || node.clock.millis() - skippedSinceMillis >= SKIPPED_MILLIS_MAX)) {
+                || node.clock.steady().millis() - skippedSinceMillis >= SKIPPED_MILLIS_MAX)) {
           store(List.of(), offset);
         }
         if (System.nanoTime() - expiredNanos > EXPIRY_INTERVAL_NANOS) {
           expiredNanos = System.nanoTime();
-          deleteIf(record -> record.expiresAtMillis() <= node.clock.millis());
+          deleteIf(record -> record.expiresAtMillis() <= node.clock.expiryMillis());
         }
         try {
           return read.get(1, TimeUnit.SECONDS);

@@ -81,7 +81,7 @@ final class SaveRound {
         (index, summary) -> {
           for (SessionNeeds.Session session : needs.waitingFor(summary)) {
             awaited.set(index);
-            if (!session.hasExpired(summary, node.clock.millis())) {
+            if (!session.hasExpired(summary, node.clock.expiryMillis())) {
               needed.set(index);
               session.charge(summary);
             }
@@ -113,7 +113,7 @@ final class SaveRound {
     SavedSummary summary = summary(record);
     Set<SessionNeeds.Session> waiting = needs.waitingFor(summary);
     int matched = waiting.size();
-    waiting.removeIf(each -> each.hasExpired(summary, node.clock.millis()));
+    waiting.removeIf(each -> each.hasExpired(summary, node.clock.expiryMillis()));
     if (waiting.stream().noneMatch(each -> each.hasRoom(shardBytes))) {
       dropped += waiting.size();
       expired += matched - waiting.size();

@@ -24,7 +24,7 @@ import dev.funes.memory.SharedHeap;
 import dev.funes.proto.v1.FindSubscribersRequest;
 import dev.funes.proto.v1.FindSubscribersResponse;
 import dev.funes.proto.v1.RowTable;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedFeeds implements AutoCloseable {
   final Broker broker;
-  final InstantSource clock;
+  final ClusterTime clock;
 
   final SubscriberMeters meters;
   final AtomicLong bufferedBytes = new AtomicLong();
@@ -71,7 +71,7 @@ public final class SharedFeeds implements AutoCloseable {
    * @param own has the node's authority
    */
   public SharedFeeds(
-      Broker broker, RequestContext own, DefinitionWriter definitions, InstantSource clock) {
+      Broker broker, RequestContext own, DefinitionWriter definitions, ClusterTime clock) {
     this.broker = broker;
     this.own = own;
     this.definitions = definitions;

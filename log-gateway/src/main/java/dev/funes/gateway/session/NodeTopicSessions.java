@@ -23,11 +23,11 @@ import dev.funes.gateway.pubsub.RetainedWriters;
 import dev.funes.gateway.pubsub.SharedFeeds;
 import dev.funes.proto.v1.RowTable;
 import dev.funes.proto.v1.StoredWill;
+import dev.funes.time.ClusterTime;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +65,7 @@ public final class NodeTopicSessions implements AutoCloseable {
   private final AtomicLong open = new AtomicLong();
   private final SessionSweeper sweeper;
 
-  public NodeTopicSessions(ForwardContext node, InstantSource clock) {
+  public NodeTopicSessions(ForwardContext node, ClusterTime clock) {
     this.broker = node.broker();
     this.self = node.self();
     this.feeds = new SharedFeeds(broker, node.own(), node.definitions(), clock);

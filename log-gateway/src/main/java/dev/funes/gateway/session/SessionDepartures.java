@@ -6,6 +6,7 @@ import dev.funes.broker.SessionKeys;
 import dev.funes.proto.v1.StoredSession;
 import dev.funes.proto.v1.StoredWill;
 import dev.funes.proto.v1.TableRow;
+import dev.funes.time.ClusterTime;
 import io.micrometer.core.instrument.Counter;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -15,13 +16,17 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Stores that a session has no connection, publishes its will when due, and ends it. Thread-safe.
  */
-record SessionDepartures(
-    SessionRows rows, WillMessages wills, InstantSource clock, Counter expired) {
+record SessionDepartures(SessionRows rows, WillMessages wills, ClusterTime time, Counter expired) {
+
+  /** The time by which wills become due and sessions expire. */
+  InstantSource clock() {
+    return time.expiry();
+  }
 
   /** Returns the head of a session whose connection ends now, if it has not ended before. */
   StoredSession disconnected(StoredSession head) {
     return head.hasNodeId()
-        ? head.toBuilder().clearNodeId().setDisconnectedAtMillis(clock.millis()).build()
+        ? head.toBuilder().clearNodeId().setDisconnectedAtMillis(time.millis()).build()
         : head;
   }
 
@@ -34,7 +39,7 @@ record SessionDepartures(
    */
   CompletableFuture<Void> settle(
       String name, StoredSession stored, StoredSession head, StoredWill will, List<TableRow> more) {
-    long now = Math.max(clock.millis(), head.getDisconnectedAtMillis());
+    long now = Math.max(time.expiryMillis(), head.getDisconnectedAtMillis());
     boolean publishes = head.hasWillDelayMillis() && SessionKeys.dueAtMillis(head) <= now;
     boolean ends = SessionKeys.expiresAtMillis(head) <= now;
     var next = head.toBuilder().setSequence(stored.getSequence() + 1);

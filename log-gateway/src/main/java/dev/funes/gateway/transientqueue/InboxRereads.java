@@ -2,6 +2,7 @@ package dev.funes.gateway.transientqueue;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.record.LogRecord;
+import dev.funes.time.ClusterTime;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,13 +18,19 @@ final class InboxRereads {
   private static final int CHUNK_BYTES_MIN = 16 << 10;
   private static final int CHUNK_BYTES_MAX = 1 << 20;
 
+  private final ClusterTime time;
   private final InboxReader inbox;
   private final TransientQueueMemory memory;
   private final TransientQueueMeters meters;
   private final SequencedSet<LiveTransientQueue> waiting = new LinkedHashSet<>();
   private final Map<LiveTransientQueue, PartitionFollower> reading = new HashMap<>();
 
-  InboxRereads(InboxReader inbox, TransientQueueMemory memory, TransientQueueMeters meters) {
+  InboxRereads(
+      ClusterTime time,
+      InboxReader inbox,
+      TransientQueueMemory memory,
+      TransientQueueMeters meters) {
+    this.time = time;
     this.inbox = inbox;
     this.memory = memory;
     this.meters = meters;
@@ -74,7 +81,7 @@ final class InboxRereads {
       List<TransientQueueRecord> own =
           records.stream()
               .filter(record -> TransientQueueRecord.addressees(record).contains(queue.id()))
-              .map(TransientQueueRecord::of)
+              .map(record -> TransientQueueRecord.of(record, time))
               .toList();
       queue.reread(offset, own, nextOffset);
     }

@@ -187,7 +187,7 @@ final class LiveTransientQueue {
 
   /** Delivers what is wanted, and frees the memory that the queue may not keep. */
   void dispatch() {
-    wakeAt(messages.releaseDue(node.clock().millis()));
+    wakeAt(messages.releaseDue(node.clock().steady().millis()));
     expire();
     serveGets();
     serveConsumers();
@@ -293,7 +293,8 @@ final class LiveTransientQueue {
         millis == TransientQueueMessages.NONE
             ? null
             : node.thread()
-                .schedule(this::wake, millis - node.clock().millis(), TimeUnit.MILLISECONDS);
+                .schedule(
+                    this::wake, millis - node.clock().steady().millis(), TimeUnit.MILLISECONDS);
   }
 
   private void wake() {
@@ -318,7 +319,7 @@ final class LiveTransientQueue {
   }
 
   private void expire() {
-    int count = messages.expire(node.clock().millis());
+    int count = messages.expire(node.clock().steady().millis());
     if (count > 0) {
       node.meters().expired.increment(count);
       node.meters().countDropped(Drop.EXPIRED, count);

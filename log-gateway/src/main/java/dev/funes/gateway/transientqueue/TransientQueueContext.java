@@ -1,6 +1,6 @@
 package dev.funes.gateway.transientqueue;
 
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -12,7 +12,7 @@ import java.util.concurrent.ScheduledExecutorService;
  */
 record TransientQueueContext(
     ScheduledExecutorService thread,
-    InstantSource clock,
+    ClusterTime clock,
     Map<String, LiveTransientQueue> queues,
     InboxReader inbox,
     InboxRereads rereads,

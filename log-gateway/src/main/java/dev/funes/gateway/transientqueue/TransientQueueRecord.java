@@ -8,6 +8,7 @@ import dev.funes.proto.v1.Record;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
+import dev.funes.time.ClusterTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A record of an inbox, without the header that addresses it. The transient queues that it names
- * share it.
+ * share it. Its times are those of the {@linkplain ClusterTime#steady steady} clock.
  *
  * @param sizeBytes approximately what it occupies on the heap
  * @param expiresAtMillis {@code Long.MAX_VALUE} if it does not expire
@@ -39,7 +40,7 @@ public record TransientQueueRecord(
   }
 
   /** Requires a record that has addressees. */
-  static TransientQueueRecord of(LogRecord stored) {
+  static TransientQueueRecord of(LogRecord stored, ClusterTime time) {
     List<Header> headers = stored.headers().subList(0, stored.headers().size() - 1);
     var record =
         Record.newBuilder().setOffset(stored.offset()).setTimestampMillis(stored.timestampMillis());
@@ -56,15 +57,15 @@ public record TransientQueueRecord(
         added.setValue(unsafeWrap(header.value()));
       }
     }
+    long stamped = stored.timestampMillis();
     long delay =
-        MessageTimes.millisLeft(
-                MessageHeaders.value(headers, MessageHeaders.DELIVER_AT), stored.timestampMillis())
+        MessageTimes.millisLeft(MessageHeaders.value(headers, MessageHeaders.DELIVER_AT), stamped)
             .orElse(0);
     return new TransientQueueRecord(
         record.build(),
         sizeBytes,
-        expiresAtMillis(headers),
-        delay == 0 ? 0 : stored.timestampMillis() + delay,
+        time.toSteady(expiresAtMillis(headers), stamped),
+        delay == 0 ? 0 : time.toSteady(stamped + delay, stamped),
         MessageHeaders.value(headers, MessageHeaders.EXPIRATION) != null);
   }
 

@@ -7,7 +7,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.proto.v1.Queue;
 import dev.funes.record.LogRecord;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -38,7 +38,7 @@ public final class TransientQueues implements AutoCloseable {
   /**
    * @param context the node's own, because no client may use an inbox
    */
-  public TransientQueues(Broker broker, RequestContext context, int self, InstantSource clock) {
+  public TransientQueues(Broker broker, RequestContext context, int self, ClusterTime clock) {
     this(
         broker,
         context,
@@ -52,7 +52,7 @@ public final class TransientQueues implements AutoCloseable {
       Broker broker,
       RequestContext context,
       int self,
-      InstantSource clock,
+      ClusterTime clock,
       TransientQueueMemory memory) {
     this.self = self;
     thread.setRemoveOnCancelPolicy(true);
@@ -61,7 +61,13 @@ public final class TransientQueues implements AutoCloseable {
     var inbox = new InboxReader(broker, context, thread, self, new Distribution());
     node =
         new TransientQueueContext(
-            thread, clock, queues, inbox, new InboxRereads(inbox, memory, meters), memory, meters);
+            thread,
+            clock,
+            queues,
+            inbox,
+            new InboxRereads(clock, inbox, memory, meters),
+            memory,
+            meters);
   }
 
   /** Differs after each restart of the node. */
@@ -132,7 +138,7 @@ public final class TransientQueues implements AutoCloseable {
         for (String id : TransientQueueRecord.addressees(stored)) {
           LiveTransientQueue queue = queues.get(id);
           if (queue != null) {
-            record = record == null ? TransientQueueRecord.of(stored) : record;
+            record = record == null ? TransientQueueRecord.of(stored, node.clock()) : record;
             queue.add(record);
             changed.add(queue);
           } else {

@@ -35,7 +35,7 @@ final class WebhookConfirmation {
       attempts = 0;
       dueMillis = 0;
     }
-    long now = shared.clock().millis();
+    long now = shared.clock().expiryMillis();
     if (now - requestedMillis > SubscriberDefinitions.PENDING_MAX.toMillis()) {
       BlockingCalls.await(shared.subscribers().remove(pending));
       return 0;
@@ -43,17 +43,17 @@ final class WebhookConfirmation {
     if (!isAllowed || now - requestedMillis > ASKING_MAX.toMillis()) {
       return Long.MAX_VALUE;
     }
-    if (now >= dueMillis) {
+    if (shared.clock().steady().millis() >= dueMillis) {
       NotificationFormat format = shared.node().routes().format();
       WebhookClient.Result result =
           shared.poster().post(subscriber.getUrl(), format.confirmation(exchange, subscriber));
       List<Duration> delays = format.pacing(exchange, subscriber).retryDelays();
       dueMillis =
           result == WebhookClient.Result.FAILED && attempts < delays.size()
-              ? shared.clock().millis() + delays.get(attempts).toMillis()
+              ? shared.clock().steady().millis() + delays.get(attempts).toMillis()
               : Long.MAX_VALUE;
       attempts++;
     }
-    return dueMillis - shared.clock().millis();
+    return dueMillis - shared.clock().steady().millis();
   }
 }

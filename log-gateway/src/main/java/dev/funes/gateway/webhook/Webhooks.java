@@ -6,7 +6,7 @@ import dev.funes.gateway.declare.SubscriberDefinitions;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.forward.ForwardingWorkers;
 import dev.funes.gateway.forward.LeaderTasks;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -26,7 +26,7 @@ public final class Webhooks implements AutoCloseable {
    */
   record Shared(
       ForwardContext node,
-      InstantSource clock,
+      ClusterTime clock,
       SubscriberDefinitions subscribers,
       WebhookClient poster,
       ForwardingWorkers workers,
@@ -39,7 +39,7 @@ public final class Webhooks implements AutoCloseable {
 
   public Webhooks(
       ForwardContext node,
-      InstantSource clock,
+      ClusterTime clock,
       SubscriberDefinitions subscribers,
       AllowedUrls allowed) {
     var meters = new WebhookMeters(node.broker().metrics().registry());

@@ -34,6 +34,7 @@ import dev.funes.proto.v1.QueueFigures;
 import dev.funes.record.Header;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.time.ClusterTime;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -193,7 +194,7 @@ final class TestClient {
             broker,
             node.executor(),
             node.timer(),
-            InstantSource.offset(node.clock(), ago.negated()),
+            ClusterTime.of(InstantSource.offset(node.clock(), ago.negated())),
             node.components());
     RequestContext own =
         RequestContext.ofClient(

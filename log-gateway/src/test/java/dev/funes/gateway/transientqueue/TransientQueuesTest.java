@@ -22,6 +22,7 @@ import dev.funes.proto.v1.Settlement.Action;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import dev.funes.server.testing.FunesCluster;
+import dev.funes.time.ClusterTime;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -58,7 +59,11 @@ class TransientQueuesTest {
     Broker broker = NodeContexts.of(CLUSTER, 1).broker();
     queues =
         new TransientQueues(
-            broker, NodeContexts.anonymous(broker), node, InstantSource.system(), memory);
+            broker,
+            NodeContexts.anonymous(broker),
+            node,
+            ClusterTime.of(InstantSource.system()),
+            memory);
     producer = Producer.open(config());
   }
 

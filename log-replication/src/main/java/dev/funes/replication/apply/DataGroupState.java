@@ -22,10 +22,10 @@ import dev.funes.replication.command.UnknownCommandException;
 import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.state.KeyedState;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -54,7 +54,7 @@ public final class DataGroupState implements GroupStateMachine {
    */
   public record Context(
       ReplicaLimits limits,
-      InstantSource clock,
+      ClusterTime clock,
       Executor background,
       FatalHandler fatal,
       IntSupplier openFilesMax,

@@ -27,9 +27,9 @@ import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
 import dev.funes.store.backup.BackupManifest;
+import dev.funes.time.HostClock;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -181,8 +181,7 @@ public final class RestorePlan {
    */
   public void write(Target target, LongConsumer progress) throws IOException {
     Quarantine layout =
-        new Quarantine(
-            target.data, target.raftData, placement().clusterId(), InstantSource.system());
+        new Quarantine(target.data, target.raftData, placement().clusterId(), HostClock.SYSTEM);
     for (RaftGroupId group : placement().dataRaftGroupsOf(target.node)) {
       GroupRestore restore =
           new GroupRestore(

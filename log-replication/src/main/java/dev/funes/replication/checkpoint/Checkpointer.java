@@ -9,6 +9,7 @@ import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.disk.LocalPartitions.Captured;
 import dev.funes.state.KeyedState;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,7 +80,7 @@ public final class Checkpointer {
       LocalPartitions partitions,
       KeyedState keyed,
       ReplicaLimits limits,
-      InstantSource clock,
+      ClusterTime clock,
       Executor background,
       FatalHandler fatal,
       BooleanSupplier diskIsShort) {
@@ -88,15 +89,15 @@ public final class Checkpointer {
     this.partitions = partitions;
     this.keyed = keyed;
     this.limits = limits;
-    this.clock = clock;
+    this.clock = clock.steady();
     this.background = background;
     this.fatal = fatal;
     this.diskIsShort = diskIsShort;
     this.logRetention = new RaftLogRetention(limits.raftLogKeepMillis(), limits.raftLogKeepBytes());
     this.pins = new CheckpointPins(directory, System::nanoTime);
     this.copied = new CheckpointSwitch(directory);
-    this.capturedMillis = clock.millis();
-    this.latestMillis = capturedMillis;
+    this.capturedMillis = this.clock.millis();
+    this.latestMillis = clock.millis();
   }
 
   /** Records the checkpoint that the state was restored from. Call it before any other method. */

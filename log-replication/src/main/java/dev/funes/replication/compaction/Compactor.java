@@ -82,8 +82,10 @@ public final class Compactor implements AutoCloseable {
     this.node =
         new LeaderHost.Node(metadata, reserve, scrubber, pace, new LongAdder(), new LongAdder());
     this.settled =
-        new SettledRemover(node, pace, config.clock(), config.data().resolve(TEMPORARY_FILE));
-    this.remaining = new RemainingValues(config.clock(), config.compaction().keyMapBytes());
+        new SettledRemover(
+            node, pace, config.clock().expiry(), config.data().resolve(TEMPORARY_FILE));
+    this.remaining =
+        new RemainingValues(config.clock().steady(), config.compaction().keyMapBytes());
     this.thread =
         Thread.ofPlatform().daemon().name("funes-compact-" + config.self()).unstarted(this::run);
   }
@@ -140,7 +142,7 @@ public final class Compactor implements AutoCloseable {
     }
     try {
       CompactionProgress progress = CompactionProgress.read(group.state(), id);
-      PassPlan plan = PassPlan.of(topic, progress, partition.log(), config.clock().millis());
+      PassPlan plan = PassPlan.of(topic, progress, partition.log(), config.clock().expiryMillis());
       return new Planned(group, topic, partition, plan);
     } catch (StateClosedException _) {
       return null; // The replica is being replaced or removed.
@@ -187,7 +189,8 @@ public final class Compactor implements AutoCloseable {
     Set<PartitionId> dueIds = new HashSet<>();
     ClusterView view = node.metadata().view();
     groups.get().stream().filter(DataGroup::leads).forEach(Compactor::discardOpenRewrite);
-    for (PartitionAgenda.Visit visit : agenda.due(groups.get(), view, config.clock().millis())) {
+    for (PartitionAgenda.Visit visit :
+        agenda.due(groups.get(), view, config.clock().expiryMillis())) {
       PartitionId id = visit.partition().id();
       Planned planned = plan(visit.group(), id);
       visit.count(planned == null ? 0 : planned.plan.dirtyBytes());

@@ -60,7 +60,7 @@ final class GroupExpiry {
     long everyMillis = Math.min(EVERY_MILLIS_MAX, shortestLife / ROUNDS_PER_LIFE);
     long nowMillis = clock.millis();
     KeyedState state = states.get();
-    if (!cursor.isRunning() && nowMillis - checkedMillis >= everyMillis) {
+    if (!cursor.isRunning() && Math.abs(nowMillis - checkedMillis) >= everyMillis) {
       checkedMillis = nowMillis;
       expireSlots(state, nowMillis - CLOSED_SLOT_MILLIS);
       cursor.start();

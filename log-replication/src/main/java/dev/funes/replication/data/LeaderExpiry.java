@@ -20,7 +20,7 @@ import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.state.GroupCursor;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,10 +28,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * Expires data by the clock of a data Raft group's leader: segments past retention, idle producers,
- * closed slots, committed offsets of deleted topics, rows of deleted queues, and consumer groups
- * ({@link GroupExpiry}). It only proposes commands, so all replicas delete the same data. Runs on
- * the maintenance thread; a later round repeats failed proposals.
+ * Expires data by cluster time, on a data Raft group's leader: segments past retention, idle
+ * producers, closed slots, committed offsets of deleted topics, rows of deleted queues, and
+ * consumer groups ({@link GroupExpiry}). It only proposes commands, so all replicas delete the same
+ * data. Runs on the maintenance thread; a later round repeats failed proposals.
  */
 final class LeaderExpiry {
 
@@ -44,7 +44,7 @@ final class LeaderExpiry {
 
   private final DataGroup group;
   private final Supplier<ClusterView> views;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final ReplicaLimits limits;
   private final GroupExpiry groups;
   private final SlotExpiry slots;
@@ -65,7 +65,7 @@ final class LeaderExpiry {
       Supplier<Catalog> catalogs,
       RetentionFloor floor,
       RetentionGate gate,
-      InstantSource clock,
+      ClusterTime clock,
       ReplicaLimits limits,
       Executor maintenance) {
     this.catalogs = catalogs;
@@ -80,7 +80,8 @@ final class LeaderExpiry {
     this.groupsPerRound =
         Math.clamp(limits.retentionMillis() / MILLIS_PER_GROUP, 1, Integer.MAX_VALUE);
     this.groups =
-        new GroupExpiry(group::state, this::propose, clock, limits.groups(), groupsPerRound);
+        new GroupExpiry(
+            group::state, this::propose, clock.expiry(), limits.groups(), groupsPerRound);
   }
 
   void run() {
@@ -90,12 +91,13 @@ final class LeaderExpiry {
       expireSlots();
       deleteOrphanedOffsets();
       groups.run();
-      rows.run(catalogs.get(), clock.millis());
+      rows.run(catalogs.get(), clock.steady().millis());
     }
   }
 
   private void trim() {
-    for (PartitionAgenda.Visit visit : agenda.due(List.of(group), views.get(), clock.millis())) {
+    for (PartitionAgenda.Visit visit :
+        agenda.due(List.of(group), views.get(), clock.expiryMillis())) {
       LocalPartitions.Partition partition = visit.partition();
       PartitionLog log = partition.log();
       visit.restWhile(millis -> log.retentionStart(millis) <= log.logStartOffset());
@@ -104,7 +106,7 @@ final class LeaderExpiry {
           || awaitsSettings(partition)) {
         continue;
       }
-      long start = log.retentionStart(clock.millis());
+      long start = log.retentionStart(clock.expiryMillis());
       if (start > log.logStartOffset()) {
         start = Math.min(start, neededFrom(partition.id()));
       }
@@ -153,11 +155,11 @@ final class LeaderExpiry {
 
   private void expireProducers() {
     long lifeMillis = limits.producerExpiryMillis();
-    if (clock.millis() - producersCheckedMillis < lifeMillis / PRODUCER_ROUNDS_PER_LIFE) {
+    if (clock.steady().millis() - producersCheckedMillis < lifeMillis / PRODUCER_ROUNDS_PER_LIFE) {
       return;
     }
-    producersCheckedMillis = clock.millis();
-    long beforeMillis = clock.millis() - lifeMillis;
+    producersCheckedMillis = clock.steady().millis();
+    long beforeMillis = clock.expiryMillis() - lifeMillis;
     AtomicBoolean due = new AtomicBoolean();
     group
         .state()
@@ -173,7 +175,7 @@ final class LeaderExpiry {
   }
 
   private void expireSlots() {
-    Command due = slots.due(group.state().rows(), clock.millis());
+    Command due = slots.due(group.state().rows(), clock.expiryMillis());
     if (due != null) {
       propose(due);
     }
@@ -186,10 +188,10 @@ final class LeaderExpiry {
     ClusterView view = views.get();
     boolean due =
         view.version() != checkedViewVersion
-            || clock.millis() - offsetsCheckedMillis >= OFFSETS_EVERY_MILLIS;
+            || clock.steady().millis() - offsetsCheckedMillis >= OFFSETS_EVERY_MILLIS;
     if (due && !orphanCursor.isRunning()) {
       checkedViewVersion = view.version();
-      offsetsCheckedMillis = clock.millis();
+      offsetsCheckedMillis = clock.steady().millis();
       orphanCursor.start();
     }
     KeyedState state = group.state();

@@ -6,6 +6,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.concurrent.ChangeJournal;
 import dev.funes.concurrent.DueTimes;
 import dev.funes.replication.disk.LocalPartitions;
+import dev.funes.time.ClusterTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ public final class PartitionAgenda {
 
   private final Map<DataGroup, Led> led = new HashMap<>();
   private @Nullable ClusterView knownView;
+  private long lastMillis;
 
   private static final class Led {
     final ChangeJournal.Cursor cursor = new ChangeJournal.Cursor();
@@ -91,6 +93,10 @@ public final class PartitionAgenda {
   public List<Visit> due(Collection<DataGroup> groups, ClusterView view, long nowMillis) {
     List<DataGroup> leading = groups.stream().filter(DataGroup::leads).toList();
     led.keySet().retainAll(leading);
+    if (nowMillis < lastMillis - ClusterTime.AHEAD_MILLIS_MAX) {
+      wakeAll(); // Each rest would otherwise grow by the step back.
+    }
+    lastMillis = nowMillis;
     if (knownView != null && !led.isEmpty()) {
       view.changesSince(knownView).forEach(change -> wake(change.topic()));
     }

@@ -5,6 +5,8 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
@@ -15,7 +17,7 @@ import java.time.InstantSource;
  * @param placement the initial placement of a new cluster, the same on every node. The metadata
  *     Raft group stores the current one
  * @param data the node's data directory, which is created if necessary
- * @param clock provides the timestamps of entries while this node leads, and times its checkpoints
+ * @param clock stamps entries and expires data while this node leads, and times its checkpoints
  * @param founding true on the first start of a node of a new cluster. Only then may a missing
  *     replica be created with the placement's voters. A joining or restarting node creates it empty
  *     and waits for the leader to add it
@@ -26,7 +28,7 @@ public record ReplicaConfig(
     Placement placement,
     Path data,
     ReplicaLimits limits,
-    InstantSource clock,
+    ClusterTime clock,
     boolean founding,
     CompactionLimits compaction,
     boolean hasObjectStore) {
@@ -45,7 +47,15 @@ public record ReplicaConfig(
       ReplicaLimits limits,
       InstantSource clock,
       boolean founding) {
-    this(endpoint, placement, data, limits, clock, founding, CompactionLimits.DEFAULTS, false);
+    this(
+        endpoint,
+        placement,
+        data,
+        limits,
+        ClusterTime.of(clock),
+        founding,
+        CompactionLimits.DEFAULTS,
+        false);
   }
 
   /** Configures a founding node of a new cluster. */
@@ -68,6 +78,6 @@ public record ReplicaConfig(
 
   /** Configures a founding node with the default limits and the system clock. */
   public static ReplicaConfig of(NodeId self, Placement placement, Path data) {
-    return new ReplicaConfig(self, placement, data, ReplicaLimits.DEFAULTS, InstantSource.system());
+    return new ReplicaConfig(self, placement, data, ReplicaLimits.DEFAULTS, HostClock.SYSTEM);
   }
 }

@@ -30,7 +30,7 @@ final class SlotExpiry {
    * Returns null unless a slot has expired. Slots exist only at the feature level of the command.
    */
   @Nullable ExpireSlots due(RowReader rows, long nowMillis) {
-    if (nowMillis - scannedMillis < lifeMillis / SCANS_PER_LIFE) {
+    if (Math.abs(nowMillis - scannedMillis) < lifeMillis / SCANS_PER_LIFE) {
       return null;
     }
     scannedMillis = nowMillis;

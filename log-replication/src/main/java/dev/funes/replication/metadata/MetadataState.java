@@ -28,6 +28,7 @@ import dev.funes.replication.security.ProducerOwners;
 import dev.funes.replication.security.SecurityApplier;
 import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityOutcome;
+import dev.funes.time.HostClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -163,7 +164,7 @@ public final class MetadataState implements GroupStateMachine {
         directory,
         configured,
         ReplicaLimits.DEFAULTS,
-        InstantSource.system(),
+        HostClock.SYSTEM,
         CatchUp.offline(),
         MetadataSnapshot.read(directory));
   }

@@ -179,7 +179,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
 
   private MetadataState restoreMetadata() throws IOException {
     return MetadataState.restore(
-        metadataDirectory, config.placement(), config.limits(), config.clock(), catchUp);
+        metadataDirectory, config.placement(), config.limits(), config.clock().steady(), catchUp);
   }
 
   @Override

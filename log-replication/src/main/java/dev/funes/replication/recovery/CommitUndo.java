@@ -7,6 +7,7 @@ import dev.funes.state.HistoryEntry;
 import dev.funes.state.KeyedState;
 import dev.funes.state.OffsetCause;
 import dev.funes.state.OffsetChange;
+import dev.funes.time.HostClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,7 +93,7 @@ record CommitUndo(SurvivingGroup group, List<TransactionHistory.Arrival> commits
         }
       }
     }
-    long now = System.currentTimeMillis();
+    long now = HostClock.SYSTEM.millis();
     group.change(
         changes -> {
           List<OffsetChange> changed = new ArrayList<>();

@@ -23,11 +23,12 @@ import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.LocalPartitions;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.state.StateChanges;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,7 +63,7 @@ final class SurvivingGroup implements AutoCloseable {
     var context =
         new DataGroupState.Context(
             ReplicaLimits.DEFAULTS,
-            InstantSource.system(),
+            ClusterTime.of(HostClock.SYSTEM),
             Runnable::run,
             (message, cause) -> failure.set(new IOException(message, cause)),
             () -> OPEN_FILES_MAX,
@@ -139,7 +140,7 @@ final class SurvivingGroup implements AutoCloseable {
 
   void apply(Command command) throws IOException {
     last = new TermIndexed(last.term(), last.index() + 1);
-    ByteBuffer entry = new DataEntry(System.currentTimeMillis(), List.of(command)).encode();
+    ByteBuffer entry = new DataEntry(HostClock.SYSTEM.millis(), List.of(command)).encode();
     Outcome outcome =
         EntryReply.decode(state.apply(last.term(), last.index(), entry)).outcomes().getFirst();
     if (!(outcome instanceof Outcome.Done

@@ -6,8 +6,8 @@ import dev.funes.replication.tier.TierKeys;
 import dev.funes.store.ObjectInfo;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +36,7 @@ final class OrphanSweep {
   private final String namespace;
   private final long term;
   private final long delayMillis;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private Set<String> unreferenced = Set.of();
   private long sweptMillis = Long.MIN_VALUE / 2;
   private long checkedMillis = Long.MIN_VALUE / 2;
@@ -49,7 +49,7 @@ final class OrphanSweep {
       String namespace,
       long term,
       long delayMillis,
-      InstantSource clock) {
+      ClusterTime clock) {
     this.store = store;
     this.ownership = ownership;
     this.namespace = namespace;
@@ -78,13 +78,13 @@ final class OrphanSweep {
       Supplier<Set<PartitionId>> moving)
       throws IOException {
     // Reading the version visits every partition.
-    if (clock.millis() - Math.max(checkedMillis, sweptMillis) < delayMillis) {
+    if (clock.steady().millis() - Math.max(checkedMillis, sweptMillis) < delayMillis) {
       return 0;
     }
-    checkedMillis = clock.millis();
+    checkedMillis = clock.steady().millis();
     long version = versions.getAsLong();
     boolean isIdle = completed && version == sweptVersion && unreferenced.isEmpty();
-    if (clock.millis() - sweptMillis
+    if (clock.steady().millis() - sweptMillis
         < (isIdle ? Math.max(IDLE_MILLIS, delayMillis) : delayMillis)) {
       return 0;
     }
@@ -109,12 +109,13 @@ final class OrphanSweep {
                   .filter(each -> !prefixes.contains(TierKeys.partitionOf(each.key())))
                   .toList(),
               keys);
-      store.discardUnfinished(TierKeys.group(namespace), clock.millis() - UNFINISHED_MILLIS_MAX);
+      store.discardUnfinished(
+          TierKeys.group(namespace), clock.expiryMillis() - UNFINISHED_MILLIS_MAX);
       sweptVersion = version;
       completed = true;
       return deleted;
     } finally {
-      sweptMillis = clock.millis();
+      sweptMillis = clock.steady().millis();
     }
   }
 

@@ -9,8 +9,8 @@ import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.tier.TierRows;
 import dev.funes.state.StateClosedException;
 import dev.funes.store.ObjectStore;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class TierMaintenance {
   private final StoreOwnership ownership;
   private final UnreadableSegments unreadable;
   private final long delayMillis;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final Map<RaftGroupId, Tasks> tasks = new HashMap<>();
   private final LongAdder deletedObjects = new LongAdder();
   private final LongAdder failures = new LongAdder();
@@ -45,7 +45,7 @@ final class TierMaintenance {
       StoreOwnership ownership,
       UnreadableSegments unreadable,
       long delayMillis,
-      InstantSource clock) {
+      ClusterTime clock) {
     this.store = store;
     this.uploads = uploads;
     this.ownership = ownership;
@@ -75,7 +75,7 @@ final class TierMaintenance {
         current =
             new Tasks(
                 new OrphanSweep(store, ownership, namespace, term, delayMillis, clock),
-                new InheritedSweep(store, ownership, delayMillis, clock),
+                new InheritedSweep(store, ownership, delayMillis, clock.steady()),
                 new TierAudit(store, namespace, uploads, unreadable));
         tasks.put(group.id(), current);
       }

@@ -20,8 +20,8 @@ import dev.funes.replication.tier.TierKeys;
 import dev.funes.replication.tier.TierRows;
 import dev.funes.state.StateClosedException;
 import dev.funes.store.ObjectStore;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +61,7 @@ public final class TieredStorage implements AutoCloseable {
   private final TierMaintenance maintenance;
   private final Supplier<Collection<DataGroup>> groups;
   private final MetadataGroup metadata;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final SegmentUploader uploads;
   private final RemoteCache cache;
   private final RemoteReader reader;
@@ -83,7 +83,7 @@ public final class TieredStorage implements AutoCloseable {
       Supplier<Collection<DataGroup>> groups,
       MetadataGroup metadata,
       Scrubber scrubber,
-      InstantSource clock) {
+      ClusterTime clock) {
     this.store = store;
     this.groups = groups;
     this.metadata = metadata;
@@ -159,8 +159,8 @@ public final class TieredStorage implements AutoCloseable {
     boolean isIdle = true;
     if (metadata.view().featureLevel() >= FeatureLevel.GROWTH) {
       for (PartitionAgenda.Visit visit :
-          agenda.due(groups.get(), metadata.view(), clock.millis())) {
-        TierPlan plan = plan(visit.partition(), clock.millis());
+          agenda.due(groups.get(), metadata.view(), clock.expiryMillis())) {
+        TierPlan plan = plan(visit.partition(), clock.expiryMillis());
         visit.count(plan == null ? 0 : plan.backlogBytes());
         if (plan == null) {
           visit.rest();
@@ -225,7 +225,7 @@ public final class TieredStorage implements AutoCloseable {
   /** Offloads one segment and uploads one. Returns true if another may follow at once. */
   private boolean advance(DataGroup group, Partition partition) {
     long term = group.readyTerm();
-    TierPlan plan = plan(partition, clock.millis());
+    TierPlan plan = plan(partition, clock.expiryMillis());
     if (term < 0 || plan == null || !plan.hasWork() || uploads.isPaused(partition.id())) {
       return false;
     }

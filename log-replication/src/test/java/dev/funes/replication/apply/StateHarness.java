@@ -14,6 +14,7 @@ import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.LocalPartitions;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ public final class StateHarness {
         directory,
         new DataGroupState.Context(
             ReplicaLimits.DEFAULTS.withCheckpoints(checkpointBytes, Long.MAX_VALUE / 2),
-            clock,
+            ClusterTime.of(clock),
             background::add,
             (message, _) -> fatal.add(message),
             () -> 2,

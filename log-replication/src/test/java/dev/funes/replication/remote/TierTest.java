@@ -36,6 +36,7 @@ import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreSettings;
 import dev.funes.store.StoredFile;
 import dev.funes.store.backup.StoreOwner;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -292,7 +293,12 @@ class TierTest {
     AtomicLong now = new AtomicLong();
     OrphanSweep sweep =
         new OrphanSweep(
-            store, ownership("a"), "space", TERM, 100, () -> Instant.ofEpochMilli(now.get()));
+            store,
+            ownership("a"),
+            "space",
+            TERM,
+            100,
+            ClusterTime.of(() -> Instant.ofEpochMilli(now.get())));
 
     List<Integer> deleted = new ArrayList<>();
     for (long millis : new long[] {0, 99, 100}) {
@@ -319,7 +325,8 @@ class TierTest {
 
     for (String uuid : List.of("b", "")) {
       OrphanSweep sweep =
-          new OrphanSweep(store, ownership(uuid), "space", TERM, 0, () -> Instant.EPOCH);
+          new OrphanSweep(
+              store, ownership(uuid), "space", TERM, 0, ClusterTime.of(() -> Instant.EPOCH));
       for (int i = 0; i < 2; i++) {
         assertThatThrownBy(() -> sweep.runIfDue(() -> 0, Set::of, List::of, Set::of))
             .hasMessage("tier/space/ belongs to cluster prod (a)");

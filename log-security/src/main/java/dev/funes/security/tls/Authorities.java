@@ -1,5 +1,6 @@
 package dev.funes.security.tls;
 
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -19,6 +20,11 @@ public final class Authorities {
   public static String reason(Throwable failure) {
     Throwable cause = failure.getCause();
     return cause == null ? String.valueOf(failure.getMessage()) : reason(cause);
+  }
+
+  /** Like {@link #trusting(List)}, but judges the validity of certificates by cluster time. */
+  static X509TrustManager trusting(List<X509Certificate> authorities, ClusterTime time) {
+    return new DatedTrustManager(authorities, time);
   }
 
   /** Trusts these authorities and no others. */

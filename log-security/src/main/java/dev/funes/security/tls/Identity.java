@@ -1,5 +1,6 @@
 package dev.funes.security.tls;
 
+import dev.funes.time.ClusterTime;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -20,7 +21,7 @@ record Identity(
     X509Certificate firstToExpire,
     Instant usableUntil) {
   /** Throws {@link TlsFileException} if a file cannot be read. */
-  static Identity read(Path file, Path keyFile, List<X509Certificate> authorities) {
+  static Identity read(Path file, Path keyFile, List<X509Certificate> authorities, Instant now) {
     List<X509Certificate> chain = Pem.certificates(file);
     Instant end = ChainExpiry.end(chain.getFirst());
     // Clients that work although an intermediate has already expired have another copy of it.
@@ -29,7 +30,7 @@ record Identity(
             .filter(
                 issuer -> !authorities.contains(issuer) && !ChainExpiry.hasSigned(issuer, issuer))
             .map(ChainExpiry::end)
-            .filter(Instant.now()::isBefore)
+            .filter(now::isBefore)
             .filter(end::isAfter)
             .orElse(end);
     return new Identity(
@@ -43,17 +44,21 @@ record Identity(
   }
 
   /** Throws {@link TlsFileException} unless the certificate is valid now and has this key. */
-  void validate(Path file, Path keyFile) {
-    Instant start = certificate().getNotBefore().toInstant();
-    Instant end = ChainExpiry.end(certificate());
-    if (Instant.now().isAfter(end)) {
-      throw new TlsFileException(file, "expired at " + end);
-    }
-    if (Instant.now().isBefore(start)) {
-      throw new TlsFileException(file, "is not valid before " + start);
-    }
+  void validate(Path file, Path keyFile, ClusterTime time) {
+    requireValidAt(time.candidates(), file);
     if (!keyMatches()) {
       throw new TlsFileException(keyFile, "is not the key of the certificate in " + file);
+    }
+  }
+
+  /** Throws {@link TlsFileException} unless the certificate is valid at one of the times. */
+  void requireValidAt(List<Instant> times, Path file) {
+    Instant start = certificate().getNotBefore().toInstant();
+    Instant end = ChainExpiry.end(certificate());
+    if (times.stream().allMatch(time -> time.isAfter(end) || time.isBefore(start))) {
+      throw new TlsFileException(
+          file,
+          times.getFirst().isAfter(end) ? "expired at " + end : "is not valid before " + start);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.funes.security.tls;
 
 import static dev.funes.security.tls.Authorities.AUTH_TYPE;
 
+import dev.funes.time.ClusterTime;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -21,7 +22,7 @@ record KeyMaterial(
     X509TrustManager clientAuthorities) {
 
   /** Throws {@link TlsFileException} unless the other nodes would accept the result. */
-  static KeyMaterial read(TlsSettings settings) {
+  static KeyMaterial read(TlsSettings settings, ClusterTime time) {
     List<X509Certificate> authorities = Pem.certificates(settings.ca());
     List<X509Certificate> forClients = new ArrayList<>(authorities);
     if (settings.clientCa() != null) {
@@ -31,10 +32,10 @@ record KeyMaterial(
         new KeyMaterial(
             settings.cluster(),
             settings.nodeDnsName(),
-            Identity.read(settings.certificate(), settings.key(), authorities),
-            Authorities.trusting(authorities),
-            Authorities.trusting(forClients));
-    material.validate(settings);
+            Identity.read(settings.certificate(), settings.key(), authorities, time.instant()),
+            Authorities.trusting(authorities, time),
+            Authorities.trusting(forClients, time));
+    material.validate(settings, time);
     return material;
   }
 
@@ -63,7 +64,7 @@ record KeyMaterial(
     clientAuthorities.checkClientTrusted(peer, AUTH_TYPE);
   }
 
-  private void validate(TlsSettings settings) {
+  private void validate(TlsSettings settings, ClusterTime time) {
     Path file = settings.certificate();
     if (!isOfAnyNode(identity.certificate())
         && CertificateNames.nodeIds(identity.certificate(), cluster)
@@ -74,7 +75,7 @@ record KeyMaterial(
               + CertificateNames.nodeUri(cluster, settings.nodeId())
               + (nodeDnsName == null ? "" : " or DNS:" + nodeDnsName));
     }
-    identity.validate(file, settings.key());
+    identity.validate(file, settings.key(), time);
     X509Certificate[] own = identity.chainArray();
     try {
       nodeAuthorities.checkClientTrusted(own, AUTH_TYPE);

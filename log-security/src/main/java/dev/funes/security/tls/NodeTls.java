@@ -1,6 +1,8 @@
 package dev.funes.security.tls;
 
 import dev.funes.security.Principal;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -60,17 +62,19 @@ public final class NodeTls {
 
   private final TlsSettings settings;
   private final List<String> hosts;
+  private final ClusterTime time;
   private final WatchedFiles<KeyMaterial> material;
   private final @Nullable WatchedFiles<Identity> server;
   private final ReloadingKeyManager keys;
   private final ReloadingKeyManager clientPortKeys;
 
-  private NodeTls(TlsSettings settings, List<String> hosts) {
+  private NodeTls(TlsSettings settings, List<String> hosts, ClusterTime time) {
+    this.time = time;
     this.hosts = List.copyOf(hosts);
     this.settings = settings;
     this.material =
         new WatchedFiles<>(
-            () -> KeyMaterial.read(settings),
+            () -> KeyMaterial.read(settings, time),
             settings.ca(),
             settings.clientCa(),
             settings.certificate(),
@@ -79,7 +83,8 @@ public final class NodeTls {
     this.server =
         files == null
             ? null
-            : new WatchedFiles<>(files::read, files.certificate(), files.key(), files.ca());
+            : new WatchedFiles<>(
+                () -> files.read(time), files.certificate(), files.key(), files.ca());
     this.keys = new ReloadingKeyManager(own(), own());
     this.clientPortKeys = new ReloadingKeyManager(own(), forClients());
   }
@@ -91,7 +96,24 @@ public final class NodeTls {
 
   /** Also takes the hosts that the node advertises to clients, for {@link #warnings}. */
   public static NodeTls load(TlsSettings settings, List<String> hosts) {
-    return new NodeTls(settings, hosts);
+    return load(settings, hosts, ClusterTime.of(HostClock.SYSTEM));
+  }
+
+  /** Judges all certificates by the given time instead of this machine's clock. */
+  public static NodeTls load(TlsSettings settings, List<String> hosts, ClusterTime time) {
+    return new NodeTls(settings, hosts, time);
+  }
+
+  /**
+   * Throws {@link TlsFileException} if a certificate of this node has expired. The files are loaded
+   * before the other nodes have told the time, when one that was valid at the last stop passes.
+   */
+  public void requireUnexpired() {
+    own().requireValidAt(List.of(time.instant()), settings.certificate());
+    ServerCertificate files = settings.server();
+    if (files != null) {
+      forClients().requireValidAt(List.of(time.instant()), files.certificate());
+    }
   }
 
   /**
@@ -139,7 +161,7 @@ public final class NodeTls {
 
   /** Whether no client can complete a handshake any longer. */
   public boolean isExpiredForClients() {
-    return Instant.now().isAfter(forClients().usableUntil());
+    return time.expiry().instant().isAfter(forClients().usableUntil());
   }
 
   /** Returns what is wrong with the certificates, or will be within the notice, one line each. */
@@ -169,8 +191,8 @@ public final class NodeTls {
     return warnings;
   }
 
-  private static Optional<String> expiryWarning(String name, Identity identity, Duration notice) {
-    Duration left = Duration.between(Instant.now(), identity.expiresAt());
+  private Optional<String> expiryWarning(String name, Identity identity, Duration notice) {
+    Duration left = Duration.between(time.instant(), identity.expiresAt());
     if (left.compareTo(notice) >= 0) {
       return Optional.empty();
     }

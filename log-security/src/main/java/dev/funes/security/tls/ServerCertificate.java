@@ -1,5 +1,6 @@
 package dev.funes.security.tls;
 
+import dev.funes.time.ClusterTime;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
@@ -21,10 +22,10 @@ public record ServerCertificate(Path certificate, Path key, @Nullable Path ca, L
   }
 
   /** Throws {@link TlsFileException} if clients would reject the result. */
-  Identity read() {
+  Identity read(ClusterTime time) {
     List<X509Certificate> authorities = ca == null ? List.of() : Pem.certificates(ca);
-    Identity identity = Identity.read(certificate, key, authorities);
-    identity.validate(certificate, key);
+    Identity identity = Identity.read(certificate, key, authorities, time.instant());
+    identity.validate(certificate, key, time);
     requireServerUsage(identity.certificate());
     for (String host : hosts) {
       if (!CertificateNames.coversHost(identity.certificate(), host)) {
@@ -36,7 +37,7 @@ public record ServerCertificate(Path certificate, Path key, @Nullable Path ca, L
     }
     if (ca != null) {
       try {
-        Authorities.trusting(authorities)
+        Authorities.trusting(authorities, time)
             .checkServerTrusted(identity.chainArray(), Authorities.AUTH_TYPE);
       } catch (CertificateException e) {
         throw new TlsFileException(

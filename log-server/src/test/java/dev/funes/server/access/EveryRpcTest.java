@@ -1,5 +1,6 @@
 package dev.funes.server.access;
 
+import dev.funes.proto.v1.ClockServiceGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -269,7 +270,12 @@ final class EveryRpcTest {
     assertThat(rpcs(RpcAccess.ANYONE)).isEmpty();
     assertThat(rpcs(RpcAccess.CLIENTS).map(MethodDescriptor::getBareMethodName))
         .containsExactlyInAnyOrderElementsOf(
-            Stream.of(FILTERED, DEFINITIONS, PERMISSIONS.keySet()).flatMap(Set::stream).toList());
+            Stream.of(FILTERED, DEFINITIONS, PERMISSIONS.keySet(), Set.of("ReadClock")).flatMap(Set::stream).toList());
+  }
+
+  @Test
+  void everyUserMayReadTheTime() {
+    assertThat(call("banned", ClockServiceGrpc.getReadClockMethod(), "")).contains("time_millis");
   }
 
   @Test

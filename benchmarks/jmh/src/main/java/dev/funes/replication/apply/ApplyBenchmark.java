@@ -1,5 +1,6 @@
 package dev.funes.replication.apply;
 
+import dev.funes.time.ClusterTime;
 import dev.funes.benchmarks.SampleBatches;
 import dev.funes.benchmarks.ScratchDirectories;
 import dev.funes.cluster.PartitionId;
@@ -76,7 +77,7 @@ public class ApplyBenchmark {
             directory.resolve("group"),
             new DataGroupState.Context(
                 ReplicaLimits.DEFAULTS.withCheckpoints(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2),
-                () -> Instant.EPOCH,
+                ClusterTime.of(() -> Instant.EPOCH),
                 Runnable::run,
                 (message, cause) -> {
                   throw new IllegalStateException(message, cause);

@@ -58,7 +58,7 @@ public final class RequestAuthenticator {
 
   private CompletableFuture<Principal> identify(SslHandler tls, @Nullable SignedRequest signed) {
     if (signed != null) {
-      signed.signature().requireCurrent(node.clock().instant());
+      signed.signature().requireCurrent(node.clock().candidates());
       return node.broker()
           .authenticator()
           .signature(

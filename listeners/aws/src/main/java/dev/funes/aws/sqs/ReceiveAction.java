@@ -14,7 +14,7 @@ import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.ReceiveResponse;
 import dev.funes.proto.v1.SettleResponse;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -25,14 +25,14 @@ import java.util.stream.IntStream;
 final class ReceiveAction implements AwsService.Action {
   private static final CollectionShape MESSAGES = CollectionShape.list("Messages", "Message");
 
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final SqsMeters meters;
   private final ReceiveAttempts attempts;
 
-  ReceiveAction(InstantSource clock, SqsMeters meters) {
+  ReceiveAction(ClusterTime clock, SqsMeters meters) {
     this.clock = clock;
     this.meters = meters;
-    this.attempts = new ReceiveAttempts(clock);
+    this.attempts = new ReceiveAttempts(clock.steady());
   }
 
   @Override

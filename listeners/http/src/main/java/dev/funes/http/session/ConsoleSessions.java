@@ -44,7 +44,9 @@ public final class ConsoleSessions {
   public static ConsoleSessions of(ListenerContext node) {
     Broker broker = node.broker();
     return new ConsoleSessions(
-        broker.topology().report().getNodeId(), node.clock(), broker.authenticator()::isRevoked);
+        broker.topology().report().getNodeId(),
+        node.clock().steady(),
+        broker.authenticator()::isRevoked);
   }
 
   int nodeId() {

@@ -59,7 +59,8 @@ public final class HttpServer implements Listener.Running {
                 Thread.ofVirtual().name("funes-http-request").factory()),
             new AtomicLong(),
             new MemoryBudget(HttpLimits.RESPONSE_BYTES_MAX),
-            new CloseLog(PROTOCOL, node.clock()),
+            new CloseLog(PROTOCOL, node.clock().steady()),
+            node.clock(),
             new CompletableFuture<>());
     ProtocolHandler protocol =
         new ProtocolHandler() {

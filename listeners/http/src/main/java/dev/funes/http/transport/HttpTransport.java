@@ -4,6 +4,7 @@ import dev.funes.http.session.SiteChecks;
 import dev.funes.http.web.HttpRouter;
 import dev.funes.listener.CloseLog;
 import dev.funes.listener.MemoryBudget;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,4 +24,5 @@ record HttpTransport(
     AtomicLong bodyBytes,
     MemoryBudget responses,
     CloseLog log,
+    InstantSource clock,
     CompletableFuture<Void> stopping) {}

@@ -20,7 +20,6 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.time.Instant;
 import java.util.Date;
 import java.util.Map;
 
@@ -125,7 +124,7 @@ final class ResponseWriter {
   private void setHeaders(HttpHeaders headers, Map<String, String> own, boolean keepAlive) {
     SecurityHeaders.DEFAULTS.forEach(headers::set);
     own.forEach(headers::set);
-    headers.set("Date", DateFormatter.format(Date.from(Instant.now())));
+    headers.set("Date", DateFormatter.format(Date.from(transport.clock().instant())));
     if (!keepAlive) {
       headers.set("Connection", "close");
     } else if (!request.protocolVersion().isKeepAliveDefault()) {

@@ -18,7 +18,7 @@ public final class ClassicApis {
 
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     ClassicGroupApi groups = node.broker().classicGroups();
-    RebalanceHandlers rebalances = new RebalanceHandlers(groups, node.clock(), shares);
+    RebalanceHandlers rebalances = new RebalanceHandlers(groups, node.clock().steady(), shares);
     ClassicSessionHandlers sessions = new ClassicSessionHandlers(groups);
     return List.of(
         KafkaApi.of(ApiKeys.JOIN_GROUP, 0, 9, JoinGroupRequestData.class, rebalances::join),

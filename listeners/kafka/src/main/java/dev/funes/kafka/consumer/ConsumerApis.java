@@ -14,7 +14,7 @@ public final class ConsumerApis {
 
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     ConsumerGroupHeartbeatHandler heartbeats =
-        new ConsumerGroupHeartbeatHandler(node.broker(), node.clock(), shares);
+        new ConsumerGroupHeartbeatHandler(node.broker(), node.clock().steady(), shares);
     ConsumerGroupDescribeHandler descriptions = new ConsumerGroupDescribeHandler(node.broker());
     return List.of(
         KafkaApi.of(

@@ -23,9 +23,9 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
 
   public static ShareApis of(ListenerContext node) {
     Broker broker = node.broker();
-    InstantSource clock = node.clock();
+    InstantSource clock = node.clock().steady();
     ShareGroups groups = new ShareGroups(broker);
-    GroupQueues queues = new GroupQueues(broker, clock, groups);
+    GroupQueues queues = new GroupQueues(broker, node.clock(), groups);
     ShareGroupMembers members = new ShareGroupMembers();
     members.registerCapacity(broker.metrics().registry());
     ShareSessions sessions = new ShareSessions();

@@ -99,7 +99,7 @@ final class ShareExpiry {
   /** Returns true if an id that has only configs needs an idle mark, or may expire. */
   private boolean areConfigsDue(ShareGroup group) {
     Idle idle = group.idle();
-    return idle == null || node.clock().millis() - idle.sinceMillis() >= retentionMillis;
+    return idle == null || node.clock().expiryMillis() - idle.sinceMillis() >= retentionMillis;
   }
 
   private CompletableFuture<Void> checkConfigs(String id) {
@@ -159,7 +159,7 @@ final class ShareExpiry {
       return mark(catalog, id, new Idle(nowMillis, deliveries));
     }
     boolean expired =
-        nowMillis - idle.sinceMillis() >= retentionMillis
+        node.clock().expiryMillis() - idle.sinceMillis() >= retentionMillis
             && owned.stream().allMatch(each -> each.getUnusedMillis() >= passMillis);
     return expired ? delete(catalog, id, owned) : completedFuture(null);
   }

@@ -37,7 +37,7 @@ public final class KafkaServer implements Listener.Running {
       throws IOException {
     Broker broker = node.broker();
     ApiTable table = new ApiTable(apis, () -> broker.view().featureLevel());
-    KafkaTransport transport = KafkaTransport.of(table, broker.limits(), node.clock());
+    KafkaTransport transport = KafkaTransport.of(table, broker.limits(), node.clock().steady());
     KafkaServer server = new KafkaServer();
     try {
       for (ListenerAddress address : addresses) {

@@ -6,7 +6,7 @@ import dev.funes.concurrent.Scheduler;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.node.Replica;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -27,7 +27,7 @@ record EngineContext(
     Executor filters,
     Function<Queue, ValueDecoder> decoder,
     Scheduler timer,
-    InstantSource clock,
+    ClusterTime clock,
     LongSupplier elapsedMillis,
     NodeMemory memory,
     ChangeJournal<ChangedQueue> changes,

@@ -52,7 +52,7 @@ final class LoadedQueueState {
             context.decoder(),
             SelectorLanguage::installed,
             rows,
-            context.clock().millis(),
+            context.clock().expiryMillis(),
             context.elapsedMillis().getAsLong());
     machine.holders().onRosterChange(wake);
     this.context = context;
@@ -102,7 +102,7 @@ final class LoadedQueueState {
     QueueStateMachine.Result result =
         machine.step(
             new QueueStep.Inputs(
-                context.clock().millis(),
+                context.clock().expiryMillis(),
                 elapsedMillis,
                 new PhaseTimer(System::nanoTime, UNTIMED_READS),
                 window.capacity() / weight,

@@ -38,9 +38,9 @@ import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.replication.data.RetentionFloor;
+import dev.funes.time.ClusterTime;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.TransactionEnd;
-import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -75,7 +75,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       Executor fetches,
       Executor filters,
       Function<Queue, ValueDecoder> decoder,
-      InstantSource clock) {
+      ClusterTime clock) {
     Scheduler timer = new Scheduler("funes-queue-timer");
     this.context =
         new EngineContext(
@@ -323,7 +323,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
 
   private void tick() {
     var _ = elapsedMillis();
-    boolean jumped = jumps.hasJumped(context.clock().millis(), System.nanoTime());
+    boolean jumped = jumps.hasJumped(context.clock().expiryMillis(), System.nanoTime());
     for (QueueLeadership leadership : leaderships.all()) {
       leadership.renewals().expire();
       if (jumped) {

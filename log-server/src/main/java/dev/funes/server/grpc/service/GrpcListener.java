@@ -13,6 +13,8 @@ import dev.funes.replication.node.Replica;
 import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
+import dev.funes.server.grpc.peer.ClockRounds;
+import dev.funes.server.grpc.peer.ClockService;
 import dev.funes.server.grpc.peer.DiskService;
 import dev.funes.server.grpc.peer.GrpcPeerClient;
 import dev.funes.server.grpc.peer.IdentityService;
@@ -84,6 +86,12 @@ public final class GrpcListener implements Listener {
     HealthReporter health = new HealthReporter(broker);
     AdvertisedAddresses advertised =
         new AdvertisedAddresses(replica, peers, addresses.advertised());
+    ClockService clocks =
+        new ClockService(
+            context.component(ClockRounds.class),
+            replica.placement().clusterId(),
+            replica.self(),
+            unary);
     NettyServerBuilder builder =
         transport(
                 addresses.bindHosts(),
@@ -99,6 +107,7 @@ public final class GrpcListener implements Listener {
             .addService(parsing.checking(health.service()))
             .addService(ReflectionService.create())
             .addService(parsing.checking(IdentityService.of(identity)))
+            .addService(parsing.checking(clocks))
             .addService(new DiskService(replica, unary))
             .addService(new NodeReportService(broker.topology(), unary))
             .addService(advertised);

@@ -5,6 +5,7 @@ import dev.funes.proto.v1.AddressServiceGrpc;
 import dev.funes.proto.v1.BackupPeerServiceGrpc;
 import dev.funes.proto.v1.BackupServiceGrpc;
 import dev.funes.proto.v1.CatalogPeerServiceGrpc;
+import dev.funes.proto.v1.ClockServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.ConnectionServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
@@ -229,6 +230,7 @@ public enum RpcAccess {
                   "DropDeletedPartitions"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce"),
               NODES.to(SharedAppendPeerServiceGrpc.SERVICE_NAME, "AppendShared"),
+              CLIENTS.to(ClockServiceGrpc.SERVICE_NAME, "ReadClock"),
               NODES.to(IdentityServiceGrpc.SERVICE_NAME, "Identify"),
               NODES.to(DiskServiceGrpc.SERVICE_NAME, "DiskState"),
               NODES.to(

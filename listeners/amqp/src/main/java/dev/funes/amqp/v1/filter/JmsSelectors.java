@@ -7,6 +7,7 @@ import dev.funes.broker.SelectorLanguage;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.proto.v1.Record;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements {@link SelectorLanguage}. */
 public final class JmsSelectors implements SelectorLanguage {
+  /** A JMS selector has no function that reads the time. */
+  private static final InstantSource NO_CLOCK = InstantSource.fixed(Instant.EPOCH);
+
   private record Decoded(OutboundMessage message) implements Fields {
     @Override
     public @Nullable String correlationId() {
@@ -33,7 +37,7 @@ public final class JmsSelectors implements SelectorLanguage {
   public Selector compile(String selector) {
     try {
       Predicate<OutboundMessage> condition =
-          SelectorParser.parse(selector, SelectorDialect.JMS, InstantSource.system());
+          SelectorParser.parse(selector, SelectorDialect.JMS, NO_CLOCK);
       return new Compiled(
           condition, condition instanceof CorrelationIds list ? list.ids() : Set.of());
     } catch (GatewayException e) {
