@@ -16,7 +16,7 @@ import dev.funes.proto.v1.NodeScrub;
 import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RaftReplica;
 import dev.funes.raft.RaftGroupStatus;
-import dev.funes.raft.Slowness;
+import dev.funes.raft.Impairment;
 import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.membership.VoterMovement;
@@ -107,7 +107,7 @@ final class NodeStatus {
     Node.Builder node = Node.newBuilder();
     security.describe(node);
     StoreStatus.describe(replica, node);
-    Slowness slowness = replica.monitor().speeds().own();
+    Impairment slowness = replica.monitor().health().own();
     return node.setAddress(address())
         .setReachable(true)
         .setStarting(replica.monitor().isStarting())

@@ -33,14 +33,14 @@ public final class NodeSockets implements ClientSockets {
 
   private final NodeId self;
   private final InstantSource clock;
-  private final BooleanSupplier isTooSlow;
+  private final BooleanSupplier cannotServe;
   private final Counter closes;
   private final AtomicLong lastNumber = new AtomicLong();
   private final NavigableMap<ConnectionId, OpenSocket> open = new ConcurrentSkipListMap<>();
 
   public NodeSockets(
-      NodeId self, MeterRegistry registry, InstantSource clock, BooleanSupplier isTooSlow) {
-    this.isTooSlow = isTooSlow;
+      NodeId self, MeterRegistry registry, InstantSource clock, BooleanSupplier cannotServe) {
+    this.cannotServe = cannotServe;
     this.self = self;
     this.clock = clock;
     this.closes =
@@ -63,12 +63,12 @@ public final class NodeSockets implements ClientSockets {
   /** gRPC and HTTP stay open, because operators and other nodes need them. */
   @Override
   public boolean accepts(String listener) {
-    return !isTooSlow.getAsBoolean() || OPERATOR_LISTENERS.contains(listener);
+    return !cannotServe.getAsBoolean() || OPERATOR_LISTENERS.contains(listener);
   }
 
   /** Makes the clients of a slow node move to another. */
-  public void closeIfTooSlow() {
-    if (!isTooSlow.getAsBoolean()) {
+  public void closeUnlessServing() {
+    if (!cannotServe.getAsBoolean()) {
       return;
     }
     for (OpenSocket socket : List.copyOf(open.values())) {

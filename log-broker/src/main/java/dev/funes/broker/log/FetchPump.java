@@ -191,7 +191,7 @@ final class FetchPump implements Consumer<PartitionId> {
       readers.addAll(sources.local);
       proxies.addAll(sources.remote);
       // A log on a disk that hangs wakes no reader.
-      replica.monitor().speeds().addListener(wake);
+      replica.monitor().health().addListener(wake);
       started = true;
       awaitQuota();
     }
@@ -340,6 +340,6 @@ final class FetchPump implements Consumer<PartitionId> {
     readers.forEach(PartitionReader::close);
     proxies.forEach(RemoteFetch::close);
     replica.removePartitionListener(this);
-    replica.monitor().speeds().removeListener(wake);
+    replica.monitor().health().removeListener(wake);
   }
 }

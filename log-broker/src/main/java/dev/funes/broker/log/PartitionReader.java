@@ -160,7 +160,7 @@ final class PartitionReader {
 
   /** A follower serves only what it has fsynced, so other replicas have new records earlier. */
   private boolean waitsForSlowDisk() {
-    return replica.monitor().speeds().hasSlowDisk()
+    return replica.monitor().health().hasSlowDisk()
         && offset >= readableEnd()
         && !replica.self().equals(replica.leader(replica.placement().raftGroupOf(id)));
   }

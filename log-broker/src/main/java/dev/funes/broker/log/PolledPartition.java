@@ -240,7 +240,7 @@ final class PolledPartition {
     if (local.moves().isClosed(id) || !replica.placement().raftGroupOf(id).equals(local.id())) {
       return false;
     }
-    if (local.leads() || !poll.fromFollower() || replica.monitor().speeds().hasSlowDisk()) {
+    if (local.leads() || !poll.fromFollower() || replica.monitor().health().hasSlowDisk()) {
       return local.leads();
     }
     return replica.isHere(local.id()) && local.leader() != null;

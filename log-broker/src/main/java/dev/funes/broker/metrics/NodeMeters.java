@@ -4,7 +4,7 @@ import dev.funes.cluster.BuildInfo;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.MetadataVoters;
-import dev.funes.raft.Slowness;
+import dev.funes.raft.Impairment;
 import dev.funes.replication.compaction.CompactionStatus;
 import dev.funes.replication.compaction.SettledRemover;
 import dev.funes.replication.disk.DiskReserve;
@@ -42,11 +42,11 @@ public final class NodeMeters {
     Gauge.builder("startup.cache.used", () -> cacheUsed)
         .description("1 if the node's JVM started from the AOT cache")
         .register(registry);
-    for (Slowness.Cause cause : Slowness.Cause.values()) {
+    for (Impairment.Cause cause : Impairment.Cause.values()) {
       Gauge.builder(
               "node.slow",
               () -> {
-                Slowness own = replica.monitor().speeds().own();
+                Impairment own = replica.monitor().health().own();
                 return own != null && own.cause() == cause ? 1 : 0;
               })
           .description("1 if the node is much slower than its peers")

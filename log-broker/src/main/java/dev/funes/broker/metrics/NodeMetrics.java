@@ -125,7 +125,7 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
     if (replica.monitor().isStarting()) {
       return new Readiness(List.of("the node is still opening its ports"));
     }
-    if (replica.monitor().speeds().cannotServe()) {
+    if (replica.monitor().health().cannotServe()) {
       return new Readiness(List.of("the node is too slow to serve clients"));
     }
     if (isCertificateExpired.getAsBoolean()) {

@@ -286,7 +286,7 @@ public final class BrokerParts {
             new SecurityOperations(
                 routing, peers, access.authorizer(), security, clock, threads.requests()));
     this.sockets =
-        new NodeSockets(replica.self(), registry, clock, replica.monitor().speeds()::cannotServe);
+        new NodeSockets(replica.self(), registry, clock, replica.monitor().health()::cannotServe);
     this.connections = access.protect(new ClusterConnections(replica, sockets, peers));
     this.backups = new Backups(routing, peers, objectStore, registry, clock);
     this.mover = new PartitionMover(routing, network.newClient());
@@ -353,7 +353,7 @@ public final class BrokerParts {
                         "compaction", "", new ConnectionQuota(load), network.newClient())));
     authenticator.start(threads.timer());
     load.start(threads.timer());
-    threads.timer().every("close the connections of a slow node", 500, sockets::closeIfTooSlow);
+    threads.timer().every("close the connections of an impaired node", 500, sockets::closeUnlessServing);
     access.start(threads.timer());
     reports.start(threads.timer());
     metrics.start(threads.timer());

@@ -68,7 +68,7 @@ final class OwnReport {
       led.addVoters(voter.value());
       if (voter.equals(replica.self())
           || (status.keepsUp(voter, SILENT_MILLIS_MAX)
-              && !replica.monitor().speeds().slowPeers().contains(voter))) {
+              && !replica.monitor().health().slowPeers().contains(voter))) {
         led.addInSync(voter.value());
       }
     }

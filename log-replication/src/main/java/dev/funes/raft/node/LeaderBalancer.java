@@ -3,7 +3,7 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RemoteLinks;
 import dev.funes.raft.ratis.SubmissionOutcomes;
@@ -45,7 +45,7 @@ final class LeaderBalancer {
   private final int balanceMillis;
   private final LinkProbe links;
   private final RemoteLinks remote;
-  private final NodeSpeeds speeds;
+  private final NodeHealth health;
   private final LongSupplier nanoTime;
   private final ResponseTimes responses;
   private final Map<RaftGroupId, Wait> waits = new HashMap<>();
@@ -70,14 +70,14 @@ final class LeaderBalancer {
       int balanceMillis,
       LinkProbe links,
       RemoteLinks remote,
-      NodeSpeeds speeds,
+      NodeHealth health,
       LongSupplier nanoTime) {
     this.self = self;
     this.placements = placements;
     this.balanceMillis = balanceMillis;
     this.links = links;
     this.remote = remote;
-    this.speeds = speeds;
+    this.health = health;
     this.nanoTime = nanoTime;
     this.responses = new ResponseTimes(remote, nanoTime);
   }
@@ -132,7 +132,7 @@ final class LeaderBalancer {
     long now = nanoTime.getAsLong();
     if (!status.leaderReady()
         || preferred.equals(self)
-        || speeds.slowPeers().contains(preferred)
+        || health.slowPeers().contains(preferred)
         || !status.keepsUp(preferred, balanceMillis)) {
       wait.keepsUp = false;
       if (preferred.equals(status.leader())

@@ -3,7 +3,7 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.UnreachableNodes;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RemoteLinks;
 import java.util.Set;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodeLinks {
   private final Supplier<Placement> placements;
   private final UnreachableNodes unreachable = new UnreachableNodes();
-  private final NodeSpeeds speeds = new NodeSpeeds();
+  private final NodeHealth health = new NodeHealth();
   private volatile @Nullable RemoteLinks remote;
 
   NodeLinks(Supplier<Placement> placements) {
@@ -26,8 +26,8 @@ public final class NodeLinks {
     return unreachable;
   }
 
-  public NodeSpeeds speeds() {
-    return speeds;
+  public NodeHealth health() {
+    return health;
   }
 
   /** Sets how to ask other nodes. Until then, they count as not responding. */

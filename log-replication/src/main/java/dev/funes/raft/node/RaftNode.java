@@ -189,7 +189,7 @@ public final class RaftNode implements AutoCloseable {
             settings.segmentBytes(),
             times,
             candidacy,
-            links.speeds(),
+            links.health(),
             fatal,
             () -> left(id));
     org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);

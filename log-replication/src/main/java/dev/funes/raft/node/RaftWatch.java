@@ -10,7 +10,7 @@ import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.SubmissionOutcomes;
-import dev.funes.raft.speed.DelayProbe;
+import dev.funes.raft.health.DelayProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -127,7 +127,7 @@ final class RaftWatch implements AutoCloseable {
       watch.thread.every(
           "detect partitioned leaders", CHECK_MILLIS, () -> partitioned.check(groups.values()));
       LinkProbe probe = links.probe(LinkProbe.ROUND_TRIP_MILLIS_MAX);
-      SlowLeader slow = new SlowLeader(links.speeds(), probe, System::nanoTime);
+      SlowLeader slow = new SlowLeader(links.health(), probe, System::nanoTime);
       watch.thread.every(
           "detect a slow node",
           CHECK_MILLIS,
@@ -139,7 +139,7 @@ final class RaftWatch implements AutoCloseable {
               settings.balanceMillis(),
               probe,
               links.remote(),
-              links.speeds(),
+              links.health(),
               System::nanoTime);
       watch.thread.every("balance leaders", CHECK_MILLIS, () -> balancer.check(groups.values()));
     }

@@ -3,11 +3,11 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.NodeDelays;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftGroupStatus.Follower;
 import dev.funes.raft.ratis.SubmissionOutcomes;
-import dev.funes.raft.speed.SlowNodeRule;
+import dev.funes.raft.health.SlowNodeRule;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -41,16 +41,16 @@ final class SlowLeader {
     CompletableFuture<Void> resign(NodeId to);
   }
 
-  private final NodeSpeeds speeds;
+  private final NodeHealth health;
   private final SlowNodeRule rule;
   private final LinkDelay link;
   private final LongSupplier nanoTime;
   private long backoffNanos;
   private long attemptNanos;
 
-  SlowLeader(NodeSpeeds speeds, LinkProbe links, LongSupplier nanoTime) {
-    this.speeds = speeds;
-    this.rule = new SlowNodeRule(speeds);
+  SlowLeader(NodeHealth health, LinkProbe links, LongSupplier nanoTime) {
+    this.health = health;
+    this.rule = new SlowNodeRule(health);
     this.link = new LinkDelay(links);
     this.nanoTime = nanoTime;
     this.attemptNanos = nanoTime.getAsLong();
@@ -69,7 +69,7 @@ final class SlowLeader {
         new NodeDelays(diskMillis, cpuMillis, link.millis(led, peers)),
         peers,
         TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong()));
-    if (speeds.own() == null) {
+    if (health.own() == null) {
       backoffNanos -= backoffNanos / 8;
     } else if (rule.isStillSlower() && !led.isEmpty() && beginAttempt()) {
       groups.forEach(this::transfer);
@@ -95,7 +95,7 @@ final class SlowLeader {
     List<Follower> able =
         status.followers().stream()
             .filter(each -> status.keepsUp(each.node(), SILENT_MILLIS_MAX))
-            .filter(each -> !speeds.slowPeers().contains(each.node()))
+            .filter(each -> !health.slowPeers().contains(each.node()))
             .toList();
     return voters > 2 ? able : List.of();
   }

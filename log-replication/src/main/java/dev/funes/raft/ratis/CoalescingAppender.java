@@ -4,7 +4,7 @@ import static dev.funes.raft.ratis.EntryCoalescer.NO_COMMIT;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,7 +46,7 @@ final class CoalescingAppender extends RetryingAppender {
   private final ResponseEstimate responses = new ResponseEstimate(this::now);
   private final AppendTimeouts timeouts = AppendTimeouts.of(this);
   private final Context calls;
-  private final NodeSpeeds speeds;
+  private final NodeHealth health;
   private final boolean isDataGroup;
   private long votersIndex = Long.MIN_VALUE; // the configuration that spare was computed for
   private Set<NodeId> slowPeers = Set.of();
@@ -65,7 +65,7 @@ final class CoalescingAppender extends RetryingAppender {
     super(server, leader, follower);
     this.calls = calls;
     StateMachineAdapter adapter = (StateMachineAdapter) server.getStateMachine();
-    this.speeds = adapter.speeds();
+    this.health = adapter.health();
     this.isDataGroup = !adapter.group().equals(RaftGroupId.METADATA);
     this.entries = new EntryCoalescer(adapter::proposedBytes, this::now);
     this.commits = new EntryCoalescer(adapter::proposedBytes, this::now);
@@ -116,8 +116,8 @@ final class CoalescingAppender extends RetryingAppender {
    */
   private synchronized boolean isSpare() {
     RaftConfiguration voters = getServer().getRaftConf();
-    if (voters.getLogEntryIndex() != votersIndex || !slowPeers.equals(speeds.slowPeers())) {
-      slowPeers = speeds.slowPeers();
+    if (voters.getLogEntryIndex() != votersIndex || !slowPeers.equals(health.slowPeers())) {
+      slowPeers = health.slowPeers();
       votersIndex = voters.getLogEntryIndex();
       List<RaftPeerId> order = new ArrayList<>();
       voters.getCurrentPeers().forEach(peer -> order.add(peer.getId()));

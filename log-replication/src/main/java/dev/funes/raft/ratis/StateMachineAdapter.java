@@ -4,7 +4,7 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.GroupStateMachine;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.StageTimes;
 import dev.funes.raft.TermIndexed;
 import java.io.IOException;
@@ -68,7 +68,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   private final Runnable onLeft;
   private final StageTimes times;
   private final Candidacy candidacy;
-  private final NodeSpeeds speeds;
+  private final NodeHealth health;
   private final AppliedMark applied;
   private final AppliedEntries entries = new AppliedEntries();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -98,7 +98,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
       int fileBytesMax,
       StageTimes times,
       Candidacy candidacy,
-      NodeSpeeds speeds,
+      NodeHealth health,
       FatalHandler fatal,
       Runnable onLeft) {
     this.group = group;
@@ -108,7 +108,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     this.onLeft = onLeft;
     this.times = times;
     this.candidacy = candidacy;
-    this.speeds = speeds;
+    this.health = health;
     this.snapshotInstall = new SnapshotInstall(group);
     this.data =
         new DataBesideLog(
@@ -141,8 +141,8 @@ public final class StateMachineAdapter extends BaseStateMachine {
     return candidacy;
   }
 
-  NodeSpeeds speeds() {
-    return speeds;
+  NodeHealth health() {
+    return health;
   }
 
   /** The election timer starts no election while this is STARTING. */

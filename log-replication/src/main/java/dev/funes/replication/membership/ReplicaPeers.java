@@ -26,6 +26,6 @@ public interface ReplicaPeers {
   /** See {@link dev.funes.raft.RemoteLinks#reaches}. */
   CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets);
 
-  /** Calls {@link dev.funes.raft.NodeSpeeds#compare} on another node. */
+  /** Calls {@link dev.funes.raft.NodeHealth#compare} on another node. */
   CompletableFuture<NodeDelays> compareSpeed(NodeEndpoint with, NodeId self, boolean isSlow);
 }

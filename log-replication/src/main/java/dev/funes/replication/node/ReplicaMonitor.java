@@ -1,7 +1,7 @@
 package dev.funes.replication.node;
 
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.StageTimes;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
@@ -26,8 +26,8 @@ public final class ReplicaMonitor {
     return parts.raft().stageTimes();
   }
 
-  public NodeSpeeds speeds() {
-    return parts.raft().links().speeds();
+  public NodeHealth health() {
+    return parts.raft().links().health();
   }
 
   public CatchUp.Totals checkpointCopies() {

@@ -210,7 +210,7 @@ final class ReplicaParts {
                   : connected.reaches(from, targets);
             });
     raft.links()
-        .speeds()
+        .health()
         .connect(
             (node, isSlow) -> {
               NodeEndpoint with = metadata.view().placement().node(node);

@@ -6,7 +6,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RemoteLinks;
@@ -46,9 +46,9 @@ class LeaderBalancerTest {
         return reachesOthers;
       };
   private final LinkProbe links = _ -> CompletableFuture.completedFuture(slowLink);
-  private final NodeSpeeds speeds = new NodeSpeeds();
+  private final NodeHealth health = new NodeHealth();
   private final LeaderBalancer balancer =
-      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, remote, speeds, nanos::get);
+      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, remote, health, nanos::get);
 
   @Test
   void waitsUntilThePreferredLeaderHasKeptUpForAWhile() {
@@ -164,7 +164,7 @@ class LeaderBalancerTest {
             new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers),
             new CompletableFuture<>());
     LeaderBalancer onThird =
-        new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, remote, speeds, nanos::get);
+        new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, remote, health, nanos::get);
 
     onThird.check(List.of(metadata));
     nanos.set(1_000_000_000L);

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.NodeDelays;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftGroupStatus.Follower;
-import dev.funes.raft.Slowness;
+import dev.funes.raft.Impairment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,10 +30,10 @@ class SlowLeaderTest {
   private int probes;
   private long diskMillis;
   private long cpuMillis;
-  private final NodeSpeeds speeds = new NodeSpeeds();
+  private final NodeHealth health = new NodeHealth();
   private final SlowLeader leader =
       new SlowLeader(
-          speeds,
+          health,
           node -> {
             probes++;
             return CompletableFuture.completedFuture(slow.contains(node));
@@ -94,7 +94,7 @@ class SlowLeaderTest {
   @ParameterizedTest
   @CsvSource({"100, 0, DISK", "30000, 0, DISK", "0, 40, CPU", "90, 40, CPU"})
   void aSlowResourceMovesLeadershipUntilItHasBeenFastForTenSeconds(
-      long disk, long cpu, Slowness.Cause cause) {
+      long disk, long cpu, Impairment.Cause cause) {
     peersReport(new NodeDelays(5, 1, 0), new NodeDelays(10, 2, 0));
     diskMillis = disk;
     cpuMillis = cpu;
@@ -106,9 +106,9 @@ class SlowLeaderTest {
     diskMillis = 0;
     cpuMillis = 0;
     check(40);
-    assertThat(speeds.own().cause()).isEqualTo(cause);
+    assertThat(health.own().cause()).isEqualTo(cause);
     check(1);
-    assertThat(speeds.own()).isNull();
+    assertThat(health.own()).isNull();
     assertThat(transfers).hasSize(1);
   }
 
@@ -121,7 +121,7 @@ class SlowLeaderTest {
     check(100);
 
     assertThat(transfers).isEmpty();
-    assertThat(speeds.own()).isNull();
+    assertThat(health.own()).isNull();
   }
 
   @ParameterizedTest
@@ -131,18 +131,18 @@ class SlowLeaderTest {
     diskMillis = disk;
     cpuMillis = cpu;
     check(20);
-    assertThat(speeds.cannotServe()).isFalse();
+    assertThat(health.cannotServe()).isFalse();
     check(2);
-    assertThat(speeds.cannotServe()).isTrue();
+    assertThat(health.cannotServe()).isTrue();
 
     peersReport(NodeDelays.NONE, null);
     check(2);
-    assertThat(speeds.cannotServe()).isFalse();
+    assertThat(health.cannotServe()).isFalse();
   }
 
   @Test
   void aSlowPeerIsNoSuccessor() {
-    speeds.compare(THIRD, true);
+    health.compare(THIRD, true);
     check(7);
 
     assertThat(transfers).containsExactly(SECOND);
@@ -151,7 +151,7 @@ class SlowLeaderTest {
   /** Also makes the link fast. A peer with null delays is down. */
   private void peersReport(NodeDelays second, NodeDelays third) {
     slow = Set.of();
-    speeds.connect(
+    health.connect(
         (peer, _) ->
             CompletableFuture.completedFuture(peer.equals(SECOND) ? second : third)
                 .thenApply(Objects::requireNonNull));

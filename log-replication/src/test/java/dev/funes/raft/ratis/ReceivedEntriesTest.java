@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeSpeeds;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.StageTimes;
 import dev.funes.raft.node.ListState;
@@ -60,7 +60,7 @@ class ReceivedEntriesTest {
             RaftSettings.SEGMENT_BYTES_MIN,
             new StageTimes(),
             new Candidacy(() -> false, 1_000, System::nanoTime),
-            new NodeSpeeds(),
+            new NodeHealth(),
             (_, _) -> {},
             () -> {})) {
       for (LogEntryProto each : received.getEntriesList()) {

@@ -174,7 +174,7 @@ public final class ReplicaTrio implements AutoCloseable {
       Replica asked = replicas.get(with.id());
       return asked == null
           ? down(with)
-          : CompletableFuture.completedFuture(asked.monitor().speeds().compare(self, isSlow));
+          : CompletableFuture.completedFuture(asked.monitor().health().compare(self, isSlow));
     }
 
     private static <T> CompletableFuture<T> down(NodeEndpoint node) {

@@ -187,7 +187,7 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
           BrokerErrors.invalid(
               "node_id", "node_id must be another node of the cluster, was " + id));
     }
-    NodeDelays own = replica.monitor().speeds().compare(new NodeId(id), request.getSlow());
+    NodeDelays own = replica.monitor().health().compare(new NodeId(id), request.getSlow());
     return CompareSpeedResponse.newBuilder()
         .setDiskMillis(own.diskMillis())
         .setCpuMillis(own.cpuMillis())

@@ -1,10 +1,10 @@
-package dev.funes.raft.speed;
+package dev.funes.raft.health;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.NodeDelays;
-import dev.funes.raft.NodeSpeeds;
-import dev.funes.raft.Slowness;
-import dev.funes.raft.Slowness.Cause;
+import dev.funes.raft.NodeHealth;
+import dev.funes.raft.Impairment;
+import dev.funes.raft.Impairment.Cause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,19 +33,19 @@ public final class SlowNodeRule {
   /** Closing connections disturbs clients more than a short stall does. */
   private static final long SERVING_GRACE_MILLIS = 5_000;
 
-  private final NodeSpeeds speeds;
+  private final NodeHealth health;
   private final Map<NodeId, CompletableFuture<NodeDelays>> calls = new HashMap<>();
   private final Map<NodeId, NodeDelays> responses = new HashMap<>();
   private boolean wasSlower;
   private long changedMillis;
 
-  public SlowNodeRule(NodeSpeeds speeds) {
-    this.speeds = speeds;
+  public SlowNodeRule(NodeHealth health) {
+    this.health = health;
   }
 
-  /** Publishes the result in {@link NodeSpeeds}. Called a few times a second. Does not block. */
+  /** Publishes the result in {@link NodeHealth}. Called a few times a second. Does not block. */
   public void check(NodeDelays own, Set<NodeId> peers, long nowMillis) {
-    Slowness before = speeds.own();
+    Impairment before = health.own();
     List<Cause> suspects =
         Stream.of(Cause.values()).filter(each -> each.millis(own) >= millisMin(each)).toList();
     ask(before == null && suspects.isEmpty() ? Set.of() : peers, before != null);
@@ -55,8 +55,8 @@ public final class SlowNodeRule {
       wasSlower = cause != null;
       changedMillis = nowMillis;
     }
-    Slowness after = next(before, cause, own, nowMillis - changedMillis);
-    speeds.update(own, after);
+    Impairment after = next(before, cause, own, nowMillis - changedMillis);
+    health.update(own, after);
     if (before == null && after != null) {
       LOG.warn("this node is much slower than its peers: {}", after.describe());
     } else if (before != null && after == null) {
@@ -69,12 +69,12 @@ public final class SlowNodeRule {
     return wasSlower;
   }
 
-  private static @Nullable Slowness next(
-      @Nullable Slowness before, @Nullable Cause cause, NodeDelays own, long lastedMillis) {
+  private static @Nullable Impairment next(
+      @Nullable Impairment before, @Nullable Cause cause, NodeDelays own, long lastedMillis) {
     if (cause == null) {
       return before == null || lastedMillis >= RECOVERY_MILLIS
           ? null
-          : new Slowness(before.cause(), before.millis(), false);
+          : new Impairment(before.cause(), before.millis(), false);
     }
     if (before == null && lastedMillis < confirmationMillis(cause)) {
       return null;
@@ -84,7 +84,7 @@ public final class SlowNodeRule {
             && (own.diskMillis() > SERVING_DISK_MILLIS_MAX
                 || own.cpuMillis() > SERVING_CPU_MILLIS_MAX)
             && lastedMillis >= SERVING_GRACE_MILLIS;
-    return new Slowness(cause, cause.millis(own), cannotServe);
+    return new Impairment(cause, cause.millis(own), cannotServe);
   }
 
   private static long millisMin(Cause cause) {
@@ -128,7 +128,7 @@ public final class SlowNodeRule {
       } else {
         responses.put(peer, last.join());
       }
-      calls.put(peer, speeds.peers().compare(peer, isSlow));
+      calls.put(peer, health.peers().compare(peer, isSlow));
     }
   }
 }

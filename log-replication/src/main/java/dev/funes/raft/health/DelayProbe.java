@@ -1,4 +1,4 @@
-package dev.funes.raft.speed;
+package dev.funes.raft.health;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.FatalHandler;

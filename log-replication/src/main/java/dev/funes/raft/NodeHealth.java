@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What this node knows about its own speed and that of its peers. Thread-safe. */
-public final class NodeSpeeds {
+public final class NodeHealth {
   /** A slow node repeats its report several times a second. */
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -25,7 +25,7 @@ public final class NodeSpeeds {
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
   private volatile Set<NodeId> slowPeers = Set.of();
   private volatile NodeDelays delays = NodeDelays.NONE;
-  private volatile @Nullable Slowness own;
+  private volatile @Nullable Impairment own;
   private volatile Peers peers =
       (_, _) ->
           CompletableFuture.failedFuture(new RaftUnavailableException("this node is starting"));
@@ -39,18 +39,18 @@ public final class NodeSpeeds {
   }
 
   /** Returns null unless this node is slow. */
-  public @Nullable Slowness own() {
+  public @Nullable Impairment own() {
     return own;
   }
 
   /** A follower applies only what it has fsynced, so readers then get records late. */
   public boolean hasSlowDisk() {
-    Slowness now = own;
-    return now != null && now.cause() == Slowness.Cause.DISK;
+    Impairment now = own;
+    return now != null && now.cause() == Impairment.Cause.DISK;
   }
 
   public boolean cannotServe() {
-    Slowness now = own;
+    Impairment now = own;
     return now != null && now.cannotServe();
   }
 
@@ -79,7 +79,7 @@ public final class NodeSpeeds {
   }
 
   /** Publishes the result of a check, and expires the reports of peers. */
-  public synchronized void update(NodeDelays measured, @Nullable Slowness slowness) {
+  public synchronized void update(NodeDelays measured, @Nullable Impairment slowness) {
     delays = measured;
     boolean couldServe = !cannotServe();
     own = slowness;

@@ -6,7 +6,7 @@ package dev.funes.raft;
  * @param millis its last delay that was too long
  * @param cannotServe true if clients must use another node
  */
-public record Slowness(Cause cause, long millis, boolean cannotServe) {
+public record Impairment(Cause cause, long millis, boolean cannotServe) {
   /** The slow resource. A lack of CPU time also delays the other probes, so it comes first. */
   public enum Cause {
     CPU,
