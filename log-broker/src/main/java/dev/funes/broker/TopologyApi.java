@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.NodeReportResponse;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +27,12 @@ public interface TopologyApi {
    */
   CompletableFuture<List<PartitionTransaction>> openTransactions(
       RequestContext context, NamedPartition partition);
+
+  /**
+   * Returns true if a node that is not {@link Topology#reachable} still serves clients, so that
+   * only a network path to it is broken.
+   */
+  boolean servesClients(NodeId node);
 
   /** Returns what this node reports about itself to the other nodes. */
   NodeReportResponse report();

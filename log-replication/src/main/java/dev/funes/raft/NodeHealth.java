@@ -9,21 +9,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What this node knows about its own speed and that of its peers. Thread-safe. */
+/** What this node knows about its own impairment and those of its peers. Thread-safe. */
 public final class NodeHealth {
-  /** A slow node repeats its report several times a second. */
+  /** An impaired node repeats its report several times a second. */
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Calls {@link #compare} on other nodes. */
   @FunctionalInterface
   public interface Peers {
     /** Fails within a bounded time if the peer does not respond, or lacks the call. */
-    CompletableFuture<NodeDelays> compare(NodeId peer, boolean isSlow);
+    CompletableFuture<NodeDelays> compare(NodeId peer, boolean isImpaired);
   }
 
   private final Map<NodeId, Long> reportedNanos = new HashMap<>(); // Guarded by this.
   private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
-  private volatile Set<NodeId> slowPeers = Set.of();
+  private volatile Set<NodeId> impairedPeers = Set.of();
   private volatile NodeDelays delays = NodeDelays.NONE;
   private volatile @Nullable Impairment own;
   private volatile Peers peers =
@@ -38,7 +38,7 @@ public final class NodeHealth {
     return peers;
   }
 
-  /** Returns null unless this node is slow. */
+  /** Returns null unless this node is impaired. */
   public @Nullable Impairment own() {
     return own;
   }
@@ -63,31 +63,31 @@ public final class NodeHealth {
     listeners.remove(listener);
   }
 
-  public Set<NodeId> slowPeers() {
-    return slowPeers;
+  public Set<NodeId> impairedPeers() {
+    return impairedPeers;
   }
 
-  /** Records whether a peer is slow, and returns this node's delays. */
-  public synchronized NodeDelays compare(NodeId peer, boolean isSlow) {
-    if (isSlow) {
+  /** Records whether a peer is impaired, and returns this node's delays. */
+  public synchronized NodeDelays compare(NodeId peer, boolean isImpaired) {
+    if (isImpaired) {
       reportedNanos.put(peer, System.nanoTime());
     } else {
       reportedNanos.remove(peer);
     }
-    slowPeers = Set.copyOf(reportedNanos.keySet());
+    impairedPeers = Set.copyOf(reportedNanos.keySet());
     return delays;
   }
 
   /** Publishes the result of a check, and expires the reports of peers. */
-  public synchronized void update(NodeDelays measured, @Nullable Impairment slowness) {
+  public synchronized void update(NodeDelays measured, @Nullable Impairment impairment) {
     delays = measured;
     boolean couldServe = !cannotServe();
-    own = slowness;
+    own = impairment;
     if (couldServe && cannotServe()) {
       listeners.forEach(Runnable::run);
     }
     if (reportedNanos.values().removeIf(nanos -> System.nanoTime() - nanos > REPORT_NANOS)) {
-      slowPeers = Set.copyOf(reportedNanos.keySet());
+      impairedPeers = Set.copyOf(reportedNanos.keySet());
     }
   }
 }

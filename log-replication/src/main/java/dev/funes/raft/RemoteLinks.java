@@ -9,8 +9,15 @@ import java.util.concurrent.CompletableFuture;
 public interface RemoteLinks {
 
   /**
-   * Returns whether a node can connect promptly to all of the targets. Fails within a bounded time
-   * if that node does not respond, or runs a release without this call.
+   * A node's response.
+   *
+   * @param allReached it can connect promptly to the Raft ports of all the targets
+   * @param entriesPort its own; 0 if it runs a release that does not respond to path probes
    */
-  CompletableFuture<Boolean> reaches(NodeId from, Set<NodeId> targets);
+  record Reach(boolean allReached, int entriesPort) {}
+
+  /**
+   * Fails within a bounded time if the node does not respond, or runs a release without this call.
+   */
+  CompletableFuture<Reach> reaches(NodeId from, Set<NodeId> targets);
 }

@@ -7,6 +7,7 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.Topology;
 import dev.funes.broker.TopologyApi;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.proto.v1.NodeReportResponse;
 import dev.funes.security.Operation;
@@ -70,6 +71,11 @@ final class AuthorizedTopology implements TopologyApi {
         context,
         RequiredPermission.onTopic(Operation.READ, partition.topic()),
         () -> topology.openTransactions(context, partition));
+  }
+
+  @Override
+  public boolean servesClients(NodeId node) {
+    return topology.servesClients(node);
   }
 
   /** Only a service for nodes returns the report, and it names no topic or group. */

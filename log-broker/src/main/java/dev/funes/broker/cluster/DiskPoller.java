@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Polls the free disk space and the heap budget of followers, so that a leader rejects what they
@@ -77,6 +78,14 @@ final class DiskPoller {
             .thenAccept(
                 response -> {
                   replica
+                      .monitor()
+                      .paths()
+                      .callSucceeded(
+                          node,
+                          response.getUnreachedNodeIdsList().stream()
+                              .map(NodeId::new)
+                              .collect(Collectors.toSet()));
+                  replica
                       .diskReserve()
                       .updatePeer(
                           node,
@@ -92,6 +101,10 @@ final class DiskPoller {
                           new HeapBudget.State(
                               response.getHeapBudgetBytes(), response.getHeapLocalBytes()));
                 })
-            .exceptionally(_ -> null); // The node is down or too old. The next poll retries.
+            .exceptionally(
+                _ -> {
+                  replica.monitor().paths().callFailed(node);
+                  return null; // The next poll retries.
+                });
   }
 }

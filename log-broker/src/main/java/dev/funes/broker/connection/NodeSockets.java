@@ -66,7 +66,7 @@ public final class NodeSockets implements ClientSockets {
     return !cannotServe.getAsBoolean() || OPERATOR_LISTENERS.contains(listener);
   }
 
-  /** Makes the clients of a slow node move to another. */
+  /** Makes the clients of a slow or cut-off node move to another. */
   public void closeUnlessServing() {
     if (!cannotServe.getAsBoolean()) {
       return;

@@ -353,7 +353,9 @@ public final class BrokerParts {
                         "compaction", "", new ConnectionQuota(load), network.newClient())));
     authenticator.start(threads.timer());
     load.start(threads.timer());
-    threads.timer().every("close the connections of an impaired node", 500, sockets::closeUnlessServing);
+    threads
+        .timer()
+        .every("close the connections of an impaired node", 500, sockets::closeUnlessServing);
     access.start(threads.timer());
     reports.start(threads.timer());
     metrics.start(threads.timer());

@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -133,6 +134,11 @@ public final class NodeReports implements TopologyApi {
     return own.build(own.statuses());
   }
 
+  @Override
+  public boolean servesClients(NodeId node) {
+    return replica.monitor().paths().servesClients(node);
+  }
+
   private NodeStorage storage(ClusterView view) {
     Map<PartitionId, Long> sizes = new HashMap<>();
     view.topics().stream()
@@ -165,7 +171,12 @@ public final class NodeReports implements TopologyApi {
             .map(
                 node ->
                     others
-                        .computeIfAbsent(node, _ -> new PeerReport(() -> poll(node)))
+                        .computeIfAbsent(
+                            node,
+                            _ ->
+                                new PeerReport(
+                                    () -> poll(node),
+                                    () -> replica.monitor().paths().callFailed(node)))
                         .refresh(placement.nodes().size()))
             .toArray(CompletableFuture<?>[]::new));
   }
@@ -185,6 +196,14 @@ public final class NodeReports implements TopologyApi {
                 throw new BrokerException(
                     BrokerErrors.unavailable("another node has the address of node " + node));
               }
+              replica
+                  .monitor()
+                  .paths()
+                  .callSucceeded(
+                      node,
+                      report.getUnreachedNodeIdsList().stream()
+                          .map(NodeId::new)
+                          .collect(Collectors.toSet()));
               return report;
             });
   }

@@ -53,6 +53,8 @@ final class OwnReport {
         .setClusterId(replica.placement().clusterId())
         .setNodeId(replica.self().value())
         .addAllListeners(listeners)
+        .addAllUnreachedNodeIds(
+            replica.monitor().paths().unreached().stream().map(NodeId::value).toList())
         .addAllLed(
             statuses.stream()
                 .filter(status -> replica.self().equals(status.leader()))
@@ -68,7 +70,7 @@ final class OwnReport {
       led.addVoters(voter.value());
       if (voter.equals(replica.self())
           || (status.keepsUp(voter, SILENT_MILLIS_MAX)
-              && !replica.monitor().health().slowPeers().contains(voter))) {
+              && !replica.monitor().health().impairedPeers().contains(voter))) {
         led.addInSync(voter.value());
       }
     }

@@ -21,13 +21,18 @@ final class PeerReport {
   private static final int WAIT_MILLIS_MAX = 500;
 
   private final Supplier<CompletableFuture<NodeReportResponse>> poll;
+  private final Runnable onFailure;
   private volatile @Nullable NodeReportResponse latest;
   private volatile @Nullable NodeReportResponse lastReceived;
   private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(null);
   private CompletableFuture<?> wait = inFlight;
   private long dueNanos = System.nanoTime();
 
-  PeerReport(Supplier<CompletableFuture<NodeReportResponse>> poll) {
+  /**
+   * @param onFailure runs when a poll has failed or is late
+   */
+  PeerReport(Supplier<CompletableFuture<NodeReportResponse>> poll, Runnable onFailure) {
+    this.onFailure = onFailure;
     this.poll = poll;
   }
 
@@ -54,6 +59,13 @@ final class PeerReport {
               .thenApply(report -> lastReceived = report)
               .handle((report, _) -> latest = report);
       wait = inFlight.copy().completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+      var _ =
+          wait.thenAccept(
+              report -> {
+                if (report == null) {
+                  onFailure.run();
+                }
+              });
     }
     return wait;
   }

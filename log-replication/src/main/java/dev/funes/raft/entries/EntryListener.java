@@ -1,5 +1,6 @@
 package dev.funes.raft.entries;
 
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.security.tls.NodeTls;
 import java.io.Closeable;
 import java.io.IOException;
@@ -41,13 +42,19 @@ public final class EntryListener implements ServerInterceptor, Closeable {
   private final ServerSocketChannel listener;
   private final @Nullable EntryTls tls;
   private final Deque<SocketChannel> unidentified = new ConcurrentLinkedDeque<>();
+  private final PathEcho echo;
   private final int port;
   private final int messageBytesMax;
   private final Map<UUID, FollowerCall> callsByTicket = new ConcurrentHashMap<>();
 
   private EntryListener(
-      ServerSocketChannel listener, int port, int messageBytesMax, @Nullable EntryTls tls) {
+      ServerSocketChannel listener,
+      int port,
+      int messageBytesMax,
+      @Nullable EntryTls tls,
+      PathEcho echo) {
     this.tls = tls;
+    this.echo = echo;
     this.listener = listener;
     this.port = port;
     this.messageBytesMax = messageBytesMax;
@@ -59,10 +66,12 @@ public final class EntryListener implements ServerInterceptor, Closeable {
    * @param port 0 picks a free port, which leaders learn in the handshake
    * @param messageBytesMax a larger message closes its stream
    * @param tls null if security is off
+   * @param echo serves the connections that are probes
    * @throws IOException if the port cannot be bound
    */
   public static EntryListener start(
-      String host, int port, int messageBytesMax, @Nullable NodeTls tls) throws IOException {
+      String host, int port, int messageBytesMax, @Nullable NodeTls tls, PathEcho echo)
+      throws IOException {
     ServerSocketChannel channel = ServerSocketChannel.open();
     boolean bound = false;
     try {
@@ -76,7 +85,7 @@ public final class EntryListener implements ServerInterceptor, Closeable {
     int localPort = ((InetSocketAddress) channel.getLocalAddress()).getPort();
     EntryListener entries =
         new EntryListener(
-            channel, localPort, messageBytesMax, tls == null ? null : new EntryTls(tls));
+            channel, localPort, messageBytesMax, tls == null ? null : new EntryTls(tls), echo);
     Thread.ofPlatform().daemon().name("funes-entries-accept").start(entries::accept);
     return entries;
   }
@@ -152,7 +161,15 @@ public final class EntryListener implements ServerInterceptor, Closeable {
   private void welcome(SocketChannel channel) {
     boolean welcome = false;
     try {
-      EntryStreamHandshake.Hello hello = EntryStreamHandshake.accept(channel, tls);
+      int first = EntryStreamHandshake.firstByte(channel);
+      if (first < 0) {
+        return; // A check of the port.
+      }
+      if ((byte) first == PathEcho.FIRST_BYTE) {
+        serveProbe(channel);
+        return;
+      }
+      EntryStreamHandshake.Hello hello = EntryStreamHandshake.accept(channel, first, tls);
       FollowerCall followerCall = callsByTicket.remove(hello.ticket());
       if (followerCall == null) {
         LOG.info("{} presented an unknown or expired replication ticket", channel);
@@ -171,6 +188,14 @@ public final class EntryListener implements ServerInterceptor, Closeable {
       if (!welcome) {
         close(channel);
       }
+    }
+  }
+
+  private void serveProbe(SocketChannel channel) {
+    try {
+      echo.serve(channel.socket());
+    } catch (IOException e) {
+      LOG.debug("the probe on {} ended early", channel, e); // The prober reports it.
     }
   }
 

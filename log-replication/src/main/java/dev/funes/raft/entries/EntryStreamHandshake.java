@@ -1,7 +1,6 @@
 package dev.funes.raft.entries;
 
 import dev.funes.security.tls.NodeTls;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -119,19 +118,24 @@ record EntryStreamHandshake(int port, UUID ticket) {
   record Hello(EntrySocket socket, UUID ticket) {}
 
   /**
-   * The follower's side. Fails if the leader sends nothing for five seconds.
-   *
-   * @param tls null if security is off
+   * Returns the first byte of a new connection, or -1 if it closes without any. From now on, a read
+   * fails after five seconds.
    */
-  static Hello accept(SocketChannel channel, @Nullable EntryTls tls) throws IOException {
+  static int firstByte(SocketChannel channel) throws IOException {
     Socket plain = channel.socket();
     plain.setTcpNoDelay(true);
     plain.setSoTimeout(HELLO_MILLIS_MAX);
+    return plain.getInputStream().read();
+  }
+
+  /**
+   * The follower's side, after {@link #firstByte}.
+   *
+   * @param tls null if security is off
+   */
+  static Hello accept(SocketChannel channel, int first, @Nullable EntryTls tls) throws IOException {
+    Socket plain = channel.socket();
     PushbackInputStream start = new PushbackInputStream(plain.getInputStream());
-    int first = start.read();
-    if (first < 0) {
-      throw new EOFException("the connection closed before it sent anything");
-    }
     SSLSocket secured = null;
     if (tls != null && first == NodeTls.HANDSHAKE_BYTE) {
       secured = tls.accept(plain);

@@ -1,4 +1,4 @@
-/** Detects a node that is much slower than its peers (ADR 131). */
+/** Decides when a node gives up its leaderships and its clients (ADRs 131 and 137). */
 @NullMarked
 package dev.funes.raft.health;
 

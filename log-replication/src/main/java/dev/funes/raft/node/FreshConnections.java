@@ -1,7 +1,6 @@
 package dev.funes.raft.node;
 
 import dev.funes.cluster.NodeId;
-import dev.funes.cluster.UnreachableNodes;
 import dev.funes.raft.ratis.RatisIds;
 import java.util.Collection;
 import java.util.HashSet;
@@ -10,12 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
  * Makes Ratis reconnect to unresponsive nodes: to all peers of a Raft group without a leader, and
- * to the followers of a group that this node leads. It also reconnects to a node that is no longer
- * unreachable, because a connection that is idle now may be needed after the next leader change.
+ * to the followers of a group that this node leads. It also reconnects to a node whose paths work
+ * again, because a connection that is idle now may be needed after the next leader change.
  *
  * <p>gRPC backs off after each failed attempt and TCP after each lost packet, for up to two
  * minutes. For that long after the network recovers, a follower would stay behind, and a candidate
@@ -28,23 +28,24 @@ final class FreshConnections {
 
   private final RaftPeerId self;
   private final Consumer<RaftPeerId> renew;
-  private final UnreachableNodes unreachable;
+  private final Supplier<Set<NodeId>> unreached;
   private final LongSupplier nanoTime;
   private final AtomicBoolean closing = new AtomicBoolean();
   private long sinceNanos;
-  private Set<NodeId> wereUnreachable = Set.of();
+  private Set<NodeId> wereUnreached = Set.of();
 
   /**
    * @param renew replaces the connections to a peer, and may block for seconds
+   * @param unreached supplies the nodes to which a path is broken
    */
   FreshConnections(
       RaftPeerId self,
       Consumer<RaftPeerId> renew,
-      UnreachableNodes unreachable,
+      Supplier<Set<NodeId>> unreached,
       LongSupplier nanoTime) {
     this.self = self;
     this.renew = renew;
-    this.unreachable = unreachable;
+    this.unreached = unreached;
     this.nanoTime = nanoTime;
     this.sinceNanos = nanoTime.getAsLong();
   }
@@ -73,8 +74,8 @@ final class FreshConnections {
   }
 
   private void renewRecovered() {
-    Set<NodeId> current = unreachable.snapshot();
-    for (NodeId node : wereUnreachable) {
+    Set<NodeId> current = unreached.get();
+    for (NodeId node : wereUnreached) {
       if (!current.contains(node)) {
         Thread.ofPlatform()
             .daemon()
@@ -82,7 +83,7 @@ final class FreshConnections {
             .start(() -> renew.accept(RatisIds.peerId(node)));
       }
     }
-    wereUnreachable = current;
+    wereUnreached = current;
   }
 
   private void reconnect(Set<RaftPeerId> peers) {

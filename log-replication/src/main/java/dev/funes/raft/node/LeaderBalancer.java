@@ -3,7 +3,6 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RemoteLinks;
 import dev.funes.raft.ratis.SubmissionOutcomes;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,7 +45,7 @@ final class LeaderBalancer {
   private final int balanceMillis;
   private final LinkProbe links;
   private final RemoteLinks remote;
-  private final NodeHealth health;
+  private final BiPredicate<RaftGroupId, NodeId> wouldKeep;
   private final LongSupplier nanoTime;
   private final ResponseTimes responses;
   private final Map<RaftGroupId, Wait> waits = new HashMap<>();
@@ -64,20 +64,23 @@ final class LeaderBalancer {
     private int factor = 1;
   }
 
+  /**
+   * @param wouldKeep false if a node would give up the leadership of a Raft group again
+   */
   LeaderBalancer(
       NodeId self,
       Supplier<Placement> placements,
       int balanceMillis,
       LinkProbe links,
       RemoteLinks remote,
-      NodeHealth health,
+      BiPredicate<RaftGroupId, NodeId> wouldKeep,
       LongSupplier nanoTime) {
     this.self = self;
     this.placements = placements;
     this.balanceMillis = balanceMillis;
     this.links = links;
     this.remote = remote;
-    this.health = health;
+    this.wouldKeep = wouldKeep;
     this.nanoTime = nanoTime;
     this.responses = new ResponseTimes(remote, nanoTime);
   }
@@ -132,7 +135,7 @@ final class LeaderBalancer {
     long now = nanoTime.getAsLong();
     if (!status.leaderReady()
         || preferred.equals(self)
-        || health.slowPeers().contains(preferred)
+        || !wouldKeep.test(status.group(), preferred)
         || !status.keepsUp(preferred, balanceMillis)) {
       wait.keepsUp = false;
       if (preferred.equals(status.leader())
@@ -171,7 +174,11 @@ final class LeaderBalancer {
             .filter(node -> !node.equals(to) && status.keepsUp(node, balanceMillis))
             .collect(Collectors.toSet());
     // A node of an earlier release cannot be asked.
-    CompletableFuture<Boolean> connected = remote.reaches(to, others).exceptionally(_ -> true);
+    CompletableFuture<Boolean> connected =
+        remote
+            .reaches(to, others)
+            .thenApply(RemoteLinks.Reach::allReached)
+            .exceptionally(_ -> true);
     return links.isSlow(to).thenCombine(connected, (slow, reaches) -> slow || !reaches);
   }
 

@@ -3,6 +3,7 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.RaftGroupStatus;
+import dev.funes.raft.health.LedGroup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +30,11 @@ final class LinkDelay {
   /**
    * Returns a lower bound for the fastest round trip. Called a few times a second. Does not block.
    *
-   * @param led the Raft groups that this node leads
+   * @param groups the Raft groups that this node leads
    */
-  long millis(List<RaftGroupStatus> led, Set<NodeId> peers) {
+  long millis(List<LedGroup> groups, Set<NodeId> peers) {
     if (round.stream().allMatch(CompletableFuture::isDone)) {
+      List<RaftGroupStatus> led = groups.stream().map(LedGroup::status).toList();
       slow = !round.isEmpty() && round.stream().allMatch(CompletableFuture::join);
       boolean slowCommit =
           led.stream()

@@ -47,7 +47,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** This node's replica of one Raft group. Thread-safe. */
-final class LocalRaftGroup implements LeaderBalancer.Movable, SlowLeader.Group {
+final class LocalRaftGroup implements LeaderBalancer.Movable {
 
   private static final Logger LOG = LoggerFactory.getLogger(LocalRaftGroup.class);
   private static final long CHECKPOINT_MILLIS_MAX = 60_000;
@@ -176,8 +176,8 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, SlowLeader.Group {
     return backlogs.requireShort(node, id, division.getRaftLog().getLastCommittedIndex());
   }
 
-  @Override
-  public CompletableFuture<Void> resign(NodeId to) {
+  /** Gives up leadership in favor of a follower, even if no response passes the link. */
+  CompletableFuture<Void> resign(NodeId to) {
     long term = info().getCurrentTerm();
     return transferNow(to, RESIGN_MILLIS)
         .exceptionallyCompose(
@@ -287,6 +287,13 @@ final class LocalRaftGroup implements LeaderBalancer.Movable, SlowLeader.Group {
     return Stream.concat(voters.getAllPeers().stream(), listeners.stream())
         .map(RaftPeer::getId)
         .collect(Collectors.toSet());
+  }
+
+  void addVotersTo(Set<NodeId> nodes) {
+    division
+        .getRaftConf()
+        .getAllPeers()
+        .forEach(peer -> nodes.add(RatisIds.node(peer.getId().toString())));
   }
 
   /** Returns the followers that have responded recently; none if this node does not lead. */

@@ -6,20 +6,47 @@ import dev.funes.cluster.UnreachableNodes;
 import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RemoteLinks;
+import dev.funes.raft.paths.PathEcho;
+import dev.funes.raft.paths.PathMonitor;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The state of the network paths between nodes, as far as this node can test it. Thread-safe. */
+/** The health of this node and of its network paths to the others. Thread-safe. */
 public final class NodeLinks {
   private final Supplier<Placement> placements;
   private final UnreachableNodes unreachable = new UnreachableNodes();
   private final NodeHealth health = new NodeHealth();
+  private final PendingBarriers barriers = new PendingBarriers(System::nanoTime);
+  private final PathMonitor paths;
+  private final PathEcho echo;
   private volatile @Nullable RemoteLinks remote;
+  private volatile BooleanSupplier portsOpen = () -> false;
+  private volatile int entriesPort;
 
-  NodeLinks(Supplier<Placement> placements) {
+  NodeLinks(NodeId self, Supplier<Placement> placements) {
     this.placements = placements;
+    this.paths = PathMonitor.of(self, placements, new Own(), remote(), unreachable);
+    this.echo = new PathEcho(placements.get().clusterId(), self, paths::greeted);
+  }
+
+  private final class Own implements PathMonitor.Own {
+    @Override
+    public boolean portsOpen() {
+      return portsOpen.getAsBoolean();
+    }
+
+    @Override
+    public boolean serves() {
+      return portsOpen() && !health.cannotServe();
+    }
+
+    @Override
+    public int entriesPort() {
+      return entriesPort;
+    }
   }
 
   public UnreachableNodes unreachable() {
@@ -30,48 +57,41 @@ public final class NodeLinks {
     return health;
   }
 
+  public PathMonitor paths() {
+    return paths;
+  }
+
+  /** Responds to the probes on each of this node's ports. */
+  public PathEcho echo() {
+    return echo;
+  }
+
+  PendingBarriers barriers() {
+    return barriers;
+  }
+
+  void listensForEntriesOn(int port) {
+    entriesPort = port;
+  }
+
+  /** Sets how to tell whether the node has opened its {@code port}, and is not shutting down. */
+  public void usePortState(BooleanSupplier isOpen) {
+    portsOpen = isOpen;
+  }
+
   /** Sets how to ask other nodes. Until then, they count as not responding. */
   public void connect(RemoteLinks others) {
     remote = others;
   }
 
-  /** Returns whether this node can connect promptly to all of the targets. */
-  public CompletableFuture<Boolean> reaches(Set<NodeId> targets) {
+  /** Responds to {@link RemoteLinks#reaches}. */
+  public CompletableFuture<RemoteLinks.Reach> reaches(Set<NodeId> targets) {
     return targets.stream()
-        .map(node -> handshake(node, LinkProbe.ROUND_TRIP_MILLIS_MAX))
-        .map(handshake -> handshake.thenApply(TcpHandshake.COMPLETED::equals))
+        .map(node -> handshake(node).thenApply(TcpHandshake.COMPLETED::equals))
         .reduce(
             CompletableFuture.completedFuture(true),
-            (first, second) -> first.thenCombine(second, Boolean::logicalAnd));
-  }
-
-  /**
-   * Makes a call that depends on another node, and fails it once that node is unreachable.
-   *
-   * @param node null if the call depends on no known node
-   */
-  <T> CompletableFuture<T> whileReachable(
-      @Nullable NodeId node, Supplier<CompletableFuture<T>> call) {
-    if (node != null && unreachable.contains(node)) {
-      return CompletableFuture.failedFuture(failure(node));
-    }
-    CompletableFuture<T> result = call.get();
-    Runnable stopListening =
-        unreachable.listen(
-            lost -> {
-              if (lost.equals(node)) {
-                result.completeExceptionally(failure(lost));
-              }
-            });
-    var _ = result.whenComplete((_, _) -> stopListening.run());
-    if (node != null && unreachable.contains(node)) {
-      result.completeExceptionally(failure(node)); // It was listed before the listener was added.
-    }
-    return result;
-  }
-
-  private static RaftUnavailableException failure(NodeId node) {
-    return new RaftUnavailableException("node " + node + " is unreachable");
+            (first, second) -> first.thenCombine(second, Boolean::logicalAnd))
+        .thenApply(all -> new RemoteLinks.Reach(all, entriesPort));
   }
 
   RemoteLinks remote() {
@@ -83,12 +103,11 @@ public final class NodeLinks {
     };
   }
 
-  /** Returns a probe for which a path is slow if a handshake takes longer than this. */
-  LinkProbe probe(int millisMax) {
-    return node -> handshake(node, millisMax).thenApply(TcpHandshake.NO_RESPONSE::equals);
+  LinkProbe probe() {
+    return node -> handshake(node).thenApply(TcpHandshake.NO_RESPONSE::equals);
   }
 
-  private CompletableFuture<TcpHandshake> handshake(NodeId node, int millisMax) {
-    return TcpHandshake.with(placements.get().node(node), millisMax);
+  private CompletableFuture<TcpHandshake> handshake(NodeId node) {
+    return TcpHandshake.with(placements.get().node(node), LinkProbe.ROUND_TRIP_MILLIS_MAX);
   }
 }

@@ -77,6 +77,7 @@ public final class RaftNode implements AutoCloseable {
       Consumer<RaftGroupId> onLeft,
       Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters,
       LeaderLoss leaderLoss,
+      NodeLinks links,
       EntryListener entries) {
     this.server = server;
     this.settings = settings;
@@ -88,7 +89,7 @@ public final class RaftNode implements AutoCloseable {
     this.adapters = adapters;
     this.leaderLoss = leaderLoss;
     this.entries = entries;
-    this.links = new NodeLinks(placements);
+    this.links = links;
     this.watch = RaftWatch.start(server, groups, settings, endpoint.id(), placements, links, fatal);
     leaderLoss.watch(groups.values());
   }
@@ -118,12 +119,15 @@ public final class RaftNode implements AutoCloseable {
       LeaderLoss leaderLoss = new LeaderLoss(endpoint.id(), placements);
       Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters =
           new ConcurrentHashMap<>();
+      NodeLinks links = new NodeLinks(endpoint.id(), placements);
       entries =
           EntryListener.start(
               settings.listenHost(endpoint),
               settings.entriesPort(),
               RatisSettings.MESSAGE_BYTES_MAX,
-              settings.tls());
+              settings.tls(),
+              links.echo());
+      links.listensForEntriesOn(entries.port());
       boolean hasPeers = placements.get().nodes().size() > 1;
       server =
           RatisServer.build(
@@ -133,11 +137,21 @@ public final class RaftNode implements AutoCloseable {
               placements,
               adapters,
               leaderLoss,
-              entries);
+              entries,
+              links.echo());
       server.start();
       RaftNode node =
           new RaftNode(
-              server, settings, endpoint, placements, fatal, onLeft, adapters, leaderLoss, entries);
+              server,
+              settings,
+              endpoint,
+              placements,
+              fatal,
+              onLeft,
+              adapters,
+              leaderLoss,
+              links,
+              entries);
       started = true;
       return node;
     } catch (IOException | RuntimeException e) {
@@ -415,7 +429,7 @@ public final class RaftNode implements AutoCloseable {
     return local == null
         ? CompletableFuture.failedFuture(
             new RaftUnavailableException("raft group " + group + " has no replica on this node"))
-        : links.whileReachable(local.leader(), local::readBarrier);
+        : links.barriers().watch(local.leader(), local.readBarrier());
   }
 
   /**

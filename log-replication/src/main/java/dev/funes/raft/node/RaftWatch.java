@@ -8,21 +8,16 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
-import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.SubmissionOutcomes;
-import dev.funes.raft.health.DelayProbe;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AtomicFileOutputStream;
 import org.apache.ratis.util.LifeCycle;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the periodic tasks of this node's Raft groups on one thread: health checks, checkpoints, log
@@ -50,15 +45,17 @@ final class RaftWatch implements AutoCloseable {
   private final AtomicBoolean stopped = new AtomicBoolean();
   private final Map<LocalRaftGroup, Long> stoppedAtNanos = new HashMap<>(); // watch thread only
   private final Runnable unwatchFiles;
-  private @Nullable DelayProbe delays; // Guarded by this.
+  private final HealthWatch health;
 
   private RaftWatch(
       RaftServer server,
       Map<RaftGroupId, LocalRaftGroup> groups,
       Path directory,
       NodeId self,
+      HealthWatch health,
       FatalHandler fatal) {
     this.server = server;
+    this.health = health;
     this.groups = groups;
     this.fatal = fatal;
     this.thread = new Scheduler("raft-watch-" + self);
@@ -83,7 +80,8 @@ final class RaftWatch implements AutoCloseable {
       Supplier<Placement> placements,
       NodeLinks links,
       FatalHandler fatal) {
-    RaftWatch watch = new RaftWatch(server, groups, settings.directory(), self, fatal);
+    HealthWatch health = new HealthWatch(self, settings, links, fatal);
+    RaftWatch watch = new RaftWatch(server, groups, settings.directory(), self, health, fatal);
     watch.thread.every("check Raft health", CHECK_MILLIS, watch::check);
     FreshConnections connections =
         new FreshConnections(
@@ -92,7 +90,7 @@ final class RaftWatch implements AutoCloseable {
                 server
                     .getServerRpc()
                     .handleException(peer, new IOException("the node is not responding"), true),
-            links.unreachable(),
+            links.paths()::unreached,
             System::nanoTime);
     watch.thread.every(
         "renew Raft connections", CHECK_MILLIS, () -> connections.check(groups.values()));
@@ -112,66 +110,20 @@ final class RaftWatch implements AutoCloseable {
         "fsync applied indexes",
         FSYNC_MILLIS,
         () -> groups.values().forEach(LocalRaftGroup::fsyncAppliedIndex));
-    // Leaders send a heartbeat after half of the election timeout.
-    LinkMonitor monitor =
-        new LinkMonitor(
-            links.unreachable(),
-            links.probe(LinkMonitor.PROBE_MILLIS_MAX),
-            settings.electionMillisMin() * 2L / 3,
-            System::nanoTime);
-    watch.thread.every(
-        "detect unreachable nodes", CHECK_MILLIS, () -> monitor.check(watch.silentMillis()));
+    watch.thread.every("check paths and delays", CHECK_MILLIS, () -> health.check(groups));
     if (settings.balanceMillis() > 0) {
-      PartitionedLeader partitioned =
-          new PartitionedLeader(links.unreachable(), links.remote(), System::nanoTime);
-      watch.thread.every(
-          "detect partitioned leaders", CHECK_MILLIS, () -> partitioned.check(groups.values()));
-      LinkProbe probe = links.probe(LinkProbe.ROUND_TRIP_MILLIS_MAX);
-      SlowLeader slow = new SlowLeader(links.health(), probe, System::nanoTime);
-      watch.thread.every(
-          "detect a slow node",
-          CHECK_MILLIS,
-          () -> watch.checkSpeed(slow, settings.directory(), self));
       LeaderBalancer balancer =
           new LeaderBalancer(
               self,
               placements,
               settings.balanceMillis(),
-              probe,
+              links.probe(),
               links.remote(),
-              links.health(),
+              health::wouldKeep,
               System::nanoTime);
       watch.thread.every("balance leaders", CHECK_MILLIS, () -> balancer.check(groups.values()));
     }
     return watch;
-  }
-
-  private void checkSpeed(SlowLeader slow, Path directory, NodeId self) {
-    Set<NodeId> peers = new HashSet<>();
-    for (LocalRaftGroup group : groups.values()) {
-      group.peers().forEach(peer -> peers.add(RatisIds.node(peer.toString())));
-    }
-    peers.remove(self);
-    DelayProbe probe;
-    synchronized (this) {
-      if (delays == null && peers.size() >= 2 && !stopped.get()) {
-        delays = DelayProbe.start(directory, self, fatal);
-      }
-      probe = delays;
-    }
-    if (probe != null) {
-      slow.check(groups.values(), peers, probe.diskMillis(), probe.cpuMillis());
-    }
-  }
-
-  private Map<NodeId, Long> silentMillis() {
-    Map<NodeId, Long> shortest = new HashMap<>();
-    for (LocalRaftGroup group : groups.values()) {
-      if (group.lifeCycle() == LifeCycle.State.RUNNING) {
-        group.silentMillis().forEach((node, millis) -> shortest.merge(node, millis, Math::min));
-      }
-    }
-    return shortest;
   }
 
   private void check() {
@@ -211,11 +163,9 @@ final class RaftWatch implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
     stopped.set(true);
-    if (delays != null) {
-      delays.close();
-    }
+    health.close();
     unwatchFiles.run();
     thread.shutdownNow();
     fsyncs.shutdown();

@@ -5,13 +5,14 @@ import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.entries.EntryListener;
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.raft.ratis.EarlyCheckpoints;
 import dev.funes.raft.ratis.PeerConnections;
 import dev.funes.raft.ratis.RaftIdentities;
+import dev.funes.raft.ratis.RaftPort;
 import dev.funes.raft.ratis.RatisChannels;
 import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.RatisSettings;
-import dev.funes.raft.ratis.RatisTls;
 import dev.funes.raft.ratis.StateMachineAdapter;
 import dev.funes.raft.ratis.SubmissionOutcomes;
 import java.io.Closeable;
@@ -42,7 +43,8 @@ final class RatisServer {
       Supplier<Placement> placements,
       Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters,
       LeaderLoss leaderLoss,
-      EntryListener entries)
+      EntryListener entries,
+      PathEcho echo)
       throws IOException {
     // On construction, Ratis adds every group in its directory, but without peers. A group that has
     // not written its configuration yet could then never elect a leader. So the server starts with
@@ -61,9 +63,7 @@ final class RatisServer {
         identities == null
             ? connections
             : (builder, types) -> connections.customize(builder, types).intercept(identities));
-    if (settings.tls() != null) {
-      RatisTls.configure(parameters, settings.tls());
-    }
+    RaftPort.configure(parameters, settings.tls(), echo);
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RatisIds.peerId(self))

@@ -49,7 +49,7 @@ final class CoalescingAppender extends RetryingAppender {
   private final NodeHealth health;
   private final boolean isDataGroup;
   private long votersIndex = Long.MIN_VALUE; // the configuration that spare was computed for
-  private Set<NodeId> slowPeers = Set.of();
+  private Set<NodeId> impairedPeers = Set.of();
   private boolean spare;
   private volatile long sentCommitIndex;
   private volatile LongSupplier clock = System::nanoTime;
@@ -116,14 +116,15 @@ final class CoalescingAppender extends RetryingAppender {
    */
   private synchronized boolean isSpare() {
     RaftConfiguration voters = getServer().getRaftConf();
-    if (voters.getLogEntryIndex() != votersIndex || !slowPeers.equals(health.slowPeers())) {
-      slowPeers = health.slowPeers();
+    if (voters.getLogEntryIndex() != votersIndex || !impairedPeers.equals(health.impairedPeers())) {
+      impairedPeers = health.impairedPeers();
       votersIndex = voters.getLogEntryIndex();
       List<RaftPeerId> order = new ArrayList<>();
       voters.getCurrentPeers().forEach(peer -> order.add(peer.getId()));
       order.sort(Comparator.comparing(peer -> RatisIds.node(peer.toString())));
       Collections.rotate(order, -order.indexOf(getServer().getId()));
-      order.sort(Comparator.comparing(peer -> slowPeers.contains(RatisIds.node(peer.toString()))));
+      order.sort(
+          Comparator.comparing(peer -> impairedPeers.contains(RatisIds.node(peer.toString()))));
       int place = order.indexOf(getFollowerId()) - 1;
       spare =
           voters.getPreviousPeers().isEmpty()

@@ -6,21 +6,21 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.grpc.GrpcUtil;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.Context;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /**
  * Mutual TLS on the Raft port. Ratis has no authorization of its own, so only the certificates of
  * this cluster's nodes are accepted.
  */
-public final class RatisTls {
+final class RatisTls {
   private static final String ENTRY_TLS = EntryTls.class.getName();
 
   private RatisTls() {}
 
-  /** Adds TLS to the parameters of a Ratis server, after its customizer has been set. */
-  public static void configure(Parameters parameters, NodeTls tls) {
+  /** Adds TLS to the calls of a Ratis server, and returns the context for its port. */
+  static SslContext configure(Parameters parameters, NodeTls tls) {
     GrpcTlsConfig config =
         GrpcTlsConfig.newBuilder()
             .setKeyManager(tls.keyManager())
@@ -34,13 +34,7 @@ public final class RatisTls {
       GrpcConfigKeys.TLS.setConf(parameters, config);
       parameters.put(ENTRY_TLS, new EntryTls(tls), EntryTls.class);
     }
-    if (tls.mode().acceptsPlaintext()) {
-      OptionalTls optional = new OptionalTls(GrpcUtil.buildSslContextForServer(config));
-      GrpcServices.Customizer others = GrpcConfigKeys.Server.servicesCustomizer(parameters);
-      GrpcConfigKeys.Server.setServicesCustomizer(
-          parameters,
-          (builder, types) -> others.customize(builder, types).protocolNegotiator(optional));
-    }
+    return GrpcUtil.buildSslContextForServer(config);
   }
 
   /** The context in which a leader starts its calls, so that their entry connections get TLS. */

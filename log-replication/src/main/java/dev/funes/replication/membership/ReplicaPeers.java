@@ -4,6 +4,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.NodeDelays;
+import dev.funes.raft.RemoteLinks;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,7 +25,7 @@ public interface ReplicaPeers {
   CompletableFuture<Long> appliedIndex(NodeEndpoint of, RaftGroupId id);
 
   /** See {@link dev.funes.raft.RemoteLinks#reaches}. */
-  CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets);
+  CompletableFuture<RemoteLinks.Reach> reaches(NodeEndpoint from, Set<NodeId> targets);
 
   /** Calls {@link dev.funes.raft.NodeHealth#compare} on another node. */
   CompletableFuture<NodeDelays> compareSpeed(NodeEndpoint with, NodeId self, boolean isSlow);

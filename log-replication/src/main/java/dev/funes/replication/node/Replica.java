@@ -15,6 +15,7 @@ import dev.funes.memory.HeapCaps;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftSettings;
+import dev.funes.raft.RemoteLinks;
 import dev.funes.replication.TierLimits;
 import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Command;
@@ -354,7 +355,7 @@ public final class Replica implements AutoCloseable {
   }
 
   /** Returns whether this node can connect promptly to all of the targets. */
-  public CompletableFuture<Boolean> reaches(Set<NodeId> targets) {
+  public CompletableFuture<RemoteLinks.Reach> reaches(Set<NodeId> targets) {
     return parts.raft().links().reaches(targets);
   }
 

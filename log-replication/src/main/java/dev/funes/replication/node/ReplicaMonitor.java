@@ -2,9 +2,11 @@ package dev.funes.replication.node;
 
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.raft.NodeHealth;
+import dev.funes.raft.PeerPaths;
 import dev.funes.raft.StageTimes;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.raft.node.ReplicaProbe;
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.replication.checkpoint.CatchUp;
 import dev.funes.replication.checkpoint.Checkpointer;
 import dev.funes.replication.data.DataGroup;
@@ -30,6 +32,14 @@ public final class ReplicaMonitor {
     return parts.raft().links().health();
   }
 
+  public PeerPaths paths() {
+    return parts.raft().links().paths();
+  }
+
+  public PathEcho pathEcho() {
+    return parts.raft().links().echo();
+  }
+
   public CatchUp.Totals checkpointCopies() {
     return parts.catchUp().totals();
   }
@@ -39,6 +49,7 @@ public final class ReplicaMonitor {
     starting = isStarting;
     if (!isStarting) {
       parts.raft().markStarting(false);
+      parts.raft().links().usePortState(() -> !starting && !shuttingDown);
     }
   }
 

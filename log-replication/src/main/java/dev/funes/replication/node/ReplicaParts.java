@@ -9,6 +9,7 @@ import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.RaftSettings;
 import dev.funes.raft.RaftVoters;
+import dev.funes.raft.RemoteLinks;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.checkpoint.CatchUp;
 import dev.funes.replication.checkpoint.CopyProgress;
@@ -206,7 +207,7 @@ final class ReplicaParts {
             (node, targets) -> {
               NodeEndpoint from = metadata.view().placement().node(node);
               return from == null
-                  ? CompletableFuture.completedFuture(false)
+                  ? CompletableFuture.completedFuture(new RemoteLinks.Reach(false, 0))
                   : connected.reaches(from, targets);
             });
     raft.links()

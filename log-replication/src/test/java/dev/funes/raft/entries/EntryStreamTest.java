@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.cluster.NodeId;
+import dev.funes.raft.paths.PathEcho;
+import dev.funes.raft.paths.PathReport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -65,7 +69,16 @@ final class EntryStreamTest {
 
   @BeforeEach
   void start() throws IOException {
-    entries = EntryListener.start(HOST, 0, MESSAGE_BYTES_MAX, null);
+    entries =
+        EntryListener.start(
+            HOST,
+            0,
+            MESSAGE_BYTES_MAX,
+            null,
+            new PathEcho(
+                "c",
+                new NodeId(1),
+                _ -> new PathReport(true, true, 0, Map.of(), Set.of(), Set.of())));
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(follower)

@@ -118,7 +118,9 @@ final class EntryTlsTest {
         new FutureTask<>(
             () -> {
               try (SocketChannel channel = port.accept()) {
-                return EntryStreamHandshake.accept(channel, tls).ticket();
+                return EntryStreamHandshake.accept(
+                        channel, EntryStreamHandshake.firstByte(channel), tls)
+                    .ticket();
               }
             });
     Thread.ofPlatform().daemon().start(ticket);

@@ -17,7 +17,8 @@ class FreshConnectionsTest {
     List<RaftPeerId> renewed = new CopyOnWriteArrayList<>();
     UnreachableNodes unreachable = new UnreachableNodes();
     var connections =
-        new FreshConnections(RatisIds.peerId(new NodeId(1)), renewed::add, unreachable, () -> 0);
+        new FreshConnections(
+            RatisIds.peerId(new NodeId(1)), renewed::add, unreachable::snapshot, () -> 0);
     unreachable.add(new NodeId(2));
     unreachable.add(new NodeId(3));
     connections.check(List.of());

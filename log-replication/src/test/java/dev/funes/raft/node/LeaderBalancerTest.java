@@ -6,7 +6,6 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftUnavailableException;
 import dev.funes.raft.RemoteLinks;
@@ -43,12 +42,13 @@ class LeaderBalancerTest {
         if (targets.isEmpty()) {
           nanos.addAndGet(responseMillis * 1_000_000L);
         }
-        return reachesOthers;
+        return reachesOthers.thenApply(all -> new RemoteLinks.Reach(all, 0));
       };
   private final LinkProbe links = _ -> CompletableFuture.completedFuture(slowLink);
-  private final NodeHealth health = new NodeHealth();
+  private boolean wouldKeep = true;
   private final LeaderBalancer balancer =
-      new LeaderBalancer(SELF, () -> PLACEMENT, 1_000, links, remote, health, nanos::get);
+      new LeaderBalancer(
+          SELF, () -> PLACEMENT, 1_000, links, remote, (_, _) -> wouldKeep, nanos::get);
 
   @Test
   void waitsUntilThePreferredLeaderHasKeptUpForAWhile() {
@@ -65,6 +65,15 @@ class LeaderBalancerTest {
     assertThat(checkAt(1_900, leading(5_000, 5_000, 1_500))).as("silent").isFalse();
     assertThat(checkAt(2_000, leading(5_000, 5_000, 0))).isFalse();
     assertThat(checkAt(3_000, leading(5_000, 5_000, 0))).isTrue();
+  }
+
+  @Test
+  void theWaitBeginsOnlyWhenThePreferredLeaderWouldKeepTheLeadership() {
+    wouldKeep = false;
+    assertThat(firstTransferMillis(0, 100_000)).isEmpty();
+
+    wouldKeep = true;
+    assertThat(firstTransferMillis(100_000, 200_000)).hasValue(101_000);
   }
 
   @Test
@@ -164,7 +173,8 @@ class LeaderBalancerTest {
             new RaftGroupStatus(RaftGroupId.METADATA, 1, 1, 1, 1, third, true, followers),
             new CompletableFuture<>());
     LeaderBalancer onThird =
-        new LeaderBalancer(third, () -> PLACEMENT, 1_000, links, remote, health, nanos::get);
+        new LeaderBalancer(
+            third, () -> PLACEMENT, 1_000, links, remote, (_, _) -> true, nanos::get);
 
     onThird.check(List.of(metadata));
     nanos.set(1_000_000_000L);

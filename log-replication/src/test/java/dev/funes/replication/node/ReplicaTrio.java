@@ -14,6 +14,7 @@ import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.NodeDelays;
 import dev.funes.raft.RaftSettings;
+import dev.funes.raft.RemoteLinks;
 import dev.funes.raft.node.RaftNode;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.replication.checkpoint.LocalCheckpoints;
@@ -163,7 +164,7 @@ public final class ReplicaTrio implements AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets) {
+    public CompletableFuture<RemoteLinks.Reach> reaches(NodeEndpoint from, Set<NodeId> targets) {
       Replica asked = replicas.get(from.id());
       return asked == null ? down(from) : asked.reaches(targets);
     }

@@ -261,7 +261,7 @@ class TlsPortTest {
     return NettyServerBuilder.forAddress(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             TlsPort.credentials(
-                tls, new PendingLogins(CONNECTIONS_MAX, lifetime), TrustedProxies.NONE))
+                tls, new PendingLogins(CONNECTIONS_MAX, lifetime), TrustedProxies.NONE, null))
         .build()
         .start();
   }

@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.peer;
 
+import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.DiskServiceGrpc;
 import dev.funes.proto.v1.DiskStateRequest;
 import dev.funes.proto.v1.DiskStateResponse;
@@ -34,6 +35,8 @@ public final class DiskService extends DiskServiceGrpc.DiskServiceImplBase {
                   .setShort(own.isShort())
                   .setHeapBudgetBytes(heap.budgetBytes())
                   .setHeapLocalBytes(heap.localBytes())
+                  .addAllUnreachedNodeIds(
+                      replica.monitor().paths().unreached().stream().map(NodeId::value).toList())
                   .build());
         });
   }

@@ -16,6 +16,7 @@ import dev.funes.proto.v1.ProbeLinksResponse;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.raft.NodeDelays;
 import dev.funes.raft.NodeStoppingException;
+import dev.funes.raft.RemoteLinks;
 import dev.funes.replication.membership.ReplicaPeers;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.server.grpc.transport.FutureObserver;
@@ -86,7 +87,7 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Boolean> reaches(NodeEndpoint from, Set<NodeId> targets) {
+  public CompletableFuture<RemoteLinks.Reach> reaches(NodeEndpoint from, Set<NodeId> targets) {
     ProbeLinksRequest.Builder request = ProbeLinksRequest.newBuilder();
     targets.forEach(node -> request.addNodeIds(node.value()));
     RaftGroupServiceGrpc.RaftGroupServiceStub stub =
@@ -95,7 +96,8 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
             .withDeadlineAfter(PROBE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return FutureObserver.<ProbeLinksResponse>call(
             observer -> stub.probeLinks(request.build(), observer))
-        .thenApply(ProbeLinksResponse::getAllReached);
+        .thenApply(
+            theirs -> new RemoteLinks.Reach(theirs.getAllReached(), theirs.getEntriesPort()));
   }
 
   @Override

@@ -162,7 +162,12 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
         () ->
             replica
                 .reaches(nodes(request))
-                .thenApply(all -> ProbeLinksResponse.newBuilder().setAllReached(all).build()));
+                .thenApply(
+                    reach ->
+                        ProbeLinksResponse.newBuilder()
+                            .setAllReached(reach.allReached())
+                            .setEntriesPort(reach.entriesPort())
+                            .build()));
   }
 
   private static Set<NodeId> nodes(ProbeLinksRequest request) {

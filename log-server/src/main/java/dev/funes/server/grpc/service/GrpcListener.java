@@ -9,6 +9,7 @@ import dev.funes.broker.PendingPorts;
 import dev.funes.identity.LocalIdentity;
 import dev.funes.proto.RotatingChannel;
 import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.server.grpc.ApiAddresses;
@@ -98,7 +99,8 @@ public final class GrpcListener implements Listener {
                 replica.endpoint().clientPort(),
                 context.component(ApiLimits.class),
                 security,
-                new TrustedProxies(addresses.proxies()))
+                new TrustedProxies(addresses.proxies()),
+                replica.monitor().pathEcho())
             .executor(context.executor())
             .callExecutor(produceOnEventLoop())
             .addTransportFilter(ClientConnection.filter(broker, newPeers))
@@ -174,12 +176,13 @@ public final class GrpcListener implements Listener {
       int port,
       ApiLimits limits,
       @Nullable NodeSecurity security,
-      TrustedProxies proxies) {
+      TrustedProxies proxies,
+      @Nullable PathEcho echo) {
     InetSocketAddress first = new InetSocketAddress(hosts.getFirst(), port);
     NettyServerBuilder builder =
         security == null
-            ? NettyServerBuilder.forAddress(first, TransportSockets.plaintext(proxies))
-            : SecurePort.builder(first, security.tls(), limits, proxies);
+            ? NettyServerBuilder.forAddress(first, TransportSockets.plaintext(proxies, echo))
+            : SecurePort.builder(first, security.tls(), limits, proxies, echo);
     hosts.stream()
         .skip(1)
         .forEach(host -> builder.addListenAddress(new InetSocketAddress(host, port)));

@@ -2,6 +2,7 @@ package dev.funes.server.grpc.service;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.quota.PendingLogins;
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.ApiLimits;
@@ -16,6 +17,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyServerBuilder;
 import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
 
 /** Sets up the gRPC port of a node that has security enabled. */
 final class SecurePort {
@@ -24,9 +26,13 @@ final class SecurePort {
 
   /** The interceptors that are added to the result run before a call counts as authenticated. */
   static NettyServerBuilder builder(
-      InetSocketAddress address, NodeTls tls, ApiLimits limits, TrustedProxies proxies) {
+      InetSocketAddress address,
+      NodeTls tls,
+      ApiLimits limits,
+      TrustedProxies proxies,
+      @Nullable PathEcho echo) {
     PendingLogins pending = PendingLogins.of(limits.connectionsMax());
-    return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending, proxies))
+    return NettyServerBuilder.forAddress(address, TlsPort.credentials(tls, pending, proxies, echo))
         .intercept(new ConfirmConnection());
   }
 

@@ -41,7 +41,7 @@ public final class WaitingServer implements AutoCloseable {
       IdentityService service)
       throws IOException {
     server =
-        GrpcListener.transport(hosts, port, limits, security, TrustedProxies.NONE)
+        GrpcListener.transport(hosts, port, limits, security, TrustedProxies.NONE, null)
             .addService(service)
             .fallbackHandlerRegistry(
                 new HandlerRegistry() {

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.tls;
 
 import dev.funes.broker.quota.PendingLogins;
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.security.proxy.TrustedProxies;
 import dev.funes.security.tls.NodeTls;
 import io.grpc.Attributes;
@@ -17,28 +18,32 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AsciiString;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Starts each connection to the gRPC port of a secure node as TLS or plaintext, by its first byte.
- * Plaintext is read in every mode, so that a node that requires TLS can say so in a gRPC status,
- * which every client understands. gRPC offers this choice only through its internal API.
+ * Starts each connection to the gRPC port of a secure node as TLS, plaintext or a probe, by its
+ * first byte. Plaintext is read in every mode, so that a node that requires TLS can say so in a
+ * gRPC status, which every client understands. gRPC offers this choice only through its internal
+ * API.
  */
 public final class TlsPort implements ProtocolNegotiator {
   private final ProtocolNegotiator tls;
   private final ProtocolNegotiator plaintext = InternalProtocolNegotiators.serverPlaintext();
   private final PendingLogins pending;
+  private final @Nullable PathEcho echo;
   private final HandshakeFailures failures = new HandshakeFailures();
 
-  private TlsPort(NodeTls node, PendingLogins pending) {
+  private TlsPort(NodeTls node, PendingLogins pending, @Nullable PathEcho echo) {
+    this.echo = echo;
     this.tls = InternalProtocolNegotiators.serverTls(TlsContexts.server(node));
     this.pending = pending;
   }
 
   /** The server must reject calls without a TLS session if the node's mode requires TLS. */
   public static ServerCredentials credentials(
-      NodeTls node, PendingLogins pending, TrustedProxies proxies) {
+      NodeTls node, PendingLogins pending, TrustedProxies proxies, @Nullable PathEcho echo) {
     return InternalNettyServerCredentials.create(
-        new TransportSockets(new TlsPort(node, pending), proxies));
+        new TransportSockets(new TlsPort(node, pending, echo), proxies));
   }
 
   @Override
@@ -85,6 +90,9 @@ public final class TlsPort implements ProtocolNegotiator {
       ByteBuf bytes = (ByteBuf) message;
       if (!bytes.isReadable()) {
         bytes.release();
+        return;
+      }
+      if (GrpcPortEcho.takesOver(context, bytes, echo)) {
         return;
       }
       boolean isTls = bytes.getByte(bytes.readerIndex()) == NodeTls.HANDSHAKE_BYTE;

@@ -1,6 +1,7 @@
 package dev.funes.server.grpc.tls;
 
 import dev.funes.io.DescriptorBudget;
+import dev.funes.raft.paths.PathEcho;
 import dev.funes.security.proxy.ProxyHeader;
 import dev.funes.security.proxy.TrustedProxies;
 import io.grpc.Attributes;
@@ -10,7 +11,6 @@ import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.InternalProtocolNegotiationEvent;
 import io.grpc.netty.InternalProtocolNegotiator.ProtocolNegotiator;
-import io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.ProtocolNegotiationEvent;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -36,10 +36,14 @@ public final class TransportSockets implements ProtocolNegotiator {
     this.next = next;
   }
 
-  /** The credentials of a port without security. */
-  public static ServerCredentials plaintext(TrustedProxies proxies) {
+  /**
+   * The credentials of a port without security.
+   *
+   * @param echo null if the port closes probes
+   */
+  public static ServerCredentials plaintext(TrustedProxies proxies, @Nullable PathEcho echo) {
     return InternalNettyServerCredentials.create(
-        new TransportSockets(InternalProtocolNegotiators.serverPlaintext(), proxies));
+        new TransportSockets(new PlaintextPort(echo), proxies));
   }
 
   /** Returns the address of the client, even if it is behind a proxy. */

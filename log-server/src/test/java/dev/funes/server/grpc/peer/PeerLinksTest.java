@@ -75,8 +75,10 @@ class PeerLinksTest {
   void aNodeReportsWhetherItReachesAllTargets() {
     NodeEndpoint asked = placement().node(NODE);
     try (RaftGroupPeers peers = new RaftGroupPeers(PeerDialer.PLAINTEXT)) {
-      await().ignoreExceptions().until(() -> peers.reaches(asked, Set.of(NODE)).join());
-      assertThat(peers.reaches(asked, Set.of(NODE, new NodeId(9))).join()).isFalse();
+      await()
+          .ignoreExceptions()
+          .until(() -> peers.reaches(asked, Set.of(NODE)).join().allReached());
+      assertThat(peers.reaches(asked, Set.of(NODE, new NodeId(9))).join().allReached()).isFalse();
     }
   }
 

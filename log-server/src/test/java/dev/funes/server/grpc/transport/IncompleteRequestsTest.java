@@ -45,7 +45,7 @@ class IncompleteRequestsTest {
     var server =
         NettyServerBuilder.forAddress(
                 new InetSocketAddress("localhost", 0),
-                TransportSockets.plaintext(TrustedProxies.NONE))
+                TransportSockets.plaintext(TrustedProxies.NONE, null))
             .addStreamTracerFactory(new IncompleteRequests(100_000, TransportSockets::abort))
             .addService(new HealthGrpc.HealthImplBase() {})
             .build()

@@ -1,0 +1,461 @@
+package dev.funes.raft.paths;
+
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.cluster.UnreachableNodes;
+import dev.funes.raft.PathFailure;
+import dev.funes.raft.PeerPath;
+import dev.funes.raft.PeerPaths;
+import dev.funes.raft.PeerPort;
+import dev.funes.raft.RemoteLinks;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when to check the paths to each other node, and keeps the results. Thread-safe.
+ *
+ * <table>
+ *   <caption>The interval between two checks of a node</caption>
+ *   <tr><td>It shows a symptom, or a path to it is broken<td>1 s
+ *   <tr><td>It is a neighbor, during an alert<td>1 s
+ *   <tr><td>It is a neighbor, and does not serve or any path is broken<td>5 s
+ *   <tr><td>Otherwise, one node in turn<td>30 s
+ * </table>
+ *
+ * <p>The neighbors are all nodes of a small cluster, and otherwise the voters of this node's Raft
+ * groups. An alert follows a change or a new symptom. Probes pass it on, but only once.
+ */
+public final class PathMonitor implements PeerPaths, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PathMonitor.class);
+
+  static final long SWEEP_MILLIS = 30_000;
+  static final int NEIGHBORS_MAX = 12;
+  static final int CHECKS_IN_FLIGHT_MAX = 16;
+  private static final long FAST_MILLIS = 1_000;
+  private static final long SLOW_MILLIS = 5_000;
+  private static final long ALERT_MILLIS = 8_000;
+  private static final long SHORT_ALERT_MILLIS = 3_000;
+  private static final long REFRESH_MILLIS_MAX = PortProbe.STEP_MILLIS_MAX + 250;
+
+  /** The state of this node, for its report. Thread-safe. */
+  public interface Own {
+    boolean portsOpen();
+
+    boolean serves();
+
+    int entriesPort();
+  }
+
+  private final NodeId self;
+  private final Supplier<Placement> placements;
+  private final Own own;
+  private final PeerChecks checks;
+  private final UnreachableNodes unreachable;
+  private final LongSupplier millis;
+  private final Runnable onClose;
+  private final Map<NodeId, PeerState> states = new TreeMap<>();
+  private @Nullable Placement placement;
+  private Set<NodeId> peers = Set.of();
+  private long sweptMillis;
+  private long alertEndMillis = PeerState.NEVER;
+  private long passOnEndMillis = PeerState.NEVER;
+  private boolean closed;
+
+  PathMonitor(
+      NodeId self,
+      Supplier<Placement> placements,
+      Own own,
+      PeerChecks checks,
+      UnreachableNodes unreachable,
+      LongSupplier millis,
+      Runnable onClose) {
+    this.self = self;
+    this.placements = placements;
+    this.own = own;
+    this.checks = checks;
+    this.unreachable = unreachable;
+    this.millis = millis;
+    this.onClose = onClose;
+    this.sweptMillis = millis.getAsLong();
+  }
+
+  /**
+   * Creates a monitor that probes over the network.
+   *
+   * @param unreachable is maintained by the monitor
+   */
+  public static PathMonitor of(
+      NodeId self,
+      Supplier<Placement> placements,
+      Own own,
+      RemoteLinks remote,
+      UnreachableNodes unreachable) {
+    ExecutorService threads =
+        Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("funes-path-probe-" + self + "-", 0).factory());
+    PortProbe probe = new PortProbe(placements.get().clusterId(), PortProbe.STEP_MILLIS_MAX);
+    return new PathMonitor(
+        self,
+        placements,
+        own,
+        new SocketChecks(probe, remote, threads),
+        unreachable,
+        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+        threads::shutdown);
+  }
+
+  /**
+   * Starts the checks that are due, and updates the unreachable nodes. One thread calls it a few
+   * times a second. Does not block.
+   *
+   * @param voters the other voters of this node's Raft groups
+   * @param silent the nodes that should send Raft messages, but do not
+   * @param suspects the nodes with any other symptom
+   */
+  public PathMap check(Set<NodeId> voters, Set<NodeId> silent, Set<NodeId> suspects) {
+    PathMap map;
+    Set<NodeId> lost = new HashSet<>();
+    synchronized (this) {
+      long now = millis.getAsLong();
+      updateNodes();
+      peers = voters;
+      states.forEach(
+          (node, state) -> observe(state, silent.contains(node), suspects.contains(node), now));
+      boolean troubled = isTroubled();
+      start(state -> now - state.startedMillis >= intervalMillis(state, troubled, now), now);
+      sweep(now);
+      map = map(troubled, now);
+      if (troubled) {
+        states.values().stream()
+            .filter(state -> isUnreachable(state, map))
+            .forEach(state -> lost.add(state.endpoint.id()));
+      }
+    }
+    // The listeners fail calls, which must not happen under the lock.
+    unreachable.snapshot().stream()
+        .filter(node -> !lost.contains(node))
+        .forEach(unreachable::remove);
+    lost.forEach(unreachable::add);
+    return map;
+  }
+
+  private void updateNodes() {
+    Placement current = placements.get();
+    if (placement != null && placement.nodes().equals(current.nodes())) {
+      return;
+    }
+    placement = current;
+    states.keySet().removeIf(node -> current.node(node) == null);
+    for (NodeEndpoint node : current.nodes()) {
+      PeerState known = states.get(node.id());
+      if (!node.id().equals(self) && (known == null || !known.endpoint.hasAddressesOf(node))) {
+        states.put(node.id(), new PeerState(node));
+      }
+    }
+  }
+
+  private void observe(PeerState state, boolean isSilent, boolean isSuspect, long now) {
+    if (state.isSilent && !isSilent && state.hasBrokenPath()) {
+      // The network may be back, and a check in flight would report the past.
+      state.inFlight = null;
+      state.startedMillis = now - FAST_MILLIS;
+    }
+    state.isSilent = isSilent;
+    if (isSilent || isSuspect) {
+      suspect(state, now);
+    }
+  }
+
+  private void suspect(PeerState state, long now) {
+    if (now - state.symptomMillis > SWEEP_MILLIS) {
+      alert(now + SHORT_ALERT_MILLIS, true);
+    }
+    state.symptomMillis = now;
+    state.isSuspected = true;
+  }
+
+  private void alert(long endMillis, boolean passesOn) {
+    alertEndMillis = Math.max(alertEndMillis, endMillis);
+    if (passesOn) {
+      passOnEndMillis = Math.max(passOnEndMillis, endMillis);
+    }
+  }
+
+  private boolean isTroubled() {
+    for (PeerState state : states.values()) {
+      if (state.hasBrokenPath() || !state.unreached().isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean isNeighbor(PeerState state) {
+    return states.size() <= NEIGHBORS_MAX || peers.contains(state.endpoint.id());
+  }
+
+  private long intervalMillis(PeerState state, boolean troubled, long now) {
+    boolean isNeighbor = isNeighbor(state);
+    if (state.isSuspected
+        || state.hasBrokenPath()
+        || state.hasSilentPort()
+        || (isNeighbor && now < alertEndMillis)) {
+      return FAST_MILLIS;
+    }
+    return !state.unreached().isEmpty() || (isNeighbor && (troubled || !state.serves()))
+        ? SLOW_MILLIS
+        : Long.MAX_VALUE;
+  }
+
+  private void sweep(long now) {
+    if (now - sweptMillis >= SWEEP_MILLIS) {
+      sweptMillis = now;
+      states.values().stream()
+          .filter(state -> state.inFlight == null)
+          .min(Comparator.comparingLong(state -> state.startedMillis))
+          .ifPresent(oldest -> start(oldest::equals, now));
+    }
+  }
+
+  /** Starts the checks that have waited longest. */
+  private void start(Predicate<PeerState> isDue, long now) {
+    List<PeerState> due = new ArrayList<>();
+    int free = closed ? 0 : CHECKS_IN_FLIGHT_MAX;
+    for (PeerState state : states.values()) {
+      if (state.inFlight != null) {
+        free--;
+      } else if (isDue.test(state)) {
+        due.add(state);
+      }
+    }
+    due.sort(Comparator.comparingLong(state -> state.startedMillis));
+    for (PeerState state : due.subList(0, Math.clamp(free, 0, due.size()))) {
+      start(state, now);
+    }
+  }
+
+  private void start(PeerState state, long now) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    state.inFlight = done;
+    state.startedMillis = now;
+    state.isSuspected = false;
+    var request =
+        new PeerChecks.Request(
+            state.endpoint, state.entriesPort, now < passOnEndMillis, doubted(state));
+    var _ =
+        checks
+            .start(request, report -> reported(state, done, report))
+            .thenAccept(result -> checked(state, done, result))
+            .whenComplete((_, _) -> done.complete(null));
+  }
+
+  /** Leaves out the nodes that are known to be stopped, which no node reaches. */
+  private Set<NodeId> doubted(PeerState asked) {
+    return asked.entriesPort != 0 || !isTroubled()
+        ? Set.of()
+        : states.values().stream()
+            .filter(state -> !state.equals(asked) && isNeighbor(state))
+            .filter(state -> state.report != null || state.hasBrokenPath())
+            .map(state -> state.endpoint.id())
+            .collect(Collectors.toSet());
+  }
+
+  private synchronized void reported(
+      PeerState state, CompletableFuture<Void> check, PathReport report) {
+    if (check.equals(state.inFlight)) {
+      if (!report.broken().equals(state.report == null ? Map.of() : state.report.broken())) {
+        alert(millis.getAsLong() + ALERT_MILLIS, false);
+      }
+      state.report = report;
+    }
+  }
+
+  private synchronized void checked(
+      PeerState state, CompletableFuture<Void> check, PeerChecks.Result result) {
+    if (!check.equals(state.inFlight)) {
+      return;
+    }
+    state.inFlight = null;
+    Set<PeerPort> before = state.brokenPorts();
+    state.record(result);
+    if (!closed && !before.equals(state.brokenPorts())) {
+      alert(millis.getAsLong() + ALERT_MILLIS, true);
+      state.paths.forEach(path -> logChange(path, before.contains(path.port())));
+    }
+  }
+
+  private static void logChange(PeerPath path, boolean wasBroken) {
+    PathFailure failure = path.failure();
+    String port = path.port().setting() + " " + path.number();
+    if (failure != null && !wasBroken) {
+      LOG.warn("this node cannot reach node {} on {}: {}", path.to(), port, failure.describe());
+    } else if (failure == null && wasBroken) {
+      LOG.info("the path to node {} on {} is no longer broken", path.to(), port);
+    }
+  }
+
+  /**
+   * Existing connections may work although new ones do not, and small calls although large ones do
+   * not. Those are given up only if they fail too, or if the work can move to other nodes.
+   */
+  private boolean isUnreachable(PeerState state, PathMap map) {
+    PathFailure failure = state.failureOf(PeerPort.PORT);
+    if (failure == null || failure == PathFailure.REFUSED) {
+      return false;
+    }
+    return failure == PathFailure.LARGE_PACKETS_LOST
+        ? !map.isCutOff(self) || map.hasConnectedPeer()
+        : state.callsFail || state.isSilent;
+  }
+
+  private PathMap map(boolean troubled, long now) {
+    if (!troubled) {
+      return new PathMap(self, peers, Set.of(), Map.of(), Set.of());
+    }
+    Map<NodeId, PathReport> reports = new HashMap<>(Map.of(self, report(now)));
+    states.forEach(
+        (node, state) -> {
+          if (state.report != null && !state.isOutdated(now)) {
+            reports.put(node, state.report);
+          }
+        });
+    Set<NodeId> everyone = new HashSet<>();
+    if (states.size() <= NEIGHBORS_MAX) {
+      everyone.addAll(states.keySet());
+      everyone.add(self);
+    }
+    return new PathMap(self, peers, everyone, reports, unreachable.snapshot());
+  }
+
+  /** Returns this node's report in response to a probe. */
+  public synchronized PathReport greeted(boolean alert) {
+    long now = millis.getAsLong();
+    if (alert) {
+      alert(now + SHORT_ALERT_MILLIS, false);
+    }
+    return report(now);
+  }
+
+  private PathReport report(long now) {
+    Map<NodeId, Set<PeerPort>> broken = new HashMap<>();
+    Set<NodeId> unverified = new HashSet<>();
+    Set<NodeId> absent = new HashSet<>();
+    states.forEach(
+        (node, state) -> {
+          if (state.hasBrokenPath()) {
+            broken.put(node, state.brokenPorts());
+          }
+          if (state.isLate(now) || (isNeighbor(state) && state.isOutdated(now))) {
+            unverified.add(node);
+          }
+          if (state.isChecked() && !state.serves()) {
+            absent.add(node);
+          }
+        });
+    return new PathReport(
+        own.serves(), own.portsOpen(), own.entriesPort(), broken, unverified, absent);
+  }
+
+  @Override
+  public synchronized List<PeerPath> known() {
+    return states.values().stream()
+        .flatMap(state -> state.paths.stream().filter(path -> path.isBroken() || isNeighbor(state)))
+        .toList();
+  }
+
+  @Override
+  public synchronized Set<NodeId> unreached() {
+    Set<NodeId> nodes = new HashSet<>();
+    states.forEach(
+        (node, state) -> {
+          if (state.hasBrokenPath()) {
+            nodes.add(node);
+          }
+        });
+    return nodes;
+  }
+
+  @Override
+  public synchronized CompletableFuture<Void> refresh() {
+    long now = millis.getAsLong();
+    updateNodes();
+    start(
+        state -> now - state.startedMillis >= (isNeighbor(state) ? FAST_MILLIS : SWEEP_MILLIS),
+        now);
+    return CompletableFuture.allOf(
+            states.values().stream()
+                .filter(state -> !state.hasBrokenPath() && !state.isPaused)
+                .map(state -> state.inFlight)
+                .filter(Objects::nonNull)
+                .toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, REFRESH_MILLIS_MAX, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public synchronized void callFailed(NodeId node) {
+    PeerState state = states.get(node);
+    if (state != null) {
+      state.callsFail = true;
+      suspect(state, millis.getAsLong());
+    }
+  }
+
+  @Override
+  public synchronized void callSucceeded(NodeId node, Set<NodeId> theirUnreached) {
+    PeerState state = states.get(node);
+    if (state == null) {
+      return;
+    }
+    state.callsFail = false;
+    // A node that nobody can connect to learns it only in this way.
+    if (!theirUnreached.equals(state.unreached())) {
+      suspect(state, millis.getAsLong());
+    }
+  }
+
+  @Override
+  public synchronized boolean servesClients(NodeId node) {
+    PeerState state = states.get(node);
+    if (state == null) {
+      return false;
+    }
+    long now = millis.getAsLong();
+    state.isSuspected = true;
+    if (state.report != null || !state.hasBrokenPath()) {
+      return state.serves();
+    }
+    return states.values().stream()
+        .filter(witness -> !witness.isOutdated(now))
+        .map(witness -> witness.report)
+        .anyMatch(
+            report ->
+                report != null
+                    && !report.absent().contains(node)
+                    && !report.unverified().contains(node));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    onClose.run();
+  }
+}
