@@ -80,7 +80,20 @@ tests:
         eval_time: 25m
         exp_alerts:
           - exp_labels: {job: funes, instance: a, cause: disk, severity: warning}
-            exp_annotations: {summary: "The disk of a is much slower than those of its peers."}
+            exp_annotations: {summary: "a is much slower than its peers; the cause is disk."}
+
+  - name: FunesPathBroken
+    interval: 1m
+    input_series:
+      - {series: 'funes_path_broken{job="funes", instance="c", from_node="3", to_node="1", port_name="raft-port", port="7080"}', values: 1x30}
+      - {series: 'funes_path_broken{job="funes", instance="c", from_node="3", to_node="1", port_name="port", port="7070"}', values: 0x30}
+    alert_rule_test:
+      - {alertname: FunesPathBroken, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesPathBroken
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: c, from_node: "3", to_node: "1", port_name: raft-port, port: "7080", severity: warning}
+            exp_annotations: {summary: "Node 3 cannot reach node 1 on raft-port 7080."}
 
   - name: FunesFollowerUnreachable
     interval: 1m

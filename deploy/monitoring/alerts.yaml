@@ -38,7 +38,13 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "The {{ $labels.cause }} of {{ $labels.instance }} is much slower than those of its peers."
+          summary: "{{ $labels.instance }} is much slower than its peers; the cause is {{ $labels.cause }}."
+      - alert: FunesPathBroken
+        expr: funes_path_broken == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Node {{ $labels.from_node }} cannot reach node {{ $labels.to_node }} on {{ $labels.port_name }} {{ $labels.port }}."
       - alert: FunesFollowerUnreachable
         expr: max by (job, follower) (funes_follower_unreachable) == 1
         for: 5m

@@ -118,7 +118,14 @@ final class FromProto {
             ? Instant.ofEpochMilli(node.getCertificateExpiryMillis())
             : null,
         node.getWarningsList(),
-        node.getCommit());
+        node.getCommit(),
+        node.getBrokenPathsList().stream()
+            .map(
+                path ->
+                    new BrokenPath(
+                        path.getToNodeId(), path.getPortName(), path.getPort(), path.getReason()))
+            .toList(),
+        node.getRejectsClients());
   }
 
   private static ClusterDescription cluster(DescribeClusterResponse response) {

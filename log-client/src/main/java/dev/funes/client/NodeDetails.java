@@ -14,11 +14,13 @@ public final class NodeDetails {
   private final @Nullable Instant certificateExpiry;
   private final List<String> warnings;
   private final String commit;
+  private final List<BrokenPath> brokenPaths;
+  private final boolean rejectsClients;
 
   /** Copies the map. */
   public NodeDetails(
       NodeDescription description, int supportedFeatureLevel, Map<String, String> listeners) {
-    this(description, supportedFeatureLevel, listeners, "", null, List.of(), "");
+    this(description, supportedFeatureLevel, listeners, "", null, List.of(), "", List.of(), false);
   }
 
   NodeDetails(
@@ -28,7 +30,9 @@ public final class NodeDetails {
       String tlsMode,
       @Nullable Instant certificateExpiry,
       List<String> warnings,
-      String commit) {
+      String commit,
+      List<BrokenPath> brokenPaths,
+      boolean rejectsClients) {
     this.description = description;
     this.supportedFeatureLevel = supportedFeatureLevel;
     this.listeners = Map.copyOf(listeners);
@@ -36,6 +40,8 @@ public final class NodeDetails {
     this.certificateExpiry = certificateExpiry;
     this.warnings = List.copyOf(warnings);
     this.commit = commit;
+    this.brokenPaths = List.copyOf(brokenPaths);
+    this.rejectsClients = rejectsClients;
   }
 
   /** Returns the node's address and runtime status. */
@@ -73,6 +79,22 @@ public final class NodeDetails {
   /** Returns when the node's certificate expires, or null if it has none or is unreachable. */
   public @Nullable Instant certificateExpiry() {
     return certificateExpiry;
+  }
+
+  /**
+   * Returns the ports of other nodes that this node cannot reach. The list is empty if the node is
+   * unreachable or too old to check its paths.
+   */
+  public List<BrokenPath> brokenPaths() {
+    return brokenPaths;
+  }
+
+  /**
+   * Returns true if the node closes client connections, except those of gRPC and HTTP, because it
+   * is slow or cut off from most other nodes.
+   */
+  public boolean rejectsClients() {
+    return rejectsClients;
   }
 
   /** Returns what an operator should act on. Warnings do not affect the cluster's health. */

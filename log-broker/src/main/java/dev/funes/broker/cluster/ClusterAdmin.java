@@ -109,6 +109,9 @@ public final class ClusterAdmin implements ClusterApi {
   @Override
   public CompletableFuture<DescribeClusterResponse> describe(
       RequestContext context, DescribeClusterRequest request) {
+    if (request.getLocalOnly() && request.getCheckPaths()) {
+      return node.checkPaths();
+    }
     return request.getLocalOnly()
         ? CompletableFuture.completedFuture(
             request.getStatusOnly() ? node.status() : node.describe())

@@ -1,6 +1,5 @@
 package dev.funes.broker.cluster;
 
-import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.cluster.MetadataVoters;
@@ -8,7 +7,6 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.CheckpointCopy;
-import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.Node;
 import dev.funes.proto.v1.NodeAddress;
@@ -28,45 +26,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the status of every node and merges it into the health of the cluster. */
 final class ClusterStatus {
-  private static final int RESPONSE_MILLIS_MAX = 2_000;
   private static final String BEING_ADDED = "being added";
 
   private final Replica replica;
   private final NodeStatus self;
-  private final PeerClient peers;
+  private final NodeSurvey survey;
 
   ClusterStatus(Replica replica, NodeStatus self, PeerClient peers) {
     this.replica = replica;
     this.self = self;
-    this.peers = peers;
+    this.survey = new NodeSurvey(replica, self, peers);
   }
 
   /** Queries all nodes. One that does not respond within two seconds counts as unreachable. */
   CompletableFuture<DescribeClusterResponse> describe() {
     Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses = new TreeMap<>();
     for (NodeEndpoint node : replica.placement().nodes()) {
-      responses.put(
-          node.id(),
-          node.id().equals(replica.self())
-              ? CompletableFuture.completedFuture(Optional.of(self.status()))
-              : ask(node.id()));
+      responses.put(node.id(), survey.ask(node.id()));
     }
     return CompletableFuture.allOf(responses.values().toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> merge(responses));
-  }
-
-  private CompletableFuture<Optional<DescribeClusterResponse>> ask(NodeId node) {
-    DescribeClusterRequest request =
-        DescribeClusterRequest.newBuilder().setLocalOnly(true).setStatusOnly(true).build();
-    return peers
-        .call(
-            node,
-            request,
-            DescribeClusterResponse.class,
-            RESPONSE_MILLIS_MAX,
-            BrokerErrors::unavailable)
-        .thenApply(Optional::of)
-        .exceptionally(_ -> Optional.empty());
   }
 
   DescribeClusterResponse merge(
@@ -82,31 +61,11 @@ final class ClusterStatus {
         merged.addNodes(Node.newBuilder().setAddress(NodeAddresses.of(node)));
         problems.add("node " + node.id() + " at " + node.clientAddress() + " is unreachable");
       } else {
-        Node reported = response.getNodes(0);
-        merged.addNodes(reported);
-        if (reported.getStarting()) {
-          problems.add("node " + node.id() + " is still opening its ports");
-        }
-        if (!reported.getSlowness().isEmpty()) {
-          problems.add("node " + node.id() + " is slow: " + reported.getSlowness());
-        }
-        problems.addAll(StoreStatus.problems(reported));
-        if (reported.getDiskShort()) {
-          problems.add(
-              "node %s has %d bytes of free disk space and a reserve of %d: raft groups with a replica on it reject new records and topics"
-                  .formatted(
-                      node.id(), reported.getDataBytesFree(), reported.getDiskReserveBytes()));
-        }
-        if (reported.getScrub().getDamagedSegments() > 0) {
-          problems.add(
-              "node %s has %d corrupt segments: %s"
-                  .formatted(
-                      node.id(),
-                      reported.getScrub().getDamagedSegments(),
-                      reported.getScrub().getProblem()));
-        }
+        merged.addNodes(response.getNodes(0));
+        problems.addAll(NodeProblems.of(response.getNodes(0)));
       }
     }
+    problems.addAll(NodeProblems.ofPaths(merged.getNodesList()));
     for (RaftGroupId group : replica.placement().raftGroups()) {
       merged.addRaftGroups(merge(group, responses, problems));
     }
@@ -132,10 +91,10 @@ final class ClusterStatus {
         group.isMetadata()
             ? MetadataVoters.of(replica.view())
             : replica.placement().replicas(group);
-    NodeId leader = leader(desired, seen);
+    NodeId leader = leader(desired, seen, responses);
     RaftGroup leading = leader == null ? null : seen.get(leader);
     NodeAddress address = NodeAddresses.of(replica.placement(), leader);
-    if (leading == null || address == null) {
+    if (address == null) {
       problems.add("raft group " + group + " has no leader");
     } else {
       merged.setLeader(address);
@@ -249,10 +208,13 @@ final class ClusterStatus {
   }
 
   /**
-   * Prefers a node that reports itself as the leader, and otherwise a reachable one that others
-   * name.
+   * Prefers a node that reports itself as the leader, and otherwise one that a follower names. A
+   * leader that does not respond counts only if a broken path of that follower explains it.
    */
-  private static @Nullable NodeId leader(List<NodeId> desired, Map<NodeId, RaftGroup> seen) {
+  private static @Nullable NodeId leader(
+      List<NodeId> desired,
+      Map<NodeId, RaftGroup> seen,
+      Map<NodeId, CompletableFuture<Optional<DescribeClusterResponse>>> responses) {
     NodeId leader = null;
     long term = -1;
     for (Map.Entry<NodeId, RaftGroup> each : seen.entrySet()) {
@@ -268,11 +230,20 @@ final class ClusterStatus {
       RaftGroup report = seen.get(node);
       if (report != null && report.hasLeader() && report.getTerm() > term) {
         NodeId named = new NodeId(report.getLeader().getNodeId());
-        leader = seen.containsKey(named) ? named : null;
+        leader =
+            seen.containsKey(named) || hasBrokenPath(response(responses, node), named)
+                ? named
+                : null;
         term = report.getTerm();
       }
     }
     return leader;
+  }
+
+  private static boolean hasBrokenPath(@Nullable DescribeClusterResponse from, NodeId to) {
+    return from != null
+        && from.getNodes(0).getBrokenPathsList().stream()
+            .anyMatch(path -> path.getToNodeId() == to.value());
   }
 
   /** Adds the replicas and their problems, and returns the nodes that lag too far behind. */

@@ -1,5 +1,6 @@
 package dev.funes.broker.cluster;
 
+import dev.funes.broker.BrokenPaths;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.routing.NodeAddresses;
 import dev.funes.cluster.BuildInfo;
@@ -15,8 +16,9 @@ import dev.funes.proto.v1.NodeAddress;
 import dev.funes.proto.v1.NodeScrub;
 import dev.funes.proto.v1.RaftGroup;
 import dev.funes.proto.v1.RaftReplica;
-import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.Impairment;
+import dev.funes.raft.PeerPaths;
+import dev.funes.raft.RaftGroupStatus;
 import dev.funes.replication.checkpoint.CopyProgress;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.membership.VoterMovement;
@@ -27,6 +29,7 @@ import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 
@@ -91,6 +94,18 @@ final class NodeStatus {
     return response.build();
   }
 
+  /** Checks this node's network paths, and describes only the broken ones. */
+  CompletableFuture<DescribeClusterResponse> checkPaths() {
+    PeerPaths paths = replica.monitor().paths();
+    return paths
+        .refresh()
+        .thenApply(
+            _ ->
+                DescribeClusterResponse.newBuilder()
+                    .addNodes(Node.newBuilder().addAllBrokenPaths(BrokenPaths.of(paths)))
+                    .build());
+  }
+
   /** Adds the cluster metadata as this node has applied it. */
   void describeMetadata(DescribeClusterResponse.Builder response) {
     ClusterNodes.describe(replica.view(), moves, response);
@@ -107,11 +122,13 @@ final class NodeStatus {
     Node.Builder node = Node.newBuilder();
     security.describe(node);
     StoreStatus.describe(replica, node);
-    Impairment slowness = replica.monitor().health().own();
+    Impairment impairment = replica.monitor().health().own();
     return node.setAddress(address())
         .setReachable(true)
         .setStarting(replica.monitor().isStarting())
-        .setSlowness(slowness == null ? "" : slowness.describe())
+        .setSlowness(impairment != null && impairment.isSlow() ? impairment.describe() : "")
+        .setRejectsClients(impairment != null && impairment.cannotServe())
+        .addAllBrokenPaths(BrokenPaths.of(replica.monitor().paths()))
         .setVersion(version)
         .setCommit(BuildInfo.commit())
         .putAllListeners(listeners)

@@ -1,5 +1,6 @@
 package dev.funes.broker.diagnostics;
 
+import dev.funes.broker.BrokenPaths;
 import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.Finding;
 import dev.funes.proto.v1.HostReport;
@@ -122,7 +123,13 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
     }
   }
 
+  /** The nodes' own checks cover more, but a node of an earlier release has none. */
   private void ports(int id, FindingCollector findings) {
+    List<String> broken =
+        nodes.stream().flatMap(from -> BrokenPaths.lines(from, id).stream()).toList();
+    if (!broken.isEmpty()) {
+      NodeRules.brokenPaths(broken, findings);
+    }
     Set<Integer> tried = new TreeSet<>();
     Set<Integer> failed = new TreeSet<>();
     Set<String> failures = new TreeSet<>();
@@ -131,7 +138,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
           other.report == null ? List.<PortProbe>of() : other.report.getPeerPortsList()) {
         if (port.getNodeId() == id) {
           tried.add(other.node);
-          if (!port.getFailure().isEmpty()) {
+          if (!port.getFailure().isEmpty() && !hasReported(other.node, port)) {
             failed.add(other.node);
             failures.add(HostRules.failure(port));
           }
@@ -145,11 +152,20 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
               "%s cannot reach %s."
                   .formatted(FindingPhrases.named("Node", failed), FindingPhrases.list(failures)))
           .advice("If the node is running, check its 'host' and 'bind' settings and the firewall.");
-    } else if (!tried.isEmpty()) {
+    } else if (!tried.isEmpty() && broken.isEmpty()) {
       findings.ok(
-          "peer-ports",
-          "%s can reach its port and raft-port.".formatted(FindingPhrases.named("Node", tried)));
+          "peer-ports", "%s can reach its ports.".formatted(FindingPhrases.named("Node", tried)));
     }
+  }
+
+  private boolean hasReported(int from, PortProbe port) {
+    return nodes.stream()
+        .filter(node -> node.getAddress().getNodeId() == from)
+        .flatMap(node -> node.getBrokenPathsList().stream())
+        .anyMatch(
+            path ->
+                path.getToNodeId() == port.getNodeId()
+                    && path.getPortName().equals(port.getName()));
   }
 
   private void version(Node node, Probed probed, FindingCollector findings) {

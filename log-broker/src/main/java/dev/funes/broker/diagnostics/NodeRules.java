@@ -1,5 +1,6 @@
 package dev.funes.broker.diagnostics;
 
+import dev.funes.broker.BrokenPaths;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.proto.v1.ClusterMember;
 import dev.funes.proto.v1.ExplainResponse;
@@ -12,6 +13,7 @@ import dev.funes.proto.v1.Severity;
 import dev.funes.units.Amounts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Explains the state of a node.
@@ -24,6 +26,8 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
 
   private static final double HEAP_SHARE_MAX = 0.9;
 
+  private static final int PATHS_SHOWN_MAX = 4;
+
   /** Leadership returns to a restarted node some seconds after it has caught up. */
   private static final long SETTLING_MILLIS = 60_000;
 
@@ -34,6 +38,7 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
     } else {
       unreachable(findings);
     }
+    paths(findings);
     if (findings.isEmpty()) {
       findings.ok(
           "healthy",
@@ -44,6 +49,31 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
     }
     duty(findings);
     return findings.explanation(figures());
+  }
+
+  /** The broken paths from and to this node. */
+  private void paths(FindingCollector findings) {
+    List<String> lines = new ArrayList<>();
+    for (Node other : cluster.nodes()) {
+      lines.addAll(BrokenPaths.lines(other, id()));
+      lines.addAll(BrokenPaths.lines(node, other.getAddress().getNodeId()));
+    }
+    if (!lines.isEmpty()) {
+      brokenPaths(lines, findings);
+    }
+  }
+
+  static void brokenPaths(List<String> lines, FindingCollector findings) {
+    String shown =
+        lines.stream()
+            .limit(PATHS_SHOWN_MAX)
+            .map(line -> FindingPhrases.capitalized(line) + ".")
+            .collect(Collectors.joining(" "));
+    int more = lines.size() - PATHS_SHOWN_MAX;
+    findings
+        .problem("peer-ports", more > 0 ? shown + " There are " + more + " more." : shown)
+        .advice(
+            "If both nodes are running, check the firewall, the MTU, and their 'host' and 'bind' settings.");
   }
 
   private int id() {

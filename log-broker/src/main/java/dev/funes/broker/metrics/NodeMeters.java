@@ -5,6 +5,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.MetadataVoters;
 import dev.funes.raft.Impairment;
+import dev.funes.raft.PeerPath;
 import dev.funes.replication.compaction.CompactionStatus;
 import dev.funes.replication.compaction.SettledRemover;
 import dev.funes.replication.disk.DiskReserve;
@@ -15,13 +16,16 @@ import dev.funes.replication.scrub.ScrubStatus;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The meters that describe a node as a whole. One thread at a time. */
 public final class NodeMeters {
   private final Replica replica;
   private final MeterRows<Boolean> ready;
+  private final MeterRows<PeerPath> paths;
   private final MeterRows<ClusterView> cluster;
   private final MeterRows<DiskReserve> disk;
   private final MeterRows<ScrubStatus> scrub;
@@ -42,7 +46,7 @@ public final class NodeMeters {
     Gauge.builder("startup.cache.used", () -> cacheUsed)
         .description("1 if the node's JVM started from the AOT cache")
         .register(registry);
-    for (Impairment.Cause cause : Impairment.Cause.values()) {
+    for (Impairment.Cause cause : EnumSet.complementOf(EnumSet.of(Impairment.Cause.CUT_OFF))) {
       Gauge.builder(
               "node.slow",
               () -> {
@@ -53,6 +57,15 @@ public final class NodeMeters {
           .tag("cause", cause.name().toLowerCase(Locale.ROOT))
           .register(registry);
     }
+    Gauge.builder("node.rejects.clients", () -> replica.monitor().health().cannotServe() ? 1 : 0)
+        .description("1 if the node closes client connections, because it is slow or cut off")
+        .register(registry);
+    this.paths =
+        new MeterRows<PeerPath>(registry)
+            .flag(
+                "path.broken",
+                "1 if the node cannot reach a port of another node",
+                PeerPath::isBroken);
     this.ready =
         new MeterRows<Boolean>(registry)
             .flag("ready", "1 if the node is ready, as reported by /readyz", row -> row);
@@ -78,6 +91,9 @@ public final class NodeMeters {
 
   void update(boolean isReady) {
     ready.update(isReady);
+    paths.update(
+        replica.monitor().paths().known().stream()
+            .collect(Collectors.toMap(this::tags, path -> path)));
     cluster.update(replica.view());
     disk.update(replica.diskReserve());
     scrub.update(replica.scrubber().status());
@@ -90,6 +106,13 @@ public final class NodeMeters {
         Map.of(
             Tags.of("result", "completed"), copied.completed(),
             Tags.of("result", "failed"), copied.failed()));
+  }
+
+  private Tags tags(PeerPath path) {
+    return Tags.of("from_node", replica.self().toString())
+        .and("to_node", path.to().toString())
+        .and("port_name", path.port().setting())
+        .and("port", Integer.toString(path.number()));
   }
 
   private static MeterRows<ClusterView> clusterColumns(MeterRows<ClusterView> rows) {

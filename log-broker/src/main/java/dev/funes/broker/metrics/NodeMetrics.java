@@ -6,6 +6,7 @@ import dev.funes.broker.RecentReplication;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Placement;
 import dev.funes.concurrent.Scheduler;
+import dev.funes.raft.Impairment;
 import dev.funes.raft.StageTimes.Stage;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.Resource;
@@ -125,8 +126,13 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
     if (replica.monitor().isStarting()) {
       return new Readiness(List.of("the node is still opening its ports"));
     }
-    if (replica.monitor().health().cannotServe()) {
-      return new Readiness(List.of("the node is too slow to serve clients"));
+    Impairment impairment = replica.monitor().health().own();
+    if (impairment != null && impairment.cannotServe()) {
+      return new Readiness(
+          List.of(
+              impairment.isSlow()
+                  ? "the node is too slow to serve clients"
+                  : "the node is cut off from most other nodes"));
     }
     if (isCertificateExpired.getAsBoolean()) {
       return new Readiness(List.of("the node's certificate has expired"));

@@ -2,6 +2,7 @@ package dev.funes.cli.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.JsonOut;
+import dev.funes.client.BrokenPath;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
@@ -80,12 +81,28 @@ final class ClusterJson {
       Instant expiry = details.certificateExpiry();
       JsonOut.number(
           "certificateExpiryMillis", expiry == null ? null : expiry.toEpochMilli(), json);
+      json.writeBooleanField("rejectsClients", details.rejectsClients());
+      writeBrokenPaths(details.brokenPaths(), json);
       writeScrub(node.scrub(), json);
       json.writeObjectFieldStart("listeners");
       for (Map.Entry<String, String> listener : new TreeMap<>(details.listeners()).entrySet()) {
         json.writeStringField(listener.getKey(), listener.getValue());
       }
       json.writeEndObject();
+      json.writeEndObject();
+    }
+    json.writeEndArray();
+  }
+
+  private static void writeBrokenPaths(List<BrokenPath> paths, JsonGenerator json)
+      throws IOException {
+    json.writeArrayFieldStart("brokenPaths");
+    for (BrokenPath path : paths) {
+      json.writeStartObject();
+      json.writeNumberField("toNode", path.toNodeId());
+      json.writeStringField("portName", path.portName());
+      json.writeNumberField("port", path.port());
+      json.writeStringField("reason", path.reason());
       json.writeEndObject();
     }
     json.writeEndArray();
