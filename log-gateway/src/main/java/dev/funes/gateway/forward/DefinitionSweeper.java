@@ -3,7 +3,6 @@ package dev.funes.gateway.forward;
 import static dev.funes.gateway.forward.BlockingCalls.await;
 
 import dev.funes.broker.Topology;
-import dev.funes.cluster.NodeId;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.proto.v1.Queue;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,11 +69,10 @@ final class DefinitionSweeper implements ForwardingWorkers.Task {
 
   private void observe(Set<Integer> owners) throws InterruptedException {
     Topology topology = await(node.broker().topology().describe(node.own()));
-    Set<Integer> reachable =
-        topology.reachable().keySet().stream().map(NodeId::value).collect(Collectors.toSet());
+    Set<Integer> reachable = NodeAbsences.present(topology, owners, node.broker().topology());
     boolean hasQuorum =
         node.broker().isServing()
-            && 2 * reachable.size() > topology.view().placement().nodes().size();
+            && 2 * topology.reachable().size() > topology.view().placement().nodes().size();
     long now = System.nanoTime();
     absences.observe(
         owners, reachable, hasQuorum, TimeUnit.NANOSECONDS.toMillis(now - observedNanos));

@@ -1,7 +1,11 @@
 package dev.funes.gateway.forward;
 
+import dev.funes.broker.Topology;
+import dev.funes.broker.TopologyApi;
+import dev.funes.cluster.NodeId;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,6 +22,21 @@ public final class NodeAbsences {
   public NodeAbsences(int self, long goneMillis) {
     this.self = self;
     this.goneMillis = goneMillis;
+  }
+
+  /**
+   * Returns the nodes that respond, and those of the owners that still serve their clients behind a
+   * broken network path.
+   */
+  public static Set<Integer> present(Topology topology, Set<Integer> owners, TopologyApi api) {
+    Set<Integer> present = new HashSet<>();
+    topology.reachable().keySet().forEach(node -> present.add(node.value()));
+    for (int owner : owners) {
+      if (!present.contains(owner) && api.servesClients(new NodeId(owner))) {
+        present.add(owner);
+      }
+    }
+    return present;
   }
 
   /**

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.NodeId;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.forward.NodeAbsences;
@@ -21,7 +20,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -134,9 +132,7 @@ final class SessionSweeper {
     Set<Integer> reachable = Set.of(self);
     if (!nodes.isEmpty()) {
       reachable =
-          await(broker.topology().describe(own)).reachable().keySet().stream()
-              .map(NodeId::value)
-              .collect(Collectors.toSet());
+          NodeAbsences.present(await(broker.topology().describe(own)), nodes, broker.topology());
     }
     long now = System.nanoTime();
     // Only a shard's leader has nodes to observe, and a leader reaches a majority of its replicas.
