@@ -246,6 +246,10 @@ final class NodeConnections implements AutoCloseable {
     return nodes.values().stream().allMatch(node -> node.connectionRefused);
   }
 
+  synchronized List<ServerAddress> addresses() {
+    return List.copyOf(nodes.keySet());
+  }
+
   synchronized int nodeCount() {
     return nodes.size();
   }

@@ -86,8 +86,12 @@ final class UnaryCalls {
   }
 
   DescribeClusterResponse describeCluster() {
-    return callAskingPeers(
-        ClusterServiceGrpc.getDescribeClusterMethod(), DescribeClusterRequest.getDefaultInstance());
+    long started = System.nanoTime();
+    DescribeClusterResponse first =
+        callAskingPeers(
+            ClusterServiceGrpc.getDescribeClusterMethod(),
+            DescribeClusterRequest.getDefaultInstance());
+    return MajorityView.of(first, connections, timeout.toMillis() - elapsedMillis(started));
   }
 
   /** Like {@link #call}, in attempts that outlast a node's wait for a silent peer. */

@@ -82,6 +82,7 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private DoctorReport checkCluster(Admin admin) {
+    var _ = admin.describeCluster(); // Makes the client prefer a node that is not cut off.
     List<CheckedNode> nodes = admin.diagnostics().checkNodes();
     List<ClientPorts> ports = nodes.stream().map(ClientPorts::new).toList();
     List<DoctorReport.Section> sections = new ArrayList<>();
