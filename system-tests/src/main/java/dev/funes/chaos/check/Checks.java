@@ -42,7 +42,8 @@ public record Checks(List<Check> checks) {
             new TierKept(),
             new BackupsRestore(),
             new TransferredOnce(),
-            new BrokenPathReported()));
+            new BrokenPathReported(),
+            new ConnectionsEndInTime()));
   }
 
   /** Runs the applicable checks in sequence. */

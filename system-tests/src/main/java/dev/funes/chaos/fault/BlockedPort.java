@@ -44,18 +44,21 @@ public record BlockedPort(Ports ports, Direction direction, boolean onlyNew) imp
     /** The peers cannot connect to the node. */
     INBOUND,
     /** The node cannot connect to its peers. */
-    OUTBOUND
+    OUTBOUND,
+    /** Neither can connect to the other. */
+    BOTH
   }
 
-  /** Returns every combination. */
+  /** Returns every combination with one direction, and the one that cuts a node off. */
   public static List<Fault> all() {
     List<Fault> all = new ArrayList<>();
     for (Ports ports : Ports.values()) {
-      for (Direction direction : Direction.values()) {
+      for (Direction direction : List.of(Direction.INBOUND, Direction.OUTBOUND)) {
         all.add(new BlockedPort(ports, direction, false));
         all.add(new BlockedPort(ports, direction, true));
       }
     }
+    all.add(new BlockedPort(Ports.ALL_PORTS, Direction.BOTH, false));
     return List.copyOf(all);
   }
 
@@ -88,9 +91,12 @@ public record BlockedPort(Ports ports, Direction direction, boolean onlyNew) imp
     long packets;
     try (PacketFilter filter = bridge.newFilter()) {
       for (ChaosNode peer : nodes.subList(1, nodes.size())) {
-        ChaosNode receiver = direction == Direction.INBOUND ? victim : peer;
-        ChaosNode sender = direction == Direction.INBOUND ? peer : victim;
-        filter.drop(Map.of(receiver.id(), List.of(match(sender.address(), receiver.address()))));
+        if (direction != Direction.OUTBOUND) {
+          filter.drop(Map.of(victim.id(), List.of(match(peer.address(), victim.address()))));
+        }
+        if (direction != Direction.INBOUND) {
+          filter.drop(Map.of(peer.id(), List.of(match(victim.address(), peer.address()))));
+        }
       }
       millis = BrokenPath.hold(context, name() + " at node " + victim.id());
       if (filter.packets() == 0) {

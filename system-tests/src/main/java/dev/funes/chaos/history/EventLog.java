@@ -26,7 +26,9 @@ public final class EventLog<T extends Op> implements Closeable {
           StoreOp.class,
           "store",
           TransferOp.class,
-          "transfers");
+          "transfers",
+          ConnectionOp.class,
+          "connections");
 
   private final Path file;
   private final ObjectMapper json;

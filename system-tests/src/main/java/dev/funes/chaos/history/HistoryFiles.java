@@ -23,6 +23,7 @@ final class HistoryFiles {
     ops.addAll(EventLog.read(dir, TransferOp.class));
     ops.addAll(EventLog.read(dir, MessageOp.class));
     ops.addAll(EventLog.read(dir, StoreOp.class));
+    ops.addAll(EventLog.read(dir, ConnectionOp.class));
     for (Path file : files) {
       read(file, ops);
     }

@@ -6,6 +6,7 @@ import dev.funes.chaos.cluster.ClusterOptions;
 import dev.funes.chaos.cluster.NodeNetwork;
 import dev.funes.chaos.cluster.StoreDirectory;
 import dev.funes.chaos.fault.WallClocks;
+import dev.funes.chaos.workload.ConnectionWorkload;
 import dev.funes.chaos.workload.ExtraWorkload;
 import dev.funes.chaos.workload.KeyedLoad;
 import dev.funes.chaos.workload.KeyedWorkload;
@@ -82,6 +83,10 @@ final class ExtraWorkloads implements AutoCloseable {
       if (chosen.contains(OptionalWorkload.MQTT) && WallClocks.areAdjustable(cluster)) {
         messages.addOfflineSessions(() -> cluster.addresses(NodeNetwork.NodeAddress::mqttPort));
       }
+    }
+    if (cluster.options().has(ClusterOptions.Feature.ENTRIES)
+        && chosen.containsAll(Set.of(OptionalWorkload.QUEUES, OptionalWorkload.MQTT))) {
+      started.add(ConnectionWorkload.start(load, cluster));
     }
     if (store != null) {
       started.add(StoreWorkload.start(load, cluster, store, chosen));

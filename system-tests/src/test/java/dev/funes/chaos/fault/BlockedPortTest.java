@@ -16,9 +16,12 @@ final class BlockedPortTest {
   void everyCombinationHasItsOwnName() {
     assertThat(BlockedPort.all())
         .extracting(Fault::name)
-        .hasSize(16)
+        .hasSize(17)
         .doesNotHaveDuplicates()
-        .contains("blocked-raft-port-inbound", "blocked-entries-port-outbound-new");
+        .contains(
+            "blocked-all-ports-both",
+            "blocked-raft-port-inbound",
+            "blocked-entries-port-outbound-new");
   }
 
   @Test
