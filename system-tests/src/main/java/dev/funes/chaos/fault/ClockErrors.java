@@ -10,9 +10,7 @@ public enum ClockErrors {
   /** Minutes, hours, days, months or years with equal probability, ahead or behind. */
   ANY,
   /** Longer than every default retention and expiry. */
-  YEARS_AHEAD,
-  /** The same, behind. */
-  YEARS_BEHIND;
+  YEARS_AHEAD;
 
   private static final Duration YEAR = Duration.ofDays(365);
 
@@ -31,7 +29,7 @@ public enum ClockErrors {
     int magnitude = this == ANY ? random.nextInt(BOUNDS.size() - 1) : BOUNDS.size() - 2;
     long seconds =
         random.nextLong(BOUNDS.get(magnitude).toSeconds(), BOUNDS.get(magnitude + 1).toSeconds());
-    boolean ahead = this == ANY ? random.nextBoolean() : this == YEARS_AHEAD;
+    boolean ahead = this == YEARS_AHEAD || random.nextBoolean();
     return ahead ? seconds : -seconds;
   }
 

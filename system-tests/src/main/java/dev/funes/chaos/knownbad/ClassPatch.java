@@ -8,18 +8,23 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeTransform;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /**
- * A bytecode patch for a method of the distribution.
+ * A bytecode patch for methods of one class of the distribution.
  *
  * @param jarPrefix the start of the jar's name
  * @param className the internal name, with slashes
- * @param method the method name; all overloads are patched
- * @param change transforms their code
+ * @param changes transform the code of the methods with these names, including all overloads
  */
-record ClassPatch(String jarPrefix, String className, String method, CodeTransform change) {
+record ClassPatch(String jarPrefix, String className, Map<String, CodeTransform> changes) {
+
+  /** Patches one method. */
+  ClassPatch(String jarPrefix, String className, String method, CodeTransform change) {
+    this(jarPrefix, className, Map.of(method, change));
+  }
 
   /**
    * Writes the patched class to a directory that can be prepended to a class path.
@@ -27,21 +32,24 @@ record ClassPatch(String jarPrefix, String className, String method, CodeTransfo
    * @param lib the distribution's jars
    */
   void write(Path lib, Path front) throws IOException {
-    ClassModel model = ClassFile.of().parse(original(lib));
-    boolean found =
-        model.methods().stream().anyMatch(each -> each.methodName().equalsString(method));
-    if (!found) {
-      throw new IOException(className + " has no method " + method + " any more");
+    byte[] changed = original(lib);
+    for (Map.Entry<String, CodeTransform> each : changes.entrySet()) {
+      changed = patch(ClassFile.of().parse(changed), each.getKey(), each.getValue());
     }
-    byte[] changed =
-        ClassFile.of()
-            .transformClass(
-                model,
-                ClassTransform.transformingMethodBodies(
-                    each -> each.methodName().equalsString(method), change));
     Path file = front.resolve(className + ".class");
     Files.createDirectories(file.resolve("..").normalize());
     Files.write(file, changed);
+  }
+
+  private byte[] patch(ClassModel model, String method, CodeTransform change) throws IOException {
+    if (model.methods().stream().noneMatch(each -> each.methodName().equalsString(method))) {
+      throw new IOException(className + " has no method " + method + " any more");
+    }
+    return ClassFile.of()
+        .transformClass(
+            model,
+            ClassTransform.transformingMethodBodies(
+                each -> each.methodName().equalsString(method), change));
   }
 
   /** So that {@code ratis-server-} is not taken for {@code ratis-server-api-}. */

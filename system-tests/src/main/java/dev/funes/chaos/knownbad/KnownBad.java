@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -103,6 +104,17 @@ public enum KnownBad {
               "dev/funes/amqp/v1/link/OpenTransaction",
               "run",
               KnownBad::keepFormerBehavior))),
+
+  /** Both timestamps and expiry follow the node's wall clock. */
+  OWN_CLOCK(
+      "a node uses its own wall clock instead of the cluster time",
+      "C5",
+      List.of(
+          new ClassPatch(
+              "log-core-",
+              "dev/funes/time/ClusterClock",
+              Map.of(
+                  "millis", new ReturnsWallClock(false), "moment", new ReturnsWallClock(true))))),
 
   /** Adds {@link NativeLeak} to the start of a node. */
   NATIVE_LEAK(
@@ -233,6 +245,30 @@ public enum KnownBad {
     @Override
     public void accept(CodeBuilder builder, CodeElement element) {
       builder.with(element);
+    }
+  }
+
+  /** The body only returns {@link System#currentTimeMillis}, or the {@code Moment} at that time. */
+  private record ReturnsWallClock(boolean asMoment) implements CodeTransform {
+    @Override
+    public void accept(CodeBuilder builder, CodeElement element) {
+      // Nothing of the old body stays.
+    }
+
+    @Override
+    public void atEnd(CodeBuilder builder) {
+      builder.invokestatic(
+          ClassDesc.of("java.lang.System"),
+          "currentTimeMillis",
+          MethodTypeDesc.of(ConstantDescs.CD_long));
+      if (asMoment) {
+        ClassDesc moment = ClassDesc.of("dev.funes.time.Moment");
+        builder
+            .invokestatic(moment, "at", MethodTypeDesc.of(moment, ConstantDescs.CD_long))
+            .areturn();
+      } else {
+        builder.lreturn();
+      }
     }
   }
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Make deliberately broken builds and require the checks to catch them.",
       "Builds: unsafe-flush, no-deduplication, no-directory-force, no-direct-fsync, no-seal,"
-          + " no-identity, no-atomic-commit, native-leak."
+          + " no-identity, no-atomic-commit, own-clock, native-leak."
     },
     mixinStandardHelpOptions = true,
     footer = {

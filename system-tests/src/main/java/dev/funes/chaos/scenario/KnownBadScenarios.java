@@ -27,6 +27,7 @@ final class KnownBadScenarios {
           of(bad, List.of(KILL_ONE, KILL_TWO, KILL_ONE, KILL_ALL));
       case NO_SEAL -> MoveScenarios.withoutSeal();
       case NO_IDENTITY -> WrongDiskScenarios.withoutIdentity();
+      case OWN_CLOCK -> ClockScenarios.clockAhead();
       case NATIVE_LEAK -> LeakScenario.create();
     };
   }

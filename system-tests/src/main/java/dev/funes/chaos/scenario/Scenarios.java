@@ -41,6 +41,7 @@ final class Scenarios {
       case NetworkScenarios.BLOCKED_PORT,
           NetworkScenarios.MTU,
           ClockScenarios.WRONG_CLOCK,
+          ClockScenarios.CLOCK_AHEAD,
           OverlapScenarios.OVERLAP,
           OverlapScenarios.UPGRADE ->
           MESSAGING;
@@ -67,6 +68,7 @@ final class Scenarios {
             ProcessScenarios.large(),
             ClockScenarios.clock(),
             ClockScenarios.wrongClock(),
+            ClockScenarios.clockAhead(),
             DiskScenarios.diskFull(),
             DiskScenarios.diskFault(),
             DiskScenarios.slowDisk(),

@@ -24,9 +24,8 @@ final class ClockErrorsTest {
   }
 
   @Test
-  void errorsOfYearsKeepTheirDirection() {
+  void aClockThatIsYearsAheadPassesEveryDefaultExpiry() {
     assertThat(draw(ClockErrors.YEARS_AHEAD)).allMatch(seconds -> seconds >= YEAR);
-    assertThat(draw(ClockErrors.YEARS_BEHIND)).allMatch(seconds -> seconds <= -YEAR);
   }
 
   @Test
