@@ -6,7 +6,6 @@ import dev.funes.chaos.history.KeyedOp.Read;
 import dev.funes.chaos.history.KeyedOp.Scope;
 import dev.funes.chaos.history.KeyedOp.Seen;
 import dev.funes.chaos.history.KeyedOp.Send;
-import dev.funes.chaos.history.Op;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,12 +53,7 @@ final class LatestValues implements Check {
             .filter(send -> facts.kind(send.part()) == Kind.COMPACTED)
             .filter(send -> facts.fate(send) != KeyedFacts.Fate.ABORTED)
             .collect(Collectors.groupingBy(Key::of));
-    // Nodes measure the retention of a tombstone by their wall clocks.
-    boolean clocksJump =
-        history.all(Op.Fault.class).stream()
-            .anyMatch(fault -> fault.name().startsWith("clock-jump"));
-    long retentionNanos =
-        clocksJump ? 0 : TimeUnit.MILLISECONDS.toNanos(facts.plan.tombstoneRetentionMillis());
+    long retentionNanos = TimeUnit.MILLISECONDS.toNanos(facts.plan.tombstoneRetentionMillis());
     long gaps = 0;
     Set<Long> removedTombstones = new HashSet<>();
     for (Read read : facts.reads(Kind.COMPACTED)) {

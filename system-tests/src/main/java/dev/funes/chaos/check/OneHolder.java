@@ -39,13 +39,11 @@ final class OneHolder implements Check {
     QueueFacts facts = new QueueFacts(history);
     long leaseNanos =
         TimeUnit.MILLISECONDS.toNanos(history.all(Plan.class).getFirst().leaseMillis());
-    boolean clocksJump =
-        history.all(Op.Fault.class).stream().anyMatch(fault -> fault.name().startsWith("clock"));
     Map<String, Long> left = new HashMap<>();
     history.all(Left.class).forEach(each -> left.put(each.holder(), each.nanos()));
     for (Life life : facts.lives.values()) {
       if (life.send.queue().isNative()) {
-        checkLeases(life, clocksJump ? 0 : leaseNanos, left, verdict);
+        checkLeases(life, leaseNanos, left, verdict);
       }
     }
     checkOrder(facts.of(Queue.ORDERED), verdict);

@@ -7,7 +7,6 @@ import dev.funes.chaos.history.MessageOp.Deleted;
 import dev.funes.chaos.history.MessageOp.Deleting;
 import dev.funes.chaos.history.MessageOp.Destination;
 import dev.funes.chaos.history.MessageOp.Received;
-import dev.funes.chaos.history.Op;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -61,10 +60,7 @@ final class SqsDelivery implements Check {
       }
     }
     fifo.checkOrder(verdict);
-    // Nodes measure the timeout by their wall clocks.
-    boolean clocksJump =
-        history.all(Op.Fault.class).stream().anyMatch(fault -> fault.name().startsWith("clock"));
-    long hiddenNanos = clocksJump ? 0 : TimeUnit.SECONDS.toNanos(MessageOp.VISIBILITY_SECONDS);
+    long hiddenNanos = TimeUnit.SECONDS.toNanos(MessageOp.VISIBILITY_SECONDS);
     fifo.deliveries.values().forEach(all -> checkHidden(fifo, all, hiddenNanos, verdict));
     history.all(Deleted.class).forEach(deleted -> checkGone(fifo, deleted, verdict));
     return verdict.done("deliveries");

@@ -84,10 +84,6 @@ final class StoreOutages extends WorkloadClient {
   }
 
   private int loseObjects() throws IOException {
-    if (cluster.options().environment().keySet().stream()
-        .anyMatch(name -> name.startsWith("FAKETIME"))) {
-      return 0; // A node whose clock has jumped ahead may have deleted any segment.
-    }
     int lost = 0;
     // Unlike Files.walk, find goes on if a node has just renamed a file.
     for (String file :
