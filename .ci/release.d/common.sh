@@ -16,6 +16,17 @@ fail() {
   exit 1
 }
 
+# build_release COMMIT: builds that release into $OUT/releases/COMMIT, unless it is there.
+build_release() {
+  [[ ! -d $OUT/releases/$1 ]] || return 0
+  local built
+  mkdir -p "$WORK/source" "$OUT/releases"
+  git archive "$1" | tar -x -C "$WORK/source"
+  built=$("$WORK/source/deploy/build")
+  mv "${built%/bin/funes}" "$OUT/releases/$1"
+  rm -rf "$WORK/source"
+}
+
 # Runs Maven tests, of which at least one must pass. Sets skipped.
 run_tests() {
   local ran

@@ -45,9 +45,16 @@ define idempotence "$faults" faults safety idempotence
 for scenario in freeze pause disk-full disk-fault slow-disk rot old-copy wrong-disk rolling-restart replace-node resize scale-out mixed; do
   define "$scenario" "$faults" faults both run "$scenario"
 done
+for scenario in wrong-clock blocked-port overlap; do
+  define "$scenario" "$faults" faults both run "$scenario"
+done
+# From the last release, 1.1.0.
+define overlap-upgrade "$faults" faults-upgrade b850c373d
 
 # The 99th percentile of the failover time needs 100 kills of one node.
 define_long many-kills "$faults" faults both run kill --faults 150
+define_long long-overlap "$faults" faults safety run overlap --duration 1h
+define_long long-overlap-transactions "$faults" faults safety run overlap --duration 1h --transactions --compaction --transfers
 define_long planted-leak "$faults" faults safety known-bad native-leak
 for dimension in partitions segments long-partition tiered queues bindings policies users schemas groups sessions retained; do
   define_long "growth-$dimension" "$product|benchmarks/(harness|load)/" growth "$dimension"
