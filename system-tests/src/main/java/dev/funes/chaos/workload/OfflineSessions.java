@@ -102,6 +102,7 @@ final class OfflineSessions {
       client.setTimeToWait(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
       try {
         visit.run(client, options);
+        client.disconnect();
         return true;
       } finally {
         client.disconnectForcibly(0, 0, false);
