@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 final class OverlapScenarios {
   static final String OVERLAP = "overlap";
   static final String UPGRADE = "overlap-upgrade";
+  static final String SHORT = "overlap-short";
 
   private static final int ALL = Integer.MAX_VALUE;
   private static final long HOLD_MILLIS_MAX = 25_000;
@@ -88,6 +89,20 @@ final class OverlapScenarios {
             List.of(ANY_FAULTS),
             OverlapScenarios::configure)
         .withLoad(ScenarioLoads.OVERLAPPING);
+  }
+
+  static Scenario shortRun() {
+    return new Scenario(
+        SHORT,
+        "one overlap, with limits for a shared machine; runs in CI",
+        List.of(ANY_FAULTS),
+        false,
+        1,
+        HOLD_MILLIS_MAX,
+        GAP_MILLIS_MAX,
+        Scenarios.SLOW_MACHINE,
+        ScenarioLoads.OVERLAPPING,
+        OverlapScenarios::configure);
   }
 
   /**

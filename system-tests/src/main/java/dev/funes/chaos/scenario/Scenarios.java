@@ -43,7 +43,8 @@ final class Scenarios {
           ClockScenarios.WRONG_CLOCK,
           ClockScenarios.CLOCK_AHEAD,
           OverlapScenarios.OVERLAP,
-          OverlapScenarios.UPGRADE ->
+          OverlapScenarios.UPGRADE,
+          OverlapScenarios.SHORT ->
           MESSAGING;
       default -> Set.of();
     };
@@ -89,6 +90,7 @@ final class Scenarios {
             MixedScenarios.mixed(),
             OverlapScenarios.overlap(),
             OverlapScenarios.upgrade(),
+            OverlapScenarios.shortRun(),
             MixedScenarios.shortRun())
         .forEach(scenario -> all.put(scenario.name(), scenario));
     return Collections.unmodifiableMap(all);
