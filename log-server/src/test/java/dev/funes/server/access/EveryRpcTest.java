@@ -1,12 +1,12 @@
 package dev.funes.server.access;
 
-import dev.funes.proto.v1.ClockServiceGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.NewQueue;
 import dev.funes.client.TopicPartition;
+import dev.funes.proto.v1.ClockServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.server.grpc.RawTransactions;
@@ -217,6 +217,9 @@ final class EveryRpcTest {
               rpc("ListQuotas", "", "DESCRIBE_CONFIGS cluster *"))
           .collect(Collectors.toMap(Declared::name, each -> each));
 
+  /** These need a login, but no permission. */
+  private static final Set<String> OPEN = Set.of("ReadClock");
+
   private static SecureClients clients;
 
   /** An RPC, a request for it, and the rules that the request needs. */
@@ -270,7 +273,9 @@ final class EveryRpcTest {
     assertThat(rpcs(RpcAccess.ANYONE)).isEmpty();
     assertThat(rpcs(RpcAccess.CLIENTS).map(MethodDescriptor::getBareMethodName))
         .containsExactlyInAnyOrderElementsOf(
-            Stream.of(FILTERED, DEFINITIONS, PERMISSIONS.keySet(), Set.of("ReadClock")).flatMap(Set::stream).toList());
+            Stream.of(FILTERED, DEFINITIONS, PERMISSIONS.keySet(), OPEN)
+                .flatMap(Set::stream)
+                .toList());
   }
 
   @Test
@@ -378,7 +383,8 @@ final class EveryRpcTest {
     return rpcs(RpcAccess.CLIENTS)
         .filter(method -> !FILTERED.contains(method.getBareMethodName()))
         .filter(method -> !DEFINITIONS.contains(method.getBareMethodName()))
-        .map(method -> Named.of(method.getFullMethodName(), method));
+        .map(method -> Named.of(method.getFullMethodName(), method))
+        .filter(method -> !OPEN.contains(method.getBareMethodName()));
   }
 
   private static Declared declared(MethodDescriptor<?, ?> method) {
