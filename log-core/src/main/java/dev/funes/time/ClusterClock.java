@@ -81,23 +81,18 @@ public final class ClusterClock implements ClusterTime {
     // The process may have been frozen since current() returned.
     long trusted = Math.min(micros, now.checkedMicros + TRUSTED_MICROS_MAX);
     Timeline.Hold hold = line.agreed() > line.accepted() ? line.hold() : null;
+    // Rounding the steady time by itself would let two conversions differ, and reorder deadlines.
+    long leadMillis = Math.round((line.accepted() - steadyOffset) / 1e3);
     return new Moment(
         now.millis(micros + line.latest()),
         now.millis(trusted + line.accepted()),
-        hold == null ? 0 : Math.max(0, hold.endMicros() - micros) / 1_000);
+        hold == null ? 0 : Math.max(0, hold.endMicros() - micros) / 1_000,
+        Math.floorDiv(micros + line.accepted(), 1_000) - leadMillis);
   }
 
   @Override
   public InstantSource steady() {
     return () -> Instant.ofEpochMilli((host.monotonicMicros() + steadyOffset) / 1_000);
-  }
-
-  @Override
-  public long toSteady(long millis, long setMillis) {
-    Moment now = moment();
-    // From the offsets, because two readings could differ by a millisecond and reorder deadlines.
-    long leadMillis = Math.round((state.line.accepted() - steadyOffset) / 1e3);
-    return now.toSteady(millis, setMillis, now.expiryMillis() - leadMillis);
   }
 
   /** What this node tells the others, and stores. */

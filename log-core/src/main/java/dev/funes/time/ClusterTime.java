@@ -40,14 +40,6 @@ public interface ClusterTime extends InstantSource {
     return Instant.ofEpochMilli(millis());
   }
 
-  /**
-   * Converts a time to the {@link #steady} clock, where no later jump affects it. A timestamp that
-   * is ahead counts as the present.
-   *
-   * @param setMillis the timestamp of whatever set the time
-   */
-  long toSteady(long millis, long setMillis);
-
   /** A view of {@link #expiryMillis}. */
   default InstantSource expiry() {
     return () -> Instant.ofEpochMilli(expiryMillis());

@@ -7,11 +7,12 @@ package dev.funes.time;
  * @param expiryMillis the time with which deadlines are compared
  * @param holdMillis the time left until the two are equal again; 0 if they are, or if that is not
  *     known
+ * @param steadyMillis the time of {@link ClusterTime#steady}
  */
-public record Moment(long millis, long expiryMillis, long holdMillis) {
+public record Moment(long millis, long expiryMillis, long holdMillis, long steadyMillis) {
   /** A moment without a hold. */
   public static Moment at(long millis) {
-    return new Moment(millis, millis, 0);
+    return new Moment(millis, millis, 0, millis);
   }
 
   public boolean isHeld() {
@@ -30,18 +31,19 @@ public record Moment(long millis, long expiryMillis, long holdMillis) {
    * @param setMillis the timestamp of whatever set the deadline
    */
   public long deadline(long deadlineMillis, long setMillis) {
-    return isOnLaterClock(setMillis) && deadlineMillis <= millis + holdMillis
+    return isOnLaterClock(Math.min(setMillis, deadlineMillis))
+            && deadlineMillis <= millis + holdMillis
         ? deadlineMillis - (millis - expiryMillis)
         : deadlineMillis;
   }
 
-  /** Whether a {@link #deadline} has passed. */
-  public boolean hasPassed(long deadlineMillis, long setMillis) {
-    return deadline(deadlineMillis, setMillis) <= expiryMillis;
-  }
-
-  /** See {@link ClusterTime#toSteady}. */
-  long toSteady(long timeMillis, long setMillis, long steadyMillis) {
+  /**
+   * Converts a time to the steady clock, where no later jump affects it. A timestamp that is ahead
+   * counts as the present.
+   *
+   * @param setMillis the timestamp of whatever set the time
+   */
+  public long toSteady(long timeMillis, long setMillis) {
     long now = isAhead(setMillis) ? setMillis : isOnLaterClock(setMillis) ? millis : expiryMillis;
     return timeMillis > Long.MAX_VALUE / 2 || timeMillis < Long.MIN_VALUE / 2
         ? timeMillis

@@ -10,12 +10,6 @@ record TrustedClock(InstantSource steady) implements ClusterTime {
   }
 
   @Override
-  public long toSteady(long millis, long setMillis) {
-    Moment now = moment();
-    return now.toSteady(millis, setMillis, now.millis());
-  }
-
-  @Override
   public InstantSource wall() {
     return steady;
   }

@@ -293,10 +293,10 @@ class ClusterClockTest {
     SimulatedNodes single = SimulatedNodes.started(1);
     ClusterClock clock = single.node(1).clock;
     long start = clock.steady().millis();
-    long due = clock.toSteady(clock.millis() + 5_000, clock.millis());
+    long due = clock.moment().toSteady(clock.millis() + 5_000, clock.millis());
 
     single.node(1).setError(YEAR);
-    long dueAfterJump = clock.toSteady(clock.millis() + 5_000, clock.millis());
+    long dueAfterJump = clock.moment().toSteady(clock.millis() + 5_000, clock.millis());
     single.run(HOLD.multipliedBy(2));
 
     assertThat(clock.steady().millis() - start).isEqualTo(2 * HOLD.toMillis());

@@ -2,8 +2,10 @@ package dev.funes.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
+import dev.funes.time.Moment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -58,8 +60,29 @@ public final class ScheduledMessages {
     }
   }
 
-  /** Returns a scheduled message as it was published, so that it can be scheduled again. */
-  public static Message unscheduled(Message scheduled) {
+  /**
+   * Returns the message to schedule again if its queue has delivered it only so that retention can
+   * pass it, and null if it is due.
+   */
+  public static @Nullable Message ifEarly(Message scheduled, long stampedMillis, Moment now) {
+    long due = MessageTimes.deliverAtMillis(scheduled.headers());
+    long restMillis = due - stampedMillis - QueueTimeLimits.SUBSCRIBED_HOLD_MILLIS_MAX;
+    if (restMillis <= 0 || due <= now.expiryMillis()) {
+      return null;
+    }
+    Message again = unscheduled(scheduled);
+    if (!now.isAhead(stampedMillis)) {
+      return again;
+    }
+    // The new record has a right timestamp, and so no longer shows that this time is wrong.
+    List<Header> headers = new ArrayList<>(again.headers());
+    headers.removeIf(header -> header.name().equals(MessageHeaders.DELIVER_AT));
+    headers.add(MessageTimes.time(MessageHeaders.DELIVER_AT, now.millis() + restMillis));
+    return with(again, again.exchange(), headers);
+  }
+
+  /** Returns a scheduled message as it was published. */
+  private static Message unscheduled(Message scheduled) {
     byte[] exchange = MessageHeaders.value(scheduled.headers(), MessageHeaders.SCHEDULED);
     return with(
         scheduled,

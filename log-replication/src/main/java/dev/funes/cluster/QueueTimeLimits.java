@@ -15,6 +15,12 @@ public final class QueueTimeLimits {
   /** 100 years, so that adding it to a timestamp cannot overflow. */
   public static final long TTL_MILLIS_MAX = 36_500L * 24 * 60 * 60 * 1_000;
 
+  /**
+   * After this time, the router appends a record that is not due to the topic of all subscribers
+   * again, because retention stops at it.
+   */
+  public static final long SUBSCRIBED_HOLD_MILLIS_MAX = Duration.ofHours(6).toMillis();
+
   private QueueTimeLimits() {}
 
   /** An older leader would shorten a longer delay. */

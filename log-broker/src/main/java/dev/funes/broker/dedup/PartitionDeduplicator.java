@@ -117,7 +117,7 @@ final class PartitionDeduplicator {
       return completedFuture(null);
     }
     requireRoom();
-    loadedOffset = StoredIds.load(log, loadedOffset, ids, clock);
+    loadedOffset = StoredIds.load(log, loadedOffset, ids, clock.moment());
     return completedFuture(null).thenComposeAsync(_ -> load(), executor);
   }
 

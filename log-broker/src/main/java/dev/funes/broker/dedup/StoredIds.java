@@ -9,7 +9,6 @@ import dev.funes.log.UnmappedRead;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
 import dev.funes.record.RecordBatch;
-import dev.funes.time.ClusterTime;
 import dev.funes.time.Moment;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,14 +69,14 @@ public final class StoredIds {
   }
 
   /** Adds the recent ids of some batches from the offset on, and returns the next offset. */
-  static long load(PartitionLog log, long offset, RecentIds ids, ClusterTime time) {
+  static long load(PartitionLog log, long offset, RecentIds ids, Moment now) {
     return readRecent(
         log,
         offset,
-        time.moment(),
+        now,
         (record, id) -> {
           long stamped = record.timestampMillis();
-          ids.add(id, record.offset(), time.toSteady(stamped, stamped));
+          ids.add(id, record.offset(), now.toSteady(stamped, stamped));
         });
   }
 

@@ -31,7 +31,8 @@ import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -81,7 +82,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
 
   private final ForwardContext node;
   private final ForwardMeters meters;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private final CatalogEntry entry;
   private final Exchange exchange;
   private final String queue;
@@ -93,8 +94,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
    */
   private final Set<QueuePosition> transientOnly = ConcurrentHashMap.newKeySet();
 
-  ExchangeRouter(
-      ForwardContext node, ForwardMeters meters, InstantSource clock, CatalogEntry entry) {
+  ExchangeRouter(ForwardContext node, ForwardMeters meters, ClusterTime clock, CatalogEntry entry) {
     this.clock = clock;
     this.node = node;
     this.meters = meters;
@@ -193,7 +193,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     List<CompletableFuture<Settlement.Builder>> results = new ArrayList<>();
     Iterator<CompletableFuture<Routed>> routes =
         deliveries.stream()
-            .map(delivery -> resolved(routed(StoredMessages.toRoute(exchange, delivery))))
+            .map(delivery -> resolved(routed(delivery)))
             .gather(Gatherers.windowFixed(ROUTED_AHEAD_MAX))
             .flatMap(List::stream)
             .iterator();
@@ -241,9 +241,10 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
         .thenApply(targets -> new Routed(routed.message(), targets));
   }
 
-  private Routed routed(Message message) {
+  private Routed routed(Delivery delivery) {
+    Message message = StoredMessages.toRoute(exchange, delivery);
     if (MessageHeaders.isScheduled(message.headers())) {
-      return released(message, clock.millis());
+      return released(message, delivery.getRecord().getTimestampMillis(), clock.moment());
     }
     if (exchange.getInternal()) { // Only other exchanges may publish to it.
       return new Routed(message, new RouteTargets(queue));
@@ -262,8 +263,8 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
    * An exchange that is not delayed holds a message only for its topic subscribers. Its queue
    * delivers one with a long delay early, so that it moves to the end of the topic.
    */
-  private Routed released(Message scheduled, long now) {
-    Message due = ScheduledMessages.release(scheduled, now);
+  private Routed released(Message scheduled, long stampedMillis, Moment now) {
+    Message due = ScheduledMessages.release(scheduled, now.millis());
     if (exchange.getDelayed()) {
       Message message = ScheduledMessages.withSpentDelay(due);
       return new Routed(message, node.dispatcher().routeDue(exchange, message));
@@ -272,8 +273,8 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     if (ResourceNames.isSubscribed(exchange.getTopic())) {
       targets.setSessionTopic(exchange.getTopic());
     }
-    boolean isEarly = MessageTimes.deliverAtMillis(scheduled.headers()) > now;
-    return new Routed(isEarly ? ScheduledMessages.unscheduled(scheduled) : due, targets);
+    Message early = ScheduledMessages.ifEarly(scheduled, stampedMillis, now);
+    return new Routed(early == null ? due : early, targets);
   }
 
   private CompletableFuture<Settlement.Builder> publish(

@@ -2,7 +2,7 @@ package dev.funes.gateway.forward;
 
 import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.publish.DropCounts;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -16,7 +16,7 @@ public final class ForwardingService implements AutoCloseable {
   private final ForwardingWorkers workers = new ForwardingWorkers();
   private final DropCounts drops;
 
-  public ForwardingService(ForwardContext node, InstantSource clock) {
+  public ForwardingService(ForwardContext node, ClusterTime clock) {
     this.drops = node.dispatcher().drops();
     node.dispatcher().setOverflowTarget(new DeadLetterTargets(node));
     node.removals().setDeadLetterFlush(new LastDeadLetters(node, workers));

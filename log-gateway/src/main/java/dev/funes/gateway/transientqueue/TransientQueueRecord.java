@@ -9,6 +9,7 @@ import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
 import dev.funes.time.ClusterTime;
+import dev.funes.time.Moment;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +58,7 @@ public record TransientQueueRecord(
         added.setValue(unsafeWrap(header.value()));
       }
     }
+    Moment now = time.moment();
     long stamped = stored.timestampMillis();
     long delay =
         MessageTimes.millisLeft(MessageHeaders.value(headers, MessageHeaders.DELIVER_AT), stamped)
@@ -64,8 +66,8 @@ public record TransientQueueRecord(
     return new TransientQueueRecord(
         record.build(),
         sizeBytes,
-        time.toSteady(expiresAtMillis(headers), stamped),
-        delay == 0 ? 0 : time.toSteady(stamped + delay, stamped),
+        now.toSteady(expiresAtMillis(headers), stamped),
+        delay == 0 ? 0 : now.toSteady(stamped + delay, stamped),
         MessageHeaders.value(headers, MessageHeaders.EXPIRATION) != null);
   }
 

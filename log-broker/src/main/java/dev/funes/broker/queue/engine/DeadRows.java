@@ -127,6 +127,10 @@ final class DeadRows {
     return before - count();
   }
 
+  void timeStepped() {
+    sweepAgainMillis = 0;
+  }
+
   private long nextSweepMillis() {
     return Math.max(sinceMillis + KEEP_MILLIS, sweepAgainMillis);
   }

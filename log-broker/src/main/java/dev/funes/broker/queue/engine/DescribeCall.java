@@ -38,7 +38,7 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
     DescribePartsResponse.Parts.Builder consumers =
         DescribePartsResponse.Parts.newBuilder()
             .setConsumerCount(holders.subscribers().size())
-            .setUnusedMillis(holders.unusedMillis(step.nowMillis()));
+            .setUnusedMillis(holders.unusedMillis(step.elapsedMillis()));
     Map<String, Integer> leased = new HashMap<>();
     Map<Integer, ByteString> blockingKeys = new HashMap<>();
     for (QueuePartitionState state : machine.partitions()) {

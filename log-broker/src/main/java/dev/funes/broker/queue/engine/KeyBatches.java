@@ -51,7 +51,7 @@ final class KeyBatches {
       LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
       if (record != null
           && (range.redriven()
-              || !step.rules().expiry(record).hasPassed(step, range.deliveries()))) {
+              || !state.times().expiry(step, record).hasPassed(step, range.deliveries()))) {
         if (grant.accepts(record)) {
           grant.add(step, state, state.window().extractFirst(range, 1), record);
         }

@@ -156,7 +156,7 @@ final class LeaseGrant {
             .setReceipt(receipt.build())
             .setRecord(PlainRecords.of(record))
             .setDeliveryCount(taken.deliveries() + 1)
-            .setDeadlineMillis(deadlineMillis);
+            .setDeadlineMillis(deadlineMillis + step.time().millis() - step.nowMillis());
     if (step.rules().settings().getUnlimitedNacks()) {
       delivery.setFailedCount(taken.counted());
     }

@@ -60,11 +60,10 @@ final class LeaseHolders {
   /**
    * @param leasing gives the holders that have leases
    */
-  LeaseHolders(
-      RowDraft rows, Supplier<Stream<String>> leasing, long nowMillis, long elapsedMillis) {
+  LeaseHolders(RowDraft rows, Supplier<Stream<String>> leasing, long elapsedMillis) {
     this.leasing = leasing;
     this.rows = rows;
-    this.usedMillis = nowMillis;
+    this.usedMillis = elapsedMillis;
     byte[] row = rows.get(RowKeys.soleConsumer());
     if (row != null) {
       stored = RowValues.subscriber(row);
@@ -99,8 +98,8 @@ final class LeaseHolders {
     return subscribers;
   }
 
-  long unusedMillis(long nowMillis) {
-    return subscribers.isEmpty() ? Math.max(0, nowMillis - usedMillis) : 0;
+  long unusedMillis(long elapsedMillis) {
+    return subscribers.isEmpty() ? Math.max(0, elapsedMillis - usedMillis) : 0;
   }
 
   /** Gives a holder whose leases were loaded the time to announce itself. */
@@ -127,7 +126,7 @@ final class LeaseHolders {
 
   /** Notes a call that leases, whose epoch {@link #isCurrent}. */
   void use(QueueStep step, String name, long epoch) {
-    usedMillis = step.nowMillis();
+    usedMillis = step.elapsedMillis();
     if (!name.isEmpty()) {
       enter(step, name, epoch);
     }
@@ -261,7 +260,7 @@ final class LeaseHolders {
     if (before != null) {
       subscribers.remove(before);
       holder.subscriber = null;
-      usedMillis = step.nowMillis();
+      usedMillis = step.elapsedMillis();
     }
     return before;
   }

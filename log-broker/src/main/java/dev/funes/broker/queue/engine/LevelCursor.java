@@ -199,7 +199,7 @@ final class LevelCursor {
           continue;
         }
         checkedOffset = range.from();
-        checkedExpiry = step.rules().expiry(record);
+        checkedExpiry = state.times().expiry(step, record);
       }
       if (range.redriven()) {
         return range;

@@ -9,6 +9,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Queue;
 import dev.funes.replication.data.DataGroup;
+import dev.funes.time.Moment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +23,16 @@ final class LoadedQueueState {
   /** A pause of the process does not cut a small request short. */
   private static final int UNTIMED_READS = 32;
 
+  /** A correction of this size never turns cluster time back, and is not worth moving leases. */
+  private static final long CORRECTION_MILLIS_MAX = 2_000;
+
   private final EngineContext context;
   private final DataGroup group;
   private final Runnable wake;
   private final QueueParticipant participant;
   private final QueueStateMachine machine;
   private final List<ReplicaLog> logs = new ArrayList<>(1);
+  private final ClockJumps jumps;
   private final ChunkCache cache;
   private final NodeMemory.Share window;
   private final NodeMemory.Share deliveries;
@@ -52,9 +57,9 @@ final class LoadedQueueState {
             context.decoder(),
             SelectorLanguage::installed,
             rows,
-            context.clock().expiryMillis(),
             context.elapsedMillis().getAsLong());
     machine.holders().onRosterChange(wake);
+    this.jumps = new ClockJumps(context.clock(), CORRECTION_MILLIS_MAX);
     this.context = context;
     this.group = group;
     this.wake = wake;
@@ -93,6 +98,7 @@ final class LoadedQueueState {
    */
   QueueStateMachine.Result step(Queue queue, Map<PartitionId, ByteBuffer> staged) {
     long elapsedMillis = context.elapsedMillis().getAsLong();
+    Moment time = jumps.read(machine::timeStepped);
     machine.alter(queue);
     addPartitions(queue, elapsedMillis);
     logs.forEach(log -> log.open(staged.get(log.id())));
@@ -102,7 +108,7 @@ final class LoadedQueueState {
     QueueStateMachine.Result result =
         machine.step(
             new QueueStep.Inputs(
-                context.clock().expiryMillis(),
+                time,
                 elapsedMillis,
                 new PhaseTimer(System::nanoTime, UNTIMED_READS),
                 window.capacity() / weight,

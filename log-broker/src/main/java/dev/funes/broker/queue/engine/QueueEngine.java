@@ -57,11 +57,14 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   /** {@link ElapsedClock} takes a longer gap between two readings for a pause of the process. */
   private static final long CLOCK_READING_MILLIS = 500;
 
+  /** A larger jump of the time wakes all queues, because their timers do not follow it. */
+  private static final long LATE_TIMER_MILLIS_MAX = 500;
+
   private final ElapsedClock elapsed = new ElapsedClock();
   private final List<ObjIntConsumer<Queue>> deadLetterListeners = new CopyOnWriteArrayList<>();
   private final EngineContext context;
   private final QueueLeaderships leaderships;
-  private final ClockJumps jumps = new ClockJumps();
+  private final ClockJumps jumps;
 
   /**
    * Creates an engine that does nothing until {@link #start}.
@@ -77,6 +80,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       Function<Queue, ValueDecoder> decoder,
       ClusterTime clock) {
     Scheduler timer = new Scheduler("funes-queue-timer");
+    this.jumps = new ClockJumps(clock, LATE_TIMER_MILLIS_MAX);
     this.context =
         new EngineContext(
             routing.replica(),
@@ -323,13 +327,10 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
 
   private void tick() {
     var _ = elapsedMillis();
-    boolean jumped = jumps.hasJumped(context.clock().expiryMillis(), System.nanoTime());
-    for (QueueLeadership leadership : leaderships.all()) {
-      leadership.renewals().expire();
-      if (jumped) {
-        leadership.runners().forEach(QueueRunner::wake);
-      }
-    }
+    leaderships.all().forEach(leadership -> leadership.renewals().expire());
+    var _ =
+        jumps.read(
+            _ -> leaderships.all().forEach(each -> each.runners().forEach(QueueRunner::wake)));
   }
 
   private static <T> CompletableFuture<T> confirmed(QueueLeadership leadership, T response) {

@@ -68,6 +68,9 @@ interface QueuePartitionLog {
     }
   }
 
+  /** The records before an offset were appended at this time or earlier. */
+  record Arrival(long to, long millis) {}
+
   /** The log cannot be read now. The same read may succeed later. */
   final class UnreadableException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -103,6 +106,12 @@ interface QueuePartitionLog {
    * @throws UnreadableException if a batch is corrupt, for example
    */
   List<Batch> batches(long from, long to);
+
+  /** Returns the closest known bound for the append of a record. */
+  Arrival arrival(long offset);
+
+  /** No record before the result has a later timestamp. {@link Long#MAX_VALUE} if none has. */
+  long firstStampedAfter(long millis);
 
   /** Changes when compaction rewrites a segment. */
   long generation();

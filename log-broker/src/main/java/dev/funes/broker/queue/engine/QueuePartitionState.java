@@ -55,6 +55,8 @@ final class QueuePartitionState {
   private final StagedSettlements staged;
   private final LeaseCursor cursor = new LeaseCursor(this);
   private final QueuePartitionRewind rewind;
+  private final RecordTimes times;
+  private final DeadlineRepair repair = new DeadlineRepair(this);
   private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
   private QueueProgress stored;
   private long storedMillis;
@@ -73,6 +75,7 @@ final class QueuePartitionState {
     this.partition = partition;
     this.log = log;
     this.rows = rows;
+    this.times = new RecordTimes(log);
     this.priorities = new PriorityBacklog(this, rows);
     this.blocked = new BlockedRows(rows, partition, hasGroups);
     this.window = new UnsettledWindow(rows, partition, new KeyOrder(hasGroups), blocked::touch);
@@ -137,6 +140,14 @@ final class QueuePartitionState {
 
   QueuePartitionRewind rewind() {
     return rewind;
+  }
+
+  DeadlineRepair repair() {
+    return repair;
+  }
+
+  RecordTimes times() {
+    return times;
   }
 
   long next() {
@@ -237,7 +248,7 @@ final class QueuePartitionState {
               reason,
               detail,
               range.deliveries(),
-              step.nowMillis(),
+              step.time().millis(),
               range.key(),
               range.traits()));
     }
@@ -303,8 +314,20 @@ final class QueuePartitionState {
     return true;
   }
 
+  /** See {@link QueueStateMachine#timeStepped}. */
+  void timeStepped(long stepMillis) {
+    repair.timeStepped(stepMillis);
+    times.reset();
+    waiting.recount();
+    dead.timeStepped();
+    cursor.settingsChanged();
+  }
+
   /** Ends the leases and delays whose time has come. */
   void advanceTime(QueueStep step) {
+    if (repair.isMovingLeases()) {
+      return;
+    }
     UnsettledRange range = window.firstTimed();
     for (;
         range != null && range.millis() <= step.nowMillis() && step.hasBudget();

@@ -46,7 +46,6 @@ final class QueueStateMachine {
       Function<Queue, ValueDecoder> decoder,
       Supplier<SelectorLanguage> language,
       StoredRows stored,
-      long nowMillis,
       long elapsedMillis) {
     this.rules = new RecordRules(queue, decoder);
     this.selectors = new QueueSelectors(language);
@@ -57,7 +56,6 @@ final class QueueStateMachine {
             () ->
                 partitions.values().stream()
                     .flatMap(state -> state.window().leasedByHolder().keySet().stream()),
-            nowMillis,
             elapsedMillis);
   }
 
@@ -118,6 +116,15 @@ final class QueueStateMachine {
     }
   }
 
+  /**
+   * Tells the next step that cluster time has jumped, in either of its two values.
+   *
+   * @param stepMillis the jump of {@link QueueStep#nowMillis}; 0 if only timestamps have jumped
+   */
+  void timeStepped(long stepMillis) {
+    partitions().forEach(state -> state.timeStepped(stepMillis));
+  }
+
   void submit(QueueCall<?> call) {
     calls.add(call);
   }
@@ -152,6 +159,7 @@ final class QueueStateMachine {
     QueueStep step = new QueueStep(inputs, rules, rows, responding);
     partitions().forEach(state -> state.log().follow(true));
     step.beginPhase();
+    partitions().forEach(state -> state.repair().moveLeases(step));
     if (runCalls(step, QueueCall.Phase.ORDERED)) { // Otherwise a renewal may be among the rest.
       holders.expire(
           step,
@@ -197,6 +205,7 @@ final class QueueStateMachine {
     inTurn.forEach(
         state -> state.countDropped(DropReason.DEAD_LETTER_LIMIT, state.dead().trim(step)));
     var _ = runCalls(step, QueueCall.Phase.READ);
+    inTurn.forEach(state -> state.repair().checkDelays(step));
 
     selectors.endStep(this, step);
     holders.flush(step);

@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.record.LogRecord;
+import dev.funes.time.Moment;
 import java.util.List;
 
 /**
@@ -25,14 +26,14 @@ final class QueueStep {
   /**
    * The node's clocks and limits at the start of a step.
    *
-   * @param nowMillis the wall clock, for times that are stored
+   * @param time cluster time, for times that are stored
    * @param elapsedMillis a monotonic clock, for timeouts
    * @param phaseTimer limits the time of each phase
    * @param windowCapacity how many records the windows of the node may still take
    * @param deliveryCapacity how many bytes of records the node may still hold for responses
    */
   record Inputs(
-      long nowMillis,
+      Moment time,
       long elapsedMillis,
       PhaseTimer phaseTimer,
       long windowCapacity,
@@ -62,8 +63,13 @@ final class QueueStep {
     this.rows = rows;
   }
 
+  /** The time with which deadlines are compared, and from which leases and retries count. */
   long nowMillis() {
-    return inputs.nowMillis();
+    return inputs.time().expiryMillis();
+  }
+
+  Moment time() {
+    return inputs.time();
   }
 
   long elapsedMillis() {
@@ -195,7 +201,7 @@ final class QueueStep {
     return progressWriteRequired;
   }
 
-  /** Asks for a step at a time of the wall clock. */
+  /** Asks for a step when {@link #nowMillis} reaches a time. */
   void wakeAt(long millis) {
     if (millis != RecordRules.NEVER) {
       wakeIn(millis - nowMillis());

@@ -41,11 +41,10 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
       return filtered();
     }
     RecordRules rules = step.rules();
-    long dueMillis = Math.min(rules.deliverAtMillis(record), rules.expiry(record).millis());
     return queued(
         record,
         UnsettledRange.unread(record.offset(), rules.key(record), RecordTraits.NONE),
-        Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));
+        partition.times().dueMillis(step, record));
   }
 
   private QueueRecordState.Builder read(LogRecord record) {
@@ -69,7 +68,7 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
 
   private QueueRecordState.Builder queued(LogRecord record, UnsettledRange range, long dueMillis) {
     QueueRecordState.Builder state;
-    if (!range.redriven() && step.rules().expiry(record).millis() <= step.nowMillis()) {
+    if (!range.redriven() && partition.times().expiry(step, record).millis() <= step.nowMillis()) {
       state = state(State.EXPIRED, "it is removed when it reaches the front of the queue");
     } else if (dueMillis > step.nowMillis()) {
       state = state(State.DELAYED, "").setUntilMillis(dueMillis);

@@ -20,7 +20,6 @@ import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +30,6 @@ final class RecordRules {
 
   /** How long a record with a shorter time to live may take to reach a waiting consumer. */
   static final long IMMEDIATE_MILLIS = 10_000;
-
-  /**
-   * After this time, the router appends a record that is not due to the topic of all subscribers
-   * again, because retention stops at it.
-   */
-  private static final long SUBSCRIBED_HOLD_MILLIS_MAX = TimeUnit.HOURS.toMillis(6);
 
   /** With fair priorities, the higher ones form the upper of two levels. */
   private static final int NORMAL_PRIORITY_MAX = 4;
@@ -168,17 +161,20 @@ final class RecordRules {
   }
 
   /** The time to live starts when the record's delay ends. A router leaves both to its targets. */
-  RecordExpiry expiry(LogRecord record) {
+  RecordExpiry expiry(LogRecord record, RecordStamps stamps) {
     if (isRouter || settings.hasStream()) {
       return RecordExpiry.NEVER;
     }
     long own = number(record, MessageHeaders.EXPIRATION, NEVER);
     long expiresAt = number(record, MessageHeaders.EXPIRES_AT, NEVER);
+    if (own != NEVER && expiresAt != NEVER && expiresAt >= record.timestampMillis()) {
+      expiresAt -= stamps.aheadMillis();
+    }
     long awaited = plus(expiresAt, own < 0 ? 0 : Math.max(0, IMMEDIATE_MILLIS - own));
     long expires = own == 0 ? awaited : expiresAt;
-    long ttl = PolicyTtls.at(queue, record.timestampMillis());
-    if (ttl >= 0 && record.timestampMillis() >= 0) {
-      long from = Math.max(record.timestampMillis(), deliverAtMillis(record));
+    long ttl = PolicyTtls.at(queue, stamps.millis());
+    if (ttl >= 0 && stamps.millis() >= 0) {
+      long from = Math.max(stamps.millis(), deliverAtMillis(record, stamps));
       expires = Math.min(expires, plus(from, ttl == 0 ? IMMEDIATE_MILLIS : ttl));
       awaited = Math.min(awaited, plus(from, Math.max(ttl, IMMEDIATE_MILLIS)));
     }
@@ -187,24 +183,30 @@ final class RecordRules {
   }
 
   /** Returns 0 for a record without a delay. A router delays only scheduled records. */
-  long deliverAtMillis(LogRecord record) {
+  long deliverAtMillis(LogRecord record, RecordStamps stamps) {
     if (settings.hasStream()) {
       return 0;
     }
     if (isRouter) {
-      return MessageHeaders.isScheduled(record.headers()) ? scheduledMillis(record) : 0;
+      return MessageHeaders.isScheduled(record.headers()) ? scheduledMillis(record, stamps) : 0;
     }
-    long stamped = record.timestampMillis();
+    long stamped = stamps.millis();
     long delay = QueueDelays.at(queue, stamped);
     boolean applies = delay > 0 && stamped >= 0 && stamped <= NEVER - delay;
-    return number(record, MessageHeaders.DELIVER_AT, applies ? stamped + delay : 0);
+    return ownDueMillis(record, stamps, applies ? stamped + delay : 0);
   }
 
-  private long scheduledMillis(LogRecord record) {
-    long due = number(record, MessageHeaders.DELIVER_AT, 0);
+  private long scheduledMillis(LogRecord record, RecordStamps stamps) {
+    long due = ownDueMillis(record, stamps, 0);
     return ResourceNames.isSubscribed(queue.getTopic())
-        ? Math.min(due, plus(record.timestampMillis(), SUBSCRIBED_HOLD_MILLIS_MAX))
+        ? Math.min(due, plus(stamps.millis(), QueueTimeLimits.SUBSCRIBED_HOLD_MILLIS_MAX))
         : due;
+  }
+
+  /** A time that is not after the timestamp was not computed from the same clock. */
+  private static long ownDueMillis(LogRecord record, RecordStamps stamps, long absent) {
+    long due = number(record, MessageHeaders.DELIVER_AT, absent);
+    return due != absent && due > record.timestampMillis() ? due - stamps.aheadMillis() : due;
   }
 
   private static long plus(long timeMillis, long millis) {

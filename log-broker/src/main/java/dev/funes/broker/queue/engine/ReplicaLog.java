@@ -11,6 +11,8 @@ import dev.funes.log.BatchCorruption;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.LogScrub;
 import dev.funes.log.PartitionLog;
+import dev.funes.log.RemoteSegment;
+import dev.funes.log.SegmentInfo;
 import dev.funes.log.UnmappedRead;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,6 +163,31 @@ final class ReplicaLog implements QueuePartitionLog {
         _ -> {
           throw unreadable("it was trimmed during the read");
         });
+  }
+
+  @Override
+  public Arrival arrival(long offset) {
+    SegmentInfo segment = isolated == null ? null : isolated.log().segments().endingAfter(offset);
+    return segment == null
+        ? new Arrival(end, Long.MAX_VALUE)
+        : new Arrival(segment.nextOffset(), segment.lastAppendMillis());
+  }
+
+  @Override
+  public long firstStampedAfter(long millis) {
+    if (isolated == null) {
+      return Long.MAX_VALUE;
+    }
+    PartitionLog log = isolated.log();
+    return LongStream.concat(
+            log.tier().segments().stream()
+                .filter(each -> each.maxTimestampMillis() > millis)
+                .mapToLong(RemoteSegment::baseOffset),
+            log.segments().stream()
+                .filter(each -> each.maxTimestampMillis() > millis)
+                .mapToLong(SegmentInfo::baseOffset))
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
   }
 
   @Override

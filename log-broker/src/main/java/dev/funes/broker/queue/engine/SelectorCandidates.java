@@ -148,7 +148,7 @@ final class SelectorCandidates implements UnsettledWindow.Listener {
     }
     UnsettledRange range = range(candidate);
     if (!candidate.wasRead && range.state() == UnsettledRange.State.READY && !range.redriven()) {
-      candidate.expiresMillis = step.rules().expiry(record).millis();
+      candidate.expiresMillis = state.times().expiry(step, record).millis();
       if (candidate.expiresMillis != RecordRules.NEVER) {
         expiring.add(candidate);
       }

@@ -65,7 +65,7 @@ final class StagedSettlements {
     if (slot == null
         || slot.number() < end.number()
         || (slot.number() == end.number() && slot.isOpen())) {
-      store(step, slot, QueueSlot.closed(end, step.nowMillis()));
+      store(step, slot, QueueSlot.closed(end, step.time().millis()));
       closing.add(end.producerId());
     }
   }

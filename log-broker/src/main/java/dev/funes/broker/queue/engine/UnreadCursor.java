@@ -183,8 +183,8 @@ final class UnreadCursor {
       return true;
     }
     long key = rules.key(record);
-    RecordExpiry expiry = rules.expiry(record);
-    long dueMillis = Math.min(rules.deliverAtMillis(record), expiry.millis());
+    RecordExpiry expiry = state.times().expiry(step, record);
+    long dueMillis = state.times().dueMillis(step, record);
     boolean delayed = dueMillis > step.nowMillis();
     if (delayed && key != 0) {
       if (state.waiting().hasDue(level) || state.window().capacity(step) == 0) {
@@ -199,7 +199,7 @@ final class UnreadCursor {
             UnreadDelays.readyMillis(rules, record),
             LeaseGrant.sizeBytes(record));
     if (delayed) {
-      state.delay(pass(step), Math.min(dueMillis, step.nowMillis() + RecordRules.DELAY_MILLIS_MAX));
+      state.delay(pass(step), dueMillis);
     }
     return true;
   }

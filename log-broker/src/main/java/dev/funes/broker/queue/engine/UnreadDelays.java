@@ -28,9 +28,13 @@ final class UnreadDelays {
   private final NavigableMap<Long, Total> byTime = new TreeMap<>();
   private long records;
 
-  /** Returns the time from which a record counts as ready; 0 if it has no delay. */
+  /**
+   * Returns the time from which a record counts as ready; 0 if it has no delay. It trusts the
+   * timestamp, because a record must have the same result each time.
+   */
   static long readyMillis(RecordRules rules, LogRecord record) {
-    return readyMillis(rules.deliverAtMillis(record), record.timestampMillis());
+    return readyMillis(
+        rules.deliverAtMillis(record, RecordStamps.of(record)), record.timestampMillis());
   }
 
   static long readyMillis(long dueMillis, long timestampMillis) {

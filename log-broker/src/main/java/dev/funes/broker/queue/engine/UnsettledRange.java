@@ -90,6 +90,12 @@ record UnsettledRange(
         traits);
   }
 
+  /** The same lease or delay with another end. */
+  UnsettledRange endingAt(long endMillis) {
+    return new UnsettledRange(
+        from, to, state, deliveries, uncounted, endMillis, leaseId, holder, key, redriven, traits);
+  }
+
   /** See {@link StagedSettlements}. */
   UnsettledRange staged(String transaction) {
     return new UnsettledRange(

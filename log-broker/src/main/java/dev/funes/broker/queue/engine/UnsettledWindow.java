@@ -2,10 +2,12 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.cluster.FeatureLevel;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.SequencedCollection;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
@@ -177,6 +179,11 @@ final class UnsettledWindow {
   /** The leased or delayed range whose time ends first. */
   @Nullable UnsettledRange firstTimed() {
     return timed.isEmpty() ? null : timed.first();
+  }
+
+  /** The leased and delayed ranges, by their end. The window must not change during iteration. */
+  SequencedCollection<UnsettledRange> timed() {
+    return Collections.unmodifiableSequencedCollection(timed);
   }
 
   /** The leased ranges that no time ends. */

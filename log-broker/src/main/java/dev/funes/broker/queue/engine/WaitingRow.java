@@ -28,4 +28,8 @@ record WaitingRow(
         redriven,
         traits);
   }
+
+  WaitingRow dueAt(long millis) {
+    return new WaitingRow(offset, millis, deliveries, uncounted, key, redriven, traits);
+  }
 }

@@ -50,7 +50,15 @@ final class WaitingRows {
     this.rows = rows;
     this.partition = partition;
     this.byOffset = new OffsetRows(rows, partition, RowKeys.WAITING, count);
-    for (int level = 0; count > 0 && level < RecordTraits.LEVELS; level++) {
+    recount();
+  }
+
+  /** Counts the due records again, as is necessary after the time has stepped back. */
+  void recount() {
+    levels.clear();
+    due = 0;
+    dueBytes = 0;
+    for (int level = 0; count() > 0 && level < RecordTraits.LEVELS; level++) {
       List<StoredRows.Entry> found = rows.scan(startOf(level), startOf(RecordTraits.LEVELS), 1);
       if (found.isEmpty()) {
         break;
@@ -76,6 +84,14 @@ final class WaitingRows {
   boolean hasDue(int level) {
     DueOrder order = levels.get(level);
     return order != null && order.due > 0;
+  }
+
+  boolean hasDueAfter(long millis) {
+    return levels.keySet().stream()
+        .anyMatch(
+            level ->
+                !rows.scan(RowKeys.due(partition, level, millis, 0), startOf(level + 1), 1)
+                    .isEmpty());
   }
 
   /** Returns the next lower priority level that may have due records, or else 0. */

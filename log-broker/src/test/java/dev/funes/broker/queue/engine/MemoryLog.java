@@ -19,6 +19,7 @@ final class MemoryLog implements QueuePartitionLog {
   long start;
   long end;
   long generation;
+  long lastAppendMillis = Long.MAX_VALUE;
   boolean settledGaps;
   boolean removalPending;
 
@@ -89,6 +90,20 @@ final class MemoryLog implements QueuePartitionLog {
             1,
             1 << 20,
             from));
+  }
+
+  @Override
+  public Arrival arrival(long offset) {
+    return new Arrival(end, lastAppendMillis);
+  }
+
+  @Override
+  public long firstStampedAfter(long millis) {
+    return records.values().stream()
+        .filter(record -> record.timestampMillis() > millis)
+        .mapToLong(LogRecord::offset)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
   }
 
   @Override

@@ -16,6 +16,7 @@ import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
+import dev.funes.time.Moment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +41,12 @@ final class QueueFixture implements StoredRows {
   Queue queue;
   QueueStateMachine machine;
   long now = 1_000_000;
+
+  /** How far timestamps are ahead of {@link #now} during a hold, and how long it still lasts. */
+  long heldMillis;
+
+  long holdMillis;
+  private long steppedMillis;
   LongSupplier nanos = () -> 0;
   long windowCapacity = Long.MAX_VALUE / 2;
   int featureLevel = FeatureLevel.QUEUE_POLICIES;
@@ -82,9 +89,9 @@ final class QueueFixture implements StoredRows {
   /** Returns what a new leader would load. */
   QueueStateMachine load() {
     QueueStateMachine loaded =
-        new QueueStateMachine(queue, _ -> ValueDecoder.NONE, () -> language, this, now, now);
+        new QueueStateMachine(queue, _ -> ValueDecoder.NONE, () -> language, this, elapsed());
     for (int partition = 0; partition < logs.size(); partition++) {
-      loaded.addPartition(partition, logs.get(partition), now);
+      loaded.addPartition(partition, logs.get(partition), elapsed());
     }
     return loaded;
   }
@@ -98,7 +105,12 @@ final class QueueFixture implements StoredRows {
     QueueStateMachine.Result result =
         machine.step(
             new QueueStep.Inputs(
-                now, now, new PhaseTimer(nanos, 0), windowCapacity, Long.MAX_VALUE, featureLevel));
+                new Moment(now + heldMillis, now, holdMillis, elapsed()),
+                elapsed(),
+                new PhaseTimer(nanos, 0),
+                windowCapacity,
+                Long.MAX_VALUE,
+                featureLevel));
     last = result.step();
     return result.changes();
   }
@@ -130,8 +142,22 @@ final class QueueFixture implements StoredRows {
     } while (last.wakeMillis() == 0 || machine.queuedCalls() > 0);
   }
 
+  private long elapsed() {
+    return now - steppedMillis;
+  }
+
+  /** Moves cluster time, and ends a hold. No time passes. */
+  void jump(long millis) {
+    now += millis;
+    steppedMillis += millis;
+    heldMillis = 0;
+    holdMillis = 0;
+    machine.timeStepped(millis);
+  }
+
   void pass(long millis) {
     now += millis;
+    holdMillis = Math.max(0, holdMillis - millis);
     run();
   }
 
@@ -154,7 +180,7 @@ final class QueueFixture implements StoredRows {
   /** Appends to partition 0. */
   void append(int count, String key, Object... headers) {
     for (int i = 0; i < count; i++) {
-      log().append(now, key, headers);
+      log().append(now + heldMillis, key, headers);
     }
   }
 
