@@ -18,6 +18,7 @@ import dev.funes.replication.disk.LocalPartitions.Partition;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.scrub.Scrubber;
 import dev.funes.state.StateClosedException;
+import dev.funes.time.Moment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -63,9 +64,11 @@ public final class Compactor implements AutoCloseable {
   private volatile RemainingValues.@Nullable Source topics;
   private volatile @Nullable PartitionId running;
 
-  private record Planned(DataGroup group, Topic topic, Partition partition, PassPlan plan) {
+  private record Planned(
+      DataGroup group, Topic topic, Partition partition, PassPlan plan, Moment now) {
     boolean isSameAt(long millis) {
-      return plan.equals(PassPlan.of(topic, plan.progress(), partition.log(), millis));
+      return plan.equals(
+          PassPlan.of(topic, plan.progress(), partition.log(), millis, now::isAhead));
     }
   }
 
@@ -142,8 +145,10 @@ public final class Compactor implements AutoCloseable {
     }
     try {
       CompactionProgress progress = CompactionProgress.read(group.state(), id);
-      PassPlan plan = PassPlan.of(topic, progress, partition.log(), config.clock().expiryMillis());
-      return new Planned(group, topic, partition, plan);
+      Moment now = config.clock().moment();
+      PassPlan plan =
+          PassPlan.of(topic, progress, partition.log(), now.expiryMillis(), now::isAhead);
+      return new Planned(group, topic, partition, plan, now);
     } catch (StateClosedException _) {
       return null; // The replica is being replaced or removed.
     }

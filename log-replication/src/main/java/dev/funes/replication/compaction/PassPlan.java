@@ -7,6 +7,8 @@ import dev.funes.log.SegmentInfo;
 import dev.funes.replication.apply.CompactionProgress;
 import dev.funes.replication.apply.CompactionProgress.Tombstones;
 import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
 
 /**
  * The range that a pass over a partition would cover now, and whether it is due.
@@ -27,7 +29,16 @@ record PassPlan(
     boolean mapsKeys,
     List<Tombstones> expired) {
 
-  static PassPlan of(Topic topic, CompactionProgress progress, PartitionLog log, long nowMillis) {
+  /**
+   * @param isAhead tests for a time in the future. A segment or pass with one is as old as a later
+   *     one, so that it does not hold up the rest
+   */
+  static PassPlan of(
+      Topic topic,
+      CompactionProgress progress,
+      PartitionLog log,
+      long nowMillis,
+      LongPredicate isAhead) {
     LogSettings settings = log.settings();
     long start = log.logStartOffset();
     long stable = log.stableOffset();
@@ -35,12 +46,19 @@ record PassPlan(
     long logEnd = all.isEmpty() ? start : all.getLast().nextOffset();
     long minLagMillis = topic.minCompactionLagMillis();
     List<SegmentInfo> segments =
-        all.stream()
-            .takeWhile(each -> each.nextOffset() < logEnd || isClosed(each, settings, nowMillis))
-            .takeWhile(each -> each.nextOffset() <= stable)
-            .takeWhile(each -> Math.max(0, nowMillis - each.lastAppendMillis()) >= minLagMillis)
-            .toList();
-
+        oldEnough(
+            all.stream()
+                .takeWhile(
+                    each -> each.nextOffset() < logEnd || isClosed(each, settings, nowMillis))
+                .takeWhile(each -> each.nextOffset() <= stable)
+                .toList(),
+            // A rewrite keeps the latest time of its segments, although all were old enough.
+            each ->
+                each.nextOffset() <= progress.cleanOffset() && isAhead.test(each.lastAppendMillis())
+                    ? 0
+                    : each.lastAppendMillis(),
+            millis -> Math.max(0, nowMillis - millis) >= minLagMillis,
+            isAhead);
     long dirtyFrom = Math.max(progress.cleanOffset(), start);
     List<SegmentInfo> dirty =
         segments.stream().dropWhile(each -> each.nextOffset() <= dirtyFrom).toList();
@@ -49,20 +67,23 @@ record PassPlan(
         !dirty.isEmpty()
             && (progress.unfinished()
                 || dirtyBytes >= topic.minCleanableDirtyRatio() * bytesFrom(segments, start)
+                || isAhead.test(dirty.getFirst().firstAppendMillis())
                 || nowMillis - dirty.getFirst().firstAppendMillis()
                     >= topic.maxCompactionLagMillis());
 
     long end = endOffset(segments, start);
     List<Tombstones> expired =
-        progress.tombstones().stream()
-            .takeWhile(range -> range.toOffset() <= end)
-            .takeWhile(range -> nowMillis - range.passMillis() >= topic.deleteRetentionMillis())
-            .toList();
+        oldEnough(
+            progress.tombstones().stream().takeWhile(range -> range.toOffset() <= end).toList(),
+            Tombstones::passMillis,
+            millis -> nowMillis - millis >= topic.deleteRetentionMillis(),
+            isAhead);
     if (topic.mayHaveGrown() && !expired.isEmpty()) {
       // Earlier passes may have kept tombstones anywhere before the last range.
       Tombstones last = expired.getLast();
       boolean wasChecked =
           progress.lastPassMillis() - last.passMillis() > topic.deleteRetentionMillis()
+              && !isAhead.test(progress.lastPassMillis())
               && nowMillis - progress.lastPassMillis() < RemainingValues.recheckMillis(topic);
       expired =
           wasChecked && !mapsKeys
@@ -70,6 +91,21 @@ record PassPlan(
               : List.of(new Tombstones(0, last.toOffset(), last.passMillis()));
     }
     return new PassPlan(progress, settings, start, logEnd, segments, dirtyBytes, mapsKeys, expired);
+  }
+
+  /** Returns the longest prefix that ends with an old element, and has no young one. */
+  private static <T> List<T> oldEnough(
+      List<T> all, ToLongFunction<T> time, LongPredicate isOld, LongPredicate isAhead) {
+    int count = 0;
+    for (int i = 0; i < all.size(); i++) {
+      long millis = time.applyAsLong(all.get(i));
+      if (isOld.test(millis)) {
+        count = i + 1;
+      } else if (!isAhead.test(millis)) {
+        break;
+      }
+    }
+    return all.subList(0, count);
   }
 
   PassPlan withoutExpiry() {

@@ -61,7 +61,7 @@ final class SettledSurvey {
       boolean awaitsTrim = advances ? segment.baseOffset() <= first : segment.nextOffset() <= first;
       if (freedBytes >= FREED_BYTES_MAX
           || segment.nextOffset() > needed.unreadOffset()
-          || nowMillis - segment.lastAppendMillis() < AGE_MILLIS_MIN) {
+          || Math.abs(nowMillis - segment.lastAppendMillis()) < AGE_MILLIS_MIN) {
         break;
       }
       Known before = known.get(segment);

@@ -4,6 +4,7 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.ClassicRecord;
@@ -21,10 +22,12 @@ import dev.funes.state.GroupCursor;
 import dev.funes.state.GroupOffset;
 import dev.funes.state.KeyedState;
 import dev.funes.time.ClusterTime;
+import dev.funes.time.Moment;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -52,9 +55,11 @@ final class LeaderExpiry {
   private final RetentionFloor floor;
   private final RetentionGate gate;
   private final RowExpiry rows;
+  private final AheadAppends ahead;
   private final int groupsPerRound;
   private final PartitionAgenda agenda = new PartitionAgenda();
   private final GroupCursor orphanCursor = new GroupCursor();
+  private long stampLeadMillis;
   private long producersCheckedMillis;
   private long checkedViewVersion = -1;
   private long offsetsCheckedMillis;
@@ -72,6 +77,7 @@ final class LeaderExpiry {
     this.floor = floor;
     this.gate = gate;
     this.rows = new RowExpiry(group::rows, group::propose, maintenance);
+    this.ahead = new AheadAppends(group::rows, group::log);
     this.group = group;
     this.views = views;
     this.clock = clock;
@@ -87,6 +93,7 @@ final class LeaderExpiry {
   void run() {
     trim();
     if (group.leads()) {
+      storeSightings();
       expireProducers();
       expireSlots();
       deleteOrphanedOffsets();
@@ -96,17 +103,31 @@ final class LeaderExpiry {
   }
 
   private void trim() {
+    Moment round = clock.moment();
+    long leadMillis = round.millis() - round.steadyMillis();
+    if (leadMillis < stampLeadMillis - ClusterTime.AHEAD_MILLIS_MAX) {
+      agenda.wakeAll(); // Recent segments now have times in the future.
+    }
+    stampLeadMillis = leadMillis;
+    boolean storesRows = views.get().featureLevel() >= FeatureLevel.QUEUES;
     for (PartitionAgenda.Visit visit :
-        agenda.due(List.of(group), views.get(), clock.expiryMillis())) {
+        agenda.due(List.of(group), views.get(), round.expiryMillis())) {
       LocalPartitions.Partition partition = visit.partition();
       PartitionLog log = partition.log();
-      visit.restWhile(millis -> log.retentionStart(millis) <= log.logStartOffset());
+      Moment now = clock.moment();
+      AheadAppends.Expiry sighted =
+          storesRows ? ahead.expiry(partition.id(), log, now) : AheadAppends.Expiry.NEVER;
+      LongUnaryOperator startAt =
+          millis ->
+              Math.max(log.retentionStart(millis), sighted == null ? 0 : sighted.startAt(millis));
+      visit.restWhile(
+          millis -> sighted != null && startAt.applyAsLong(millis) <= log.logStartOffset());
       // A mirror follows its source's log start, because its sizes and append times differ.
       if (catalogs.get().get(CatalogKind.MIRROR, partition.topicName()) != null
           || awaitsSettings(partition)) {
         continue;
       }
-      long start = log.retentionStart(clock.expiryMillis());
+      long start = startAt.applyAsLong(now.expiryMillis());
       if (start > log.logStartOffset()) {
         start = Math.min(start, neededFrom(partition.id()));
       }
@@ -151,6 +172,13 @@ final class LeaderExpiry {
         .mapToLong(queue -> floor.offset(queue, partition))
         .min()
         .orElse(Long.MAX_VALUE);
+  }
+
+  private void storeSightings() {
+    Command changes = ahead.changes(clock.moment());
+    if (changes != null) {
+      propose(changes);
+    }
   }
 
   private void expireProducers() {

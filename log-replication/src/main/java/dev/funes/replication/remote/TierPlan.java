@@ -5,6 +5,7 @@ import dev.funes.log.LogSegments;
 import dev.funes.log.PartitionLog;
 import dev.funes.log.SegmentInfo;
 import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,15 @@ record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBy
 
   /**
    * @param ageMillisMin a younger segment stays local, whatever the limits
+   * @param isAhead tests for a time in the future. A closed segment with one counts as old, or it
+   *     would keep all later ones local
    */
-  static TierPlan of(PartitionLog log, LocalRetention limits, long ageMillisMin, long nowMillis) {
+  static TierPlan of(
+      PartitionLog log,
+      LocalRetention limits,
+      long ageMillisMin,
+      long nowMillis,
+      LongPredicate isAhead) {
     long uploaded = log.tier().endOffset();
     LogSegments segments = log.segments();
     if (segments.isEmpty()) {
@@ -34,7 +42,9 @@ record TierPlan(@Nullable SegmentInfo upload, long offloadOffset, long backlogBy
     }
     IntPredicate isDue =
         index -> {
-          long age = nowMillis - segments.get(index).lastAppendMillis();
+          long appended = segments.get(index).lastAppendMillis();
+          boolean isUnknown = index < segments.size() - 1 && isAhead.test(appended);
+          long age = isUnknown ? Long.MAX_VALUE : nowMillis - appended;
           return age >= ageMillisMin
               && ((limits.millis() >= 0 && age > limits.millis())
                   || (limits.bytes() >= 0 && segments.bytesFrom(index + 1) >= limits.bytes()));

@@ -187,7 +187,11 @@ public final class TieredStorage implements AutoCloseable {
     boolean isOfQueue =
         metadata.catalog().ofTopic(topic.topicId()).stream().anyMatch(CatalogEntry::ownsTopic);
     return TierPlan.of(
-        partition.log(), topic.localRetention(), isOfQueue ? QUEUE_AGE_MILLIS_MIN : 0, nowMillis);
+        partition.log(),
+        topic.localRetention(),
+        isOfQueue ? QUEUE_AGE_MILLIS_MIN : 0,
+        nowMillis,
+        clock.moment()::isAhead);
   }
 
   private void carryOut(DataGroup group, Partition partition) {

@@ -60,6 +60,32 @@ class PassTest {
   }
 
   @Test
+  void timesFromAClockThatWasAheadHoldUpNeitherLaterRecordsNorLaterTombstones() throws IOException {
+    long year = 365L * 24 * 3_600_000;
+    group.configure("delete.retention.ms", 60_000);
+    group.nowMillis += year;
+    group.appendSegment("a=1", "a");
+    group.compact();
+    group.appendSegment("b=1");
+    group.nowMillis -= year;
+    group.configure("min.compaction.lag.ms", 30_000);
+    // The active segment has a time in the future, so only its size closes it.
+    for (int i = 0; i < 6; i++) {
+      group.append(batch(Compression.NONE, "b=" + LARGE));
+    }
+    group.appendSegment("b");
+    assertThat(group.plan().isDue()).isFalse();
+
+    group.nowMillis += 30_000;
+    group.compact();
+    assertThat(group.records()).hasSize(2);
+    group.nowMillis += 60_000;
+    group.compact();
+
+    assertThat(group.records()).isEmpty();
+  }
+
+  @Test
   void theLastSegmentIsCompactedOnlyOnceItIsOldEnough() throws IOException {
     group.append(batch(Compression.NONE, "a=1", "a=2"));
     group.nowMillis += SEGMENT_MILLIS - 1;

@@ -19,6 +19,7 @@ import dev.funes.replication.command.CompactionCommand;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.EntryReply;
 import dev.funes.replication.command.Outcome;
+import dev.funes.time.Moment;
 import dev.funes.transaction.AbortedTransaction;
 import dev.funes.transaction.TransactionEnd;
 import java.io.IOException;
@@ -156,7 +157,11 @@ final class SimulatedGroup implements PassHost, AutoCloseable {
 
   PassPlan plan() {
     return PassPlan.of(
-        new Topic("t", 1, 1, log().settings(), configs, grown), progress(), log(), nowMillis);
+        new Topic("t", 1, 1, log().settings(), configs, grown),
+        progress(),
+        log(),
+        nowMillis,
+        Moment.at(nowMillis)::isAhead);
   }
 
   CompactionPass.Result run(PassPlan plan) throws IOException {

@@ -186,10 +186,20 @@ class TierTest {
   }
 
   @Test
+  void aClosedSegmentWithATimeInTheFutureDoesNotStayLocal() throws IOException {
+    LocalRetention hour = new LocalRetention(3_600_000, -1);
+    commit(upload(0));
+
+    assertThat(TierPlan.of(log(), hour, 0, -60_000, _ -> false).offloadOffset()).isZero();
+    assertThat(TierPlan.of(log(), hour, 0, -60_000, _ -> true).offloadOffset())
+        .isEqualTo(log().segments().getFirst().nextOffset());
+  }
+
+  @Test
   void thePlanUploadsClosedStableSegmentsAndOffloadsOnlyUploadedOnes() throws IOException {
     LocalRetention nothing = new LocalRetention(0, -1);
     List<SegmentInfo> segments = log().segments();
-    assertThat(TierPlan.of(log(), nothing, 0, 1_000))
+    assertThat(TierPlan.of(log(), nothing, 0, 1_000, _ -> false))
         .isEqualTo(
             new TierPlan(
                 segments.getFirst(), 0, log().sizeBytes() - segments.getLast().sizeBytes()));
@@ -197,15 +207,18 @@ class TierTest {
       commit(upload(i));
     }
 
-    assertThat(TierPlan.of(log(), nothing, 0, 1_000))
+    assertThat(TierPlan.of(log(), nothing, 0, 1_000, _ -> false))
         .isEqualTo(new TierPlan(null, segments.getLast().baseOffset(), 0));
-    assertThat(TierPlan.of(log(), nothing, 5_000, 1_000).offloadOffset()).isZero();
-    assertThat(TierPlan.of(log(), new LocalRetention(-1, 2 << 20), 0, 1_000).offloadOffset())
+    assertThat(TierPlan.of(log(), nothing, 5_000, 1_000, _ -> false).offloadOffset()).isZero();
+    assertThat(
+            TierPlan.of(log(), new LocalRetention(-1, 2 << 20), 0, 1_000, _ -> false)
+                .offloadOffset())
         .isEqualTo(segments.getFirst().nextOffset());
     commit(new Offload(ID, segments.getLast().baseOffset()));
-    assertThat(TierPlan.of(log(), nothing, 0, 70_000).upload()).isEqualTo(segments.getLast());
+    assertThat(TierPlan.of(log(), nothing, 0, 70_000, _ -> false).upload())
+        .isEqualTo(segments.getLast());
     log().holdStableOffset(log().endOffset() - 1);
-    assertThat(TierPlan.of(log(), nothing, 0, 70_000).upload()).isNull();
+    assertThat(TierPlan.of(log(), nothing, 0, 70_000, _ -> false).upload()).isNull();
   }
 
   /** Adding the last segment deletes all local ones, and only an offload asks the store first. */
@@ -218,13 +231,14 @@ class TierTest {
     }
 
     for (SegmentInfo older : segments.subList(0, 3)) {
-      TierPlan plan = TierPlan.of(log(), nothing, 0, 70_000);
+      TierPlan plan = TierPlan.of(log(), nothing, 0, 70_000, _ -> false);
       assertThat(plan.upload()).isNull();
       assertThat(plan.offloadOffset()).isEqualTo(segments.getLast().baseOffset());
       commit(new Offload(ID, older.nextOffset()));
     }
 
-    assertThat(TierPlan.of(log(), nothing, 0, 70_000).upload()).isEqualTo(segments.getLast());
+    assertThat(TierPlan.of(log(), nothing, 0, 70_000, _ -> false).upload())
+        .isEqualTo(segments.getLast());
   }
 
   @Test
