@@ -12,6 +12,7 @@ import dev.funes.gateway.Message;
 import dev.funes.gateway.MessageTimes;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
+import dev.funes.time.Moment;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -102,7 +103,8 @@ public final class InboundMessage {
     List<Header> headers = new ArrayList<>(started.headers());
     long delay =
         Math.max(
-            delay(AnnotationNames.DELIVERY_TIME, now), delay(AnnotationNames.DELIVERY_DELAY, 0));
+            delay(AnnotationNames.DELIVERY_TIME, delayStart(now)),
+            delay(AnnotationNames.DELIVERY_DELAY, 0));
     if (delay > 0) {
       headers.removeIf(header -> header.name().equals(MessageHeaders.DELIVER_AT));
       headers.add(time(MessageHeaders.DELIVER_AT, now + delay));
@@ -114,6 +116,18 @@ public final class InboundMessage {
     }
     exact.addTo(headers);
     return new Message(exchange, routingKey, started.key(), started.value(), headers);
+  }
+
+  /**
+   * A JMS client adds its delay to the creation time. If its clock is ahead, the message would
+   * otherwise hold up the rest of its group for that long.
+   */
+  private long delayStart(long now) {
+    EncodedValue created = fields.get(PropertyField.CREATION_TIME);
+    boolean isJms = annotations.containsKey(AnnotationNames.JMS_MESSAGE_TYPE);
+    return isJms && created != null && Moment.at(now).isAhead(created.number())
+        ? Math.min(created.number(), Long.MAX_VALUE / 2)
+        : now;
   }
 
   private void addHeader(List<EncodedValue> header) {

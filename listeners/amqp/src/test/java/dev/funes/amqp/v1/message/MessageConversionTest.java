@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.gateway.EarlierDeliveries;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
+import dev.funes.gateway.MessageTimes;
 import dev.funes.record.Header;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -249,6 +250,23 @@ class MessageConversionTest {
         new Message(
             "", "q", null, new byte[] {1, 2}, List.of(header("funes-amqp", "type=amqp-1.0")));
     assertThat(deliver(marked).encodedBody()).isEqualTo(AmqpTypes.encode(DATA));
+  }
+
+  @Test
+  void aJmsClientWhoseClockIsAheadGetsOnlyTheDelayThatItAskedFor() {
+    long ahead = NOW + 400L * 24 * 3_600_000;
+    byte[] sent =
+        AmqpTypes.encode(
+            new MessageAnnotations(
+                Map.of(
+                    Symbol.valueOf("x-opt-jms-msg-type"),
+                    (byte) 5,
+                    Symbol.valueOf("x-opt-delivery-time"),
+                    ahead + 2_000)),
+            new Properties().setCreationTime(ahead),
+            new AmqpValue<>("text"));
+
+    assertThat(MessageTimes.deliverAtMillis(store(sent).headers())).isEqualTo(NOW + 2_000);
   }
 
   private static List<Object> values() {
