@@ -1,5 +1,9 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.ClockServiceGrpc;
+import dev.funes.proto.v1.ReadClockRequest;
+import io.grpc.Status;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -74,6 +78,26 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
    */
   public Optional<ConsumedRecord> get(KeyQuery query) {
     return query.run(parts.lookups);
+  }
+
+  /**
+   * Returns the time by which the cluster expires data. Use it instead of this machine's clock to
+   * compute what to trim or skip. A node of release 1.1 or earlier has no such time, so the result
+   * is then that of this machine.
+   */
+  public Instant clusterTime() {
+    try {
+      return Instant.ofEpochMilli(
+          parts
+              .lookups
+              .call(ClockServiceGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance())
+              .getExpiryTimeMillis());
+    } catch (FunesException e) {
+      if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+        throw e;
+      }
+      return Instant.now();
+    }
   }
 
   /** Explains lag and unavailability, and checks the nodes. */

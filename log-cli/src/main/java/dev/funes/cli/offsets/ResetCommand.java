@@ -14,6 +14,7 @@ import dev.funes.client.ResetTo;
 import dev.funes.client.ResetTopic;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -99,10 +100,12 @@ final class ResetCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<ResetTopic> parts = topics.stream().map(PartitionName::parseTopic).toList();
-    ResetTo to = to();
+    var _ = to(Clock.systemUTC()); // A typing error needs no cluster.
+    ResetTo to;
     boolean dryRun = apply.isDryRun();
     ResetResult result;
     try (Admin admin = connection.admin()) {
+      to = to(admin::clusterTime);
       String topic = parts.isEmpty() ? null : parts.getFirst().topic();
       String bookmark = to instanceof ResetTo.Bookmark(String name) ? name : null;
       GroupQueries calls = new GroupQueries(admin, group);
@@ -120,19 +123,18 @@ final class ResetCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private ResetTo to() {
+  private ResetTo to(InstantSource clock) {
     if (target.shiftBy != null) {
       return new ResetTo.ShiftBy(target.shiftBy);
     }
     if (target.byDuration != null) {
-      return new ResetTo.Timestamp(
-          Math.max(0, Clock.systemUTC().millis() - target.byDuration.toMillis()));
+      return new ResetTo.Timestamp(Math.max(0, clock.millis() - target.byDuration.toMillis()));
     }
     String to = String.valueOf(target.to);
     if (to.startsWith(HistoryMoment.BOOKMARK)) {
       return new ResetTo.Bookmark(to.substring(HistoryMoment.BOOKMARK.length()));
     }
-    return switch (OptionValues.place("--to", to)) {
+    return switch (OptionValues.parse("--to", to, text -> PositionArgument.parse(text, clock))) {
       case PositionArgument.Start start -> new ResetTo.Start();
       case PositionArgument.End end -> new ResetTo.End();
       case PositionArgument.At(long offset) -> new ResetTo.Offset(offset);

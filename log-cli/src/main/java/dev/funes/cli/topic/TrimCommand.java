@@ -87,13 +87,13 @@ final class TrimCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    PositionArgument place = PositionArgument.parse(to, Clock.systemUTC());
+    var _ = PositionArgument.parse(to, Clock.systemUTC()); // A typing error needs no cluster.
     if (partitions.isEmpty() && spec.commandLine().getParseResult().hasMatchedOption("-p")) {
       throw new ParameterException(spec.commandLine(), "--partition: name at least one partition");
     }
     List<TrimmedPartition> trimmed;
     try (Admin admin = connection.admin()) {
-      trimmed = plan(admin, place);
+      trimmed = plan(admin, PositionArgument.parse(to, admin::clusterTime));
       if (dryRun || (!yes && Terminal.onStandardInput())) {
         ImpactPrinter.printIfAvailable(
             admin,
