@@ -24,6 +24,7 @@ import dev.funes.server.grpc.ApiLimits;
 import dev.funes.server.grpc.peer.ClockRounds;
 import dev.funes.server.grpc.peer.GrpcPeerNetwork;
 import dev.funes.server.grpc.transport.PeerDialer;
+import dev.funes.time.HostClock;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
@@ -108,7 +109,7 @@ public final class FunesNode implements AutoCloseable {
       int contactMillis,
       boolean waitsForFounders,
       UnaryOperator<RaftSettings> raft) {
-    return start(config, fatal, contactMillis, waitsForFounders, raft, NodeClock.Settings.DEFAULTS);
+    return start(config, fatal, contactMillis, waitsForFounders, raft, HostClock.SYSTEM);
   }
 
   static FunesNode start(
@@ -117,9 +118,9 @@ public final class FunesNode implements AutoCloseable {
       int contactMillis,
       boolean waitsForFounders,
       UnaryOperator<RaftSettings> raft,
-      NodeClock.Settings clocks) {
+      HostClock host) {
     NodeEndpoint endpoint = config.endpoint();
-    NodeClock clock = new NodeClock(config, clocks);
+    NodeClock clock = new NodeClock(config, host);
     NodeSecurity security = config.loadSecurity(clock.time());
     NodeTls tls = security == null ? null : security.tls();
     PeerDialer anonymous = PeerDialer.of(security);

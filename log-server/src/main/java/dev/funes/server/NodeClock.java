@@ -38,11 +38,6 @@ final class NodeClock implements AutoCloseable {
   /** A restart of a peer often interrupts the agreement for a moment. */
   private static final long WARNING_DELAY_MILLIS = 15_000;
 
-  /** The clocks of the machine, and the length of a hold. Tests replace them. */
-  record Settings(HostClock host, Duration hold) {
-    static final Settings DEFAULTS = new Settings(HostClock.SYSTEM, ClusterClock.HOLD);
-  }
-
   private final NodeConfig config;
   private final ClusterClock clock;
   private final @Nullable TimeState stored;
@@ -60,10 +55,10 @@ final class NodeClock implements AutoCloseable {
   private long calmMillis;
   private boolean hasWarned;
 
-  NodeClock(NodeConfig config, Settings settings) {
+  NodeClock(NodeConfig config, HostClock host) {
     this.config = config;
     this.stored = ClockFile.read(config.raftData());
-    this.clock = new ClusterClock(settings.host(), stored, settings.hold());
+    this.clock = new ClusterClock(host, stored, Duration.ofMillis(config.clockHoldMillis()));
     this.calmMillis = clock.steady().millis();
     this.voters = () -> new Voters(MetadataVoters.founders(config.placement()), config.placement());
   }

@@ -26,6 +26,7 @@ import dev.funes.server.config.StoreSection;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
+import dev.funes.time.ClusterClock;
 import dev.funes.time.ClusterTime;
 import dev.funes.time.HostClock;
 import dev.funes.transaction.TransactionLimits;
@@ -70,6 +71,7 @@ import org.jspecify.annotations.Nullable;
  *     it is empty
  * @param formerBehaviors those of earlier versions that the node keeps
  * @param objectHeapBytesMax limits the estimated heap of definitions, segments and clients
+ * @param clockHoldMillis how long expiry ignores a jump of most clocks
  */
 public record NodeConfig(
     NodeId self,
@@ -95,13 +97,17 @@ public record NodeConfig(
     long blockFilterBytesMax,
     boolean newClusterNeedsAllNodes,
     Set<FormerBehavior> formerBehaviors,
-    long objectHeapBytesMax) {
+    long objectHeapBytesMax,
+    long clockHoldMillis) {
 
   /** The default of {@link #initialRebalanceDelayMillis()}. */
   public static final long INITIAL_REBALANCE_DELAY_MILLIS = 1_000;
 
   /** The default of {@link #blockFilterBytesMax()}. */
   public static final long BLOCK_FILTER_BYTES = 1L << 30;
+
+  /** The default of {@link #clockHoldMillis()}. */
+  public static final long CLOCK_HOLD_MILLIS = ClusterClock.HOLD.toMillis();
 
   /** The default directory for Raft logs, relative to the data directory. */
   static final String RAFT_DATA_DEFAULT = "raft";
@@ -150,7 +156,8 @@ public record NodeConfig(
         BLOCK_FILTER_BYTES,
         false,
         Set.of(),
-        HeapCaps.OF_PROCESS.objectBytes());
+        HeapCaps.OF_PROCESS.objectBytes(),
+        CLOCK_HOLD_MILLIS);
   }
 
   /** Creates the configuration of a node without optional listeners. */
@@ -334,6 +341,7 @@ public record NodeConfig(
     long initialRebalanceDelayMillis =
         top.millis(
             "group-initial-rebalance-delay-millis", 0, 300_000, INITIAL_REBALANCE_DELAY_MILLIS);
+    long clockHoldMillis = top.millis("clock-hold-millis", 0, 86_400_000, CLOCK_HOLD_MILLIS);
     SecurityConfig security =
         SecuritySection.read(
             top, paths.beside(file), cluster, nodeId, data, configured.advertisedHosts(nodeId));
@@ -370,7 +378,8 @@ public record NodeConfig(
         blockFilterBytesMax,
         needsAllNodes,
         formerBehaviors,
-        objectHeapBytesMax);
+        objectHeapBytesMax,
+        clockHoldMillis);
   }
 
   /** Returns the addresses at which the other nodes reach this node. */

@@ -2,6 +2,7 @@ package dev.funes.server;
 
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.raft.FatalHandler;
+import dev.funes.time.HostClock;
 
 /** Gives the tests in subpackages access to package-private methods of {@link FunesNode}. */
 public final class NodeInternals {
@@ -10,6 +11,12 @@ public final class NodeInternals {
   public static FunesNode start(NodeConfig config, FatalHandler fatal, int contactMillis) {
     return FunesNode.start(
         config, fatal, contactMillis, config.newClusterNeedsAllNodes(), raft -> raft);
+  }
+
+  /** Starts a node on a machine with other clocks. */
+  public static FunesNode start(
+      NodeConfig config, FatalHandler fatal, int contactMillis, HostClock host) {
+    return FunesNode.start(config, fatal, contactMillis, false, raft -> raft, host);
   }
 
   public static LocalBroker broker(FunesNode node) {

@@ -62,6 +62,7 @@ class SleepTest {
           .queues()
           .create(
               "reminders", QueueSettings.DEFAULTS.withDelayMillis(Duration.ofHours(4).toMillis()));
+      admin.queues().create("retries", QueueSettings.DEFAULTS.withDelayMillis(1_000));
       try (QueueConsumer jobs = QueueConsumer.open(config, "jobs");
           QueueConsumer reminders = QueueConsumer.open(config, "reminders")) {
         send(producer, "reminders", 1);
@@ -76,9 +77,13 @@ class SleepTest {
           signal(dev, "CONT");
         }
 
-        receive(reminders, 1);
         send(producer, "jobs", 3);
         receive(jobs, 3);
+        send(producer, "retries", 4);
+        try (QueueConsumer retries = QueueConsumer.open(config, "retries")) {
+          receive(retries, 4);
+        }
+        assertThat(reminders.poll(Duration.ZERO)).as("it waits for the hold").isEmpty();
       }
       await().atMost(PATIENCE).until(() -> admin.describeCluster().healthy());
       assertThat(dev.isAlive()).isTrue();

@@ -317,7 +317,8 @@ public final class DevCluster implements AutoCloseable {
         NodeConfig.BLOCK_FILTER_BYTES,
         /* newClusterNeedsAllNodes= */ true,
         Set.of(),
-        HeapCaps.OF_PROCESS.objectBytes());
+        HeapCaps.OF_PROCESS.objectBytes(),
+        NodeConfig.CLOCK_HOLD_MILLIS);
   }
 
   private Path directory(NodeId node) {

@@ -140,7 +140,7 @@ public final class SecureNodes implements AutoCloseable {
     return plaintext().tls(file("ca.pem"));
   }
 
-  ClientConfig admin() {
+  public ClientConfig admin() {
     return tls().certificate(file("admin.pem"), file("admin.key")).build();
   }
 
@@ -155,7 +155,7 @@ public final class SecureNodes implements AutoCloseable {
   }
 
   /** Waits as {@code cluster status --wait-healthy} does. */
-  static void awaitHealthy(ClientConfig config) {
+  public static void awaitHealthy(ClientConfig config) {
     try (Admin admin = Admin.open(config)) {
       await()
           .atMost(Duration.ofSeconds(90))

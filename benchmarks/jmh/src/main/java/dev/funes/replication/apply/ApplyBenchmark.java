@@ -1,6 +1,5 @@
 package dev.funes.replication.apply;
 
-import dev.funes.time.ClusterTime;
 import dev.funes.benchmarks.SampleBatches;
 import dev.funes.benchmarks.ScratchDirectories;
 import dev.funes.cluster.PartitionId;
@@ -15,6 +14,7 @@ import dev.funes.replication.command.CommandCodec;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.disk.DiskReserve;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -147,7 +147,11 @@ public final class ClockRounds implements AutoCloseable {
     }
     int needed = voters.size() / 2 + 1 - (voters.size() - others.size());
     for (int left = others.size(); left > 0; left--) {
-      if (samples.size() < needed || !last.isAgreed()) {
+      boolean isKnown =
+          last.isAgreed()
+              || samples.stream()
+                  .anyMatch(each -> each.reading().cluster() != null && !clock.isEstablished());
+      if (samples.size() < needed || !isKnown) {
         ended.acquire();
       } else if (!ended.tryAcquire(STRAGGLER_MILLIS, TimeUnit.MILLISECONDS)) {
         break;
