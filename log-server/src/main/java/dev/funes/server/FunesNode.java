@@ -142,8 +142,8 @@ public final class FunesNode implements AutoCloseable {
         check.run();
       }
       ClockRounds rounds = clock.start(anonymous, check.stored(), check.hasRunningPeer());
-      if (tls != null && clock.time().isEstablished()) {
-        SecurityConfig.requireUnexpired(config.self(), tls);
+      if (tls != null) {
+        SecurityConfig.requireUnexpired(config.self(), tls, check.hasRunningPeer());
       }
       NodeIdentity identity =
           StartupCheck.store(

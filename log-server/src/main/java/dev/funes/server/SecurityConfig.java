@@ -83,9 +83,9 @@ public record SecurityConfig(
   }
 
   /** Throws {@link StartException} if a certificate is not valid at the cluster's time. */
-  static void requireUnexpired(NodeId node, NodeTls tls) {
+  static void requireUnexpired(NodeId node, NodeTls tls, boolean hasRunningPeer) {
     try {
-      tls.requireUnexpired();
+      tls.requireUnexpired(hasRunningPeer);
     } catch (TlsFileException e) {
       throw new StartException("node %s: %s".formatted(node, e.getMessage()), e);
     }

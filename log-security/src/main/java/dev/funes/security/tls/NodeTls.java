@@ -107,12 +107,16 @@ public final class NodeTls {
   /**
    * Throws {@link TlsFileException} if a certificate of this node has expired. The files are loaded
    * before the other nodes have told the time, when one that was valid at the last stop passes.
+   *
+   * @param hasRunningPeer true to accept what the running nodes accept during a hold. Otherwise an
+   *     expiry is likelier than a wrong clock, and the operator should learn of it now
    */
-  public void requireUnexpired() {
-    own().requireValidAt(List.of(time.instant()), settings.certificate());
+  public void requireUnexpired(boolean hasRunningPeer) {
+    List<Instant> times = hasRunningPeer ? time.candidates() : List.of(time.instant());
+    own().requireValidAt(times, settings.certificate());
     ServerCertificate files = settings.server();
     if (files != null) {
-      forClients().requireValidAt(List.of(time.instant()), files.certificate());
+      forClients().requireValidAt(times, files.certificate());
     }
   }
 
