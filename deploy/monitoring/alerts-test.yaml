@@ -95,6 +95,44 @@ tests:
           - exp_labels: {job: funes, instance: c, from_node: "3", to_node: "1", port_name: raft-port, port: "7080", severity: warning}
             exp_annotations: {summary: "Node 3 cannot reach node 1 on raft-port 7080."}
 
+  - name: FunesClockWrong
+    interval: 1m
+    input_series:
+      - {series: 'funes_clock_offset_seconds{job="funes", instance="a"}', values: 0.2x30}
+      - {series: 'funes_clock_offset_seconds{job="funes", instance="c"}', values: -120x30}
+    alert_rule_test:
+      - {alertname: FunesClockWrong, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesClockWrong
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: c, severity: warning}
+            exp_annotations: {summary: "The clock of c differs from cluster time by 2m 0s."}
+
+  - name: FunesClocksDisagree
+    interval: 1m
+    input_series:
+      - {series: 'funes_clock_agreed{job="funes", instance="a"}', values: 0x30}
+      - {series: 'funes_clock_agreed{job="funes", instance="b"}', values: 1x30}
+    alert_rule_test:
+      - {alertname: FunesClocksDisagree, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesClocksDisagree
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: warning}
+            exp_annotations: {summary: "a finds no majority of clocks that agree."}
+
+  - name: FunesClocksJumped
+    interval: 1m
+    input_series:
+      - {series: 'funes_clock_hold_seconds{job="funes", instance="a"}', values: 0 600-60x10}
+    alert_rule_test:
+      - {alertname: FunesClocksJumped, eval_time: 0m, exp_alerts: []}
+      - alertname: FunesClocksJumped
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: funes, severity: critical}
+            exp_annotations: {summary: "Most clocks have jumped. Data expires by the new time in 9m 0s."}
+
   - name: FunesFollowerUnreachable
     interval: 1m
     input_series:

@@ -45,6 +45,24 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Node {{ $labels.from_node }} cannot reach node {{ $labels.to_node }} on {{ $labels.port_name }} {{ $labels.port }}."
+      - alert: FunesClockWrong
+        expr: abs(funes_clock_offset_seconds) > 2
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from cluster time by {{ $value | humanizeDuration }}."
+      - alert: FunesClocksDisagree
+        expr: funes_clock_agreed == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} finds no majority of clocks that agree."
+      # It fires at once, because the hold is all the time that there is to correct the clocks.
+      - alert: FunesClocksJumped
+        expr: max by (job) (funes_clock_hold_seconds) > 60
+        labels: {severity: critical}
+        annotations:
+          summary: "Most clocks have jumped. Data expires by the new time in {{ $value | humanizeDuration }}."
       - alert: FunesFollowerUnreachable
         expr: max by (job, follower) (funes_follower_unreachable) == 1
         for: 5m

@@ -9,11 +9,15 @@ import java.util.List;
  *
  * @param offsetMillis how far the node's wall clock is ahead of the majority's; negative if behind
  * @param isAgreed false while no majority of the clocks is known to agree
+ * @param isDisputed true if that is so although a majority of the nodes has responded
  * @param jumpMillis how far the majority's clocks are ahead of the time that expiry follows
  * @param holdMillis the time left until that jump is accepted; 0 without one
  */
-public record ClockStatus(long offsetMillis, boolean isAgreed, long jumpMillis, long holdMillis) {
-  public boolean isWrong() {
+public record ClockStatus(
+    long offsetMillis, boolean isAgreed, boolean isDisputed, long jumpMillis, long holdMillis) {
+  static final ClockStatus RIGHT = new ClockStatus(0, true, false, 0, 0);
+
+  private boolean isWrong() {
     return Math.abs(offsetMillis) * 1_000 > Timeline.JUMP_MICROS;
   }
 
@@ -29,7 +33,7 @@ public record ClockStatus(long offsetMillis, boolean isAgreed, long jumpMillis, 
           "the clock of node %d is %s %s; the node uses cluster time instead"
               .formatted(node, distance(offsetMillis), offsetMillis > 0 ? "ahead" : "behind"));
     }
-    if (!isAgreed) {
+    if (isDisputed) {
       warnings.add(
           "node %d finds no majority of clocks that agree; it counts on from the last known time"
               .formatted(node));

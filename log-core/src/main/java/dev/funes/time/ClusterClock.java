@@ -30,15 +30,14 @@ public final class ClusterClock implements ClusterTime {
    * @param own the offset of the wall clock from the monotonic one
    * @param checkedMicros the monotonic time at which that was read
    * @param floorMicros time stands still at this value during a small correction backwards
-   * @param isAlone true if no other node has a vote
+   * @param vote that of the last round
    */
   private record State(
-      Timeline line,
-      long own,
-      long checkedMicros,
-      long floorMicros,
-      boolean isAgreed,
-      boolean isAlone) {
+      Timeline line, long own, long checkedMicros, long floorMicros, @Nullable ClockVote vote) {
+
+    boolean isAlone() {
+      return vote != null && vote.isVoter() && vote.voters() == 1;
+    }
 
     long millis(long micros) {
       return Math.floorDiv(Math.max(floorMicros, micros), 1_000);
@@ -54,7 +53,7 @@ public final class ClusterClock implements ClusterTime {
     long own = readOwn();
     long now = host.monotonicMicros();
     this.steadyOffset = own;
-    this.state = new State(Timeline.starting(stored, own, now), own, now, 0, false, false);
+    this.state = new State(Timeline.starting(stored, own, now), own, now, 0, null);
   }
 
   @Override
@@ -102,12 +101,15 @@ public final class ClusterClock implements ClusterTime {
         host.wallMicros(), line.start() == null ? line.state(host.monotonicMicros()) : null);
   }
 
+  @Override
   public ClockStatus status() {
     State now = current();
+    boolean isAgreed = now.vote != null && now.vote.agreement().isPresent();
     TimeState times = now.line.state(host.monotonicMicros());
     return new ClockStatus(
         (now.own - now.line.agreed()) / 1_000,
-        now.isAgreed,
+        isAgreed,
+        !isAgreed && now.vote != null && now.vote.hasMajority(),
         now.line.start() == null ? (times.agreedMicros() - times.acceptedMicros()) / 1_000 : 0,
         Math.max(0, times.holdMicros()) / 1_000);
   }
@@ -140,8 +142,7 @@ public final class ClusterClock implements ClusterTime {
             before.own,
             now,
             floor - now - line.accepted() > Timeline.JUMP_MICROS ? 0 : floor,
-            vote.agreement().isPresent(),
-            isVoter && voters == 1);
+            vote);
   }
 
   /** Notices a jump at the first reading after it, so that no timestamp is lost in the gap. */
@@ -159,7 +160,7 @@ public final class ClusterClock implements ClusterTime {
   private State afterJump() {
     synchronized (this) {
       state = checked();
-      if (state.isAlone) {
+      if (state.isAlone()) {
         update(List.of(), 1, true);
       }
     }
@@ -178,8 +179,7 @@ public final class ClusterClock implements ClusterTime {
         own,
         now,
         before.floorMicros,
-        before.isAgreed,
-        before.isAlone);
+        before.vote);
   }
 
   /** The thread may be preempted between two readings, so the fastest of a few attempts counts. */

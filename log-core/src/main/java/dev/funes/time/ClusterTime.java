@@ -29,6 +29,8 @@ public interface ClusterTime extends InstantSource {
     return moment().expiryMillis();
   }
 
+  ClockStatus status();
+
   /** This machine's own wall clock, only for reports about it. */
   InstantSource wall();
 

@@ -10,6 +10,11 @@ record TrustedClock(InstantSource steady) implements ClusterTime {
   }
 
   @Override
+  public ClockStatus status() {
+    return ClockStatus.RIGHT;
+  }
+
+  @Override
   public InstantSource wall() {
     return steady;
   }

@@ -35,9 +35,6 @@ final class NodeClock implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
   private static final long STORE_MILLIS = 5_000;
 
-  /** A restart of a peer often interrupts the agreement for a moment. */
-  private static final long WARNING_DELAY_MILLIS = 15_000;
-
   private final NodeConfig config;
   private final ClusterClock clock;
   private final @Nullable TimeState stored;
@@ -52,14 +49,12 @@ final class NodeClock implements AutoCloseable {
 
   // Only the round that is running uses these.
   private long storedMillis;
-  private long calmMillis;
   private boolean hasWarned;
 
   NodeClock(NodeConfig config, HostClock host) {
     this.config = config;
     this.stored = ClockFile.read(config.raftData());
     this.clock = new ClusterClock(host, stored, Duration.ofMillis(config.clockHoldMillis()));
-    this.calmMillis = clock.steady().millis();
     this.voters = () -> new Voters(MetadataVoters.founders(config.placement()), config.placement());
   }
 
@@ -125,16 +120,11 @@ final class NodeClock implements AutoCloseable {
       var _ = disk.execute("store the time", this::store);
     }
     List<String> warnings = status.warnings(config.self().value());
-    if (warnings.isEmpty()) {
-      if (hasWarned) {
-        LOG.info("the clock of this node agrees with cluster time again");
-      }
-      hasWarned = false;
-      calmMillis = now;
-    } else if (status.isAgreed() || now - calmMillis >= WARNING_DELAY_MILLIS) {
-      warnings.forEach(LOG::warn);
-      hasWarned = true;
+    warnings.forEach(LOG::warn);
+    if (hasWarned && warnings.isEmpty()) {
+      LOG.info("the clock of this node agrees with cluster time again");
     }
+    hasWarned = !warnings.isEmpty();
   }
 
   private synchronized void store() {

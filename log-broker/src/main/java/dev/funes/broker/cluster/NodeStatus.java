@@ -121,6 +121,8 @@ final class NodeStatus {
     DiskReserve.State disk = replica.diskReserve().own();
     Node.Builder node = Node.newBuilder();
     security.describe(node);
+    List<String> ofClocks = replica.time().status().warnings(replica.self().value());
+    node.addAllWarnings(ofClocks).addAllClockWarnings(ofClocks);
     StoreStatus.describe(replica, node);
     Impairment impairment = replica.monitor().health().own();
     return node.setAddress(address())

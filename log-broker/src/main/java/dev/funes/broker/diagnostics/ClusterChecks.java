@@ -86,8 +86,13 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
     ports(id, findings);
     version(node, probed, findings);
     if (node.hasCertificateExpiryMillis()) {
-      HostRules.security(node.getWarningsList(), findings);
+      HostRules.security(
+          node.getWarningsList().stream()
+              .filter(each -> !node.getClockWarningsList().contains(each))
+              .toList(),
+          findings);
     }
+    HostRules.clusterTime(node.getClockWarningsList(), findings);
     ReplicaRules.progress(raftGroups, id, Severity.SEVERITY_PROBLEM, findings);
     ReplicaRules.corruption(node, Severity.SEVERITY_PROBLEM, findings);
     return findings.list();

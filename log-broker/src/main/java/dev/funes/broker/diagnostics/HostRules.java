@@ -86,6 +86,12 @@ final class HostRules {
         .with(FindingFigures.millis("uncertainty", offset.uncertaintyMillis()));
   }
 
+  static void clusterTime(List<String> warnings, FindingCollector findings) {
+    for (String warning : warnings) {
+      findings.warning("cluster-time", FindingPhrases.capitalized(warning) + ".");
+    }
+  }
+
   static void openFiles(HostReport report, FindingCollector findings) {
     long limit = report.getOpenFilesMax();
     List<String> shortages =

@@ -38,6 +38,7 @@ import dev.funes.replication.remote.TieredStorage;
 import dev.funes.replication.scrub.Scrubber;
 import dev.funes.replication.stall.ReplicaStalls;
 import dev.funes.store.ObjectStore;
+import dev.funes.time.ClusterTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -117,6 +118,10 @@ public final class Replica implements AutoCloseable {
         .maintenance()
         .every("limit the shared heap", 1_000, replica.heapBudget::limitShared);
     return replica;
+  }
+
+  public ClusterTime time() {
+    return config.clock();
   }
 
   public NodeId self() {

@@ -383,8 +383,8 @@ final class EveryRpcTest {
     return rpcs(RpcAccess.CLIENTS)
         .filter(method -> !FILTERED.contains(method.getBareMethodName()))
         .filter(method -> !DEFINITIONS.contains(method.getBareMethodName()))
-        .map(method -> Named.of(method.getFullMethodName(), method))
-        .filter(method -> !OPEN.contains(method.getBareMethodName()));
+        .filter(method -> !OPEN.contains(method.getBareMethodName()))
+        .map(method -> Named.of(method.getFullMethodName(), method));
   }
 
   private static Declared declared(MethodDescriptor<?, ?> method) {
