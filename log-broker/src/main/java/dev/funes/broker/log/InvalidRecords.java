@@ -6,6 +6,7 @@ import dev.funes.cluster.Topic;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
+import dev.funes.time.Moment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +29,9 @@ final class InvalidRecords {
   }
 
   /** Throws a {@link BrokerException} that lists the records whose timestamp is out of range. */
-  static void requireTimestampsInRange(Topic topic, RecordBatch batch, long nowMillis) {
-    long min = topic.timestampMin(nowMillis);
-    long max = topic.timestampMax(nowMillis);
+  static void requireTimestampsInRange(Topic topic, RecordBatch batch, Moment now) {
+    long min = topic.timestampMin(now.expiryMillis());
+    long max = topic.timestampMax(now.millis());
     boolean hasLate = batch.maxTimestamp() > max;
     if (min <= 0 && !hasLate) {
       return; // Without a lower bound, the header decides.

@@ -7,7 +7,7 @@ import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.replication.node.Replica;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.concurrent.Executor;
 
 /**
@@ -25,6 +25,6 @@ record LogContext(
     SchemaCheck schemas,
     FeatureGate features,
     BatchLimits limits,
-    InstantSource clock,
+    ClusterTime clock,
     Executor decompression,
     Executor executor) {}

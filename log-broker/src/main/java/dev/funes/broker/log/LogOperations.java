@@ -20,7 +20,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
 import dev.funes.proto.v1.AppendSharedRequest;
 import dev.funes.proto.v1.AppendSharedResponse;
-import java.time.InstantSource;
+import dev.funes.time.ClusterTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,7 +40,7 @@ public final class LogOperations implements LogApi {
       BrokerLimits limits,
       FetchContext fetches,
       AuditLog audit,
-      InstantSource clock,
+      ClusterTime clock,
       Executor decompression,
       Executor executor) {
     this.log =

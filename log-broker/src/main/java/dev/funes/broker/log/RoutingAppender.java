@@ -231,7 +231,7 @@ final class RoutingAppender implements Appender {
     return switch (validation) {
       case null -> throw new SlowBatchException();
       case Validation.Valid valid -> {
-        InvalidRecords.requireTimestampsInRange(topic, valid.batch(), log.clock().millis());
+        InvalidRecords.requireTimestampsInRange(topic, valid.batch(), log.clock().moment());
         yield valid.batch();
       }
       case Validation.Invalid invalid when invalid.reason() == Reason.MISSING_KEY ->

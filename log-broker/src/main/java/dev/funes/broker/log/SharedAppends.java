@@ -28,8 +28,8 @@ import dev.funes.record.Compression;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.AppendShared;
 import dev.funes.replication.command.Outcome;
+import dev.funes.time.ClusterTime;
 import java.nio.ByteBuffer;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -45,9 +45,9 @@ final class SharedAppends {
 
   private final Routing routing;
   private final BatchValidator validator;
-  private final InstantSource clock;
+  private final ClusterTime clock;
 
-  SharedAppends(Routing routing, BrokerLimits limits, InstantSource clock) {
+  SharedAppends(Routing routing, BrokerLimits limits, ClusterTime clock) {
     this.routing = routing;
     this.validator = new BatchValidator(limits.recordBytesMax(), RecordBatch.BYTES_MAX);
     this.clock = clock;
@@ -149,7 +149,7 @@ final class SharedAppends {
     }
     MirrorMarks.requireWritable(routing.replica().metadata().catalog(), topic);
     LeaderAppender.requireWithinTopicLimit(topic, target.getSizeBytes());
-    InvalidRecords.requireTimestampsInRange(topic, records, clock.millis());
+    InvalidRecords.requireTimestampsInRange(topic, records, clock.moment());
     return new AppendShared.Target(
         topic.partition(target.getPartition()),
         target.getProducerId(),

@@ -175,7 +175,7 @@ public final class ClientStreams {
     StreamOffset offset =
         Objects.requireNonNullElse(options.stream().offset(), options.stream().defaultOffset());
     return source
-        .start(offset, node.clock.millis())
+        .start(offset, node.clock.expiryMillis())
         .thenApply(start -> new StreamSubscription(node, source, start, options, sink))
         .thenCompose(subscription -> subscription.open().thenApply(_ -> add(subscription)));
   }

@@ -3,10 +3,10 @@ package dev.funes.gateway.stream;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
 import dev.funes.concurrent.Scheduler;
+import dev.funes.time.ClusterTime;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -21,7 +21,7 @@ public final class NodeStreams implements AutoCloseable {
   private static final long TICK_MILLIS = 2_000;
 
   final Executor executor;
-  final InstantSource clock;
+  final ClusterTime clock;
   final Scheduler timer = new Scheduler("funes-streams");
   final Semaphore waitingBytes = new Semaphore(WAITING_BYTES_MAX);
   final Counter delivered;

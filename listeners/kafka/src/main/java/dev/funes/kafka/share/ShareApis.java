@@ -25,7 +25,7 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
     Broker broker = node.broker();
     InstantSource clock = node.clock().steady();
     ShareGroups groups = new ShareGroups(broker);
-    GroupQueues queues = new GroupQueues(broker, node.clock(), groups);
+    GroupQueues queues = new GroupQueues(broker, node.clock().expiry(), groups);
     ShareGroupMembers members = new ShareGroupMembers();
     members.registerCapacity(broker.metrics().registry());
     ShareSessions sessions = new ShareSessions();

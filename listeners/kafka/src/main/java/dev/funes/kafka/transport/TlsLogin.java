@@ -11,10 +11,11 @@ import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.sasl.SaslExchange;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
+import dev.funes.time.ClusterTime;
+import dev.funes.time.Moment;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ final class TlsLogin implements KafkaLogin {
   private final SslHandler tls;
   private final Broker broker;
   private final BrokerConnection connection;
-  private final InstantSource clock;
+  private final ClusterTime clock;
   private volatile @Nullable RequestContext context;
 
   /** The mechanism of the first SASL exchange; null if there was none. */
@@ -52,7 +53,7 @@ final class TlsLogin implements KafkaLogin {
   private boolean rawTokens;
   private boolean failed;
 
-  TlsLogin(AcceptedClient client, SslHandler tls, Broker broker, InstantSource clock) {
+  TlsLogin(AcceptedClient client, SslHandler tls, Broker broker, ClusterTime clock) {
     this.client = client;
     this.channel = client.channel();
     this.tls = tls;
@@ -179,7 +180,14 @@ final class TlsLogin implements KafkaLogin {
     // A lifetime of 0 would mean that the session never ends.
     return principal.expiresAtMillis() == Principal.NEVER
         ? response
-        : response.setSessionLifetimeMs(Math.max(1, principal.expiresAtMillis() - clock.millis()));
+        : response.setSessionLifetimeMs(millisLeft(principal));
+  }
+
+  /** During a hold, a credential may be valid only at the earlier time. */
+  private long millisLeft(Principal principal) {
+    Moment now = clock.moment();
+    long end = principal.expiresAtMillis();
+    return Math.max(1, end - (end > now.millis() ? now.millis() : now.expiryMillis()));
   }
 
   /** Clients retry after a closed connection, but never after an error response. */
