@@ -9,7 +9,9 @@ import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -46,7 +48,7 @@ public record CrashInCatchUp(boolean fromCheckpoint) implements Fault {
       Crashes.crash(context, victim, false);
       long begin = System.nanoTime();
       if (fromCheckpoint) {
-        awaitPurge(context.cluster(), victim, nodes.subList(1, nodes.size()));
+        awaitPurge(context.cluster(), nodes.subList(1, nodes.size()));
       } else {
         context.hold();
       }
@@ -75,13 +77,23 @@ public record CrashInCatchUp(boolean fromCheckpoint) implements Fault {
     return start.hasReached(Phase.READY) ? "just after it had become ready" : "before it was ready";
   }
 
-  /** Waits until, in some Raft group, no peer has the file that the stopped node was writing. */
-  private static void awaitPurge(ChaosCluster cluster, ChaosNode stopped, List<ChaosNode> peers)
-      throws IOException {
+  /**
+   * Waits until, in some Raft group, each peer has purged the file that it was writing when the
+   * node stopped. The node's own files say nothing, because replicas roll them at different
+   * indexes.
+   */
+  private static void awaitPurge(ChaosCluster cluster, List<ChaosNode> peers) throws IOException {
+    Map<RaftLogFiles, Long> openAtStop = new HashMap<>();
     long begin = System.nanoTime();
     while (System.nanoTime() - begin < DOWN_MAX.toNanos()) {
       for (int raftGroup = 1; raftGroup <= cluster.options().raftGroups(); raftGroup++) {
-        if (isPurged(cluster, raftGroup, stopped, peers)) {
+        boolean purged = true;
+        for (ChaosNode peer : peers) {
+          purged &=
+              isPurged(
+                  RaftLogFiles.of(peer.disk().data(), cluster.clusterId(), raftGroup), openAtStop);
+        }
+        if (purged) {
           return;
         }
       }
@@ -89,22 +101,12 @@ public record CrashInCatchUp(boolean fromCheckpoint) implements Fault {
     }
   }
 
-  private static boolean isPurged(
-      ChaosCluster cluster, int raftGroup, ChaosNode stopped, List<ChaosNode> peers) {
+  private static boolean isPurged(RaftLogFiles log, Map<RaftLogFiles, Long> openAtStop) {
     try {
-      long open = raftLog(cluster, stopped, raftGroup).lastStartIndex();
-      for (ChaosNode peer : peers) {
-        if (raftLog(cluster, peer, raftGroup).firstStartIndex() <= open) {
-          return false;
-        }
-      }
-      return true;
+      long open = log.lastStartIndex();
+      return open >= 0 && log.firstStartIndex() > openAtStop.computeIfAbsent(log, _ -> open);
     } catch (IOException | UncheckedIOException e) {
-      return false; // Another fault has unmounted a peer's disk.
+      return false; // Another fault has unmounted the disk.
     }
-  }
-
-  private static RaftLogFiles raftLog(ChaosCluster cluster, ChaosNode node, int raftGroup) {
-    return RaftLogFiles.of(node.disk().data(), cluster.clusterId(), raftGroup);
   }
 }
