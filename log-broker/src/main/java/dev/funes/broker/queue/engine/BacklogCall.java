@@ -12,7 +12,7 @@ final class BacklogCall extends QueueCall<DescribeCall.Description> {
   @Override
   boolean run(QueueStateMachine machine, QueueStep step) {
     boolean changing = step.isUnfinished() || machine.waiters().spareCredit(step) > 0;
-    step.respond(
+    machine.respond(
         this,
         new DescribeCall.Description(
             machine.figures(),

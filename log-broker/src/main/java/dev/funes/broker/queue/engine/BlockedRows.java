@@ -20,10 +20,6 @@ final class BlockedRows {
   /** What moving one record into the window writes. */
   private static final int UNBLOCK_BYTES = 100;
 
-  record Totals(long count, long valueBytes) {
-    static final Totals NONE = new Totals(0, 0);
-  }
-
   private final RowDraft rows;
   private final int partition;
   private final OffsetRows byOffset;
@@ -38,7 +34,7 @@ final class BlockedRows {
   private final NavigableSet<Long> mayFollow = new TreeSet<>();
 
   private final boolean hasGroups;
-  private Totals stored;
+  private BlockedTotals stored;
   private long valueBytes;
 
   BlockedRows(RowDraft rows, int partition, boolean hasGroups) {
@@ -46,7 +42,7 @@ final class BlockedRows {
     this.hasGroups = hasGroups;
     this.rows = rows;
     this.partition = partition;
-    this.stored = row == null ? Totals.NONE : RowValues.blockedTotals(row);
+    this.stored = row == null ? BlockedTotals.NONE : RowValues.blockedTotals(row);
     this.byOffset = new OffsetRows(rows, partition, RowKeys.BLOCKED, stored.count());
     this.valueBytes = stored.valueBytes();
     byte[] end = RowKeys.end(partition, RowKeys.BLOCKED_BY_KEY);
@@ -157,7 +153,7 @@ final class BlockedRows {
   }
 
   void flush() {
-    Totals totals = new Totals(count(), valueBytes);
+    BlockedTotals totals = new BlockedTotals(count(), valueBytes);
     if (!totals.equals(stored)) {
       byte[] key = RowKeys.of(partition, RowKeys.BLOCKED_TOTALS);
       if (totals.count() == 0) {

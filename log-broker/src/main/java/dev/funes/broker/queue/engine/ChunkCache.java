@@ -47,19 +47,22 @@ final class ChunkCache {
     filled.add(slot);
   }
 
-  /** Drops the chunks if they are no longer read, or if the node has too many. */
-  void endStep(QueueStep step) {
+  /**
+   * Drops the chunks if they are no longer read, or if the node has too many.
+   *
+   * @return the time until it must be called again; {@link Long#MAX_VALUE} if it has no chunks
+   */
+  long endStep(long elapsedMillis) {
     if (used) {
-      usedMillis = step.elapsedMillis();
+      usedMillis = elapsedMillis;
       used = false;
     }
     memory.set(bytes);
-    long leftMillis = usedMillis + IDLE_MILLIS - step.elapsedMillis();
+    long leftMillis = usedMillis + IDLE_MILLIS - elapsedMillis;
     if (leftMillis <= 0 || memory.capacity() < 0) {
       clear();
-    } else if (!filled.isEmpty()) {
-      step.wakeIn(leftMillis);
     }
+    return filled.isEmpty() ? Long.MAX_VALUE : leftMillis;
   }
 
   void clear() {

@@ -28,7 +28,7 @@ final class CloseSlotCall extends QueueCall<TransactionEnd> {
     if (!state.staged().proceed(step)) {
       return false;
     }
-    step.respond(this, end);
+    machine.respond(this, end);
     return true;
   }
 }

@@ -27,7 +27,7 @@ final class DeadLettersCall extends QueueCall<ListDeadLettersResponse> {
     }
     QueuePartitionState state = machine.partition(request.getFrom().getPartition());
     try {
-      step.respond(
+      machine.respond(
           this, state == null ? ListDeadLettersResponse.getDefaultInstance() : list(step, state));
     } catch (QueuePartitionLog.UnreadableException e) {
       fail(BrokerErrors.unavailable(String.valueOf(e.getMessage())), false);

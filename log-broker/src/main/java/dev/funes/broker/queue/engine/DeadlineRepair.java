@@ -204,7 +204,7 @@ final class DeadlineRepair {
       return dueMillis;
     }
     LogRecord record = state.log().recordAt(offset, Cursor.BEHIND);
-    step.countRead(record == null ? 0 : LeaseGrant.sizeBytes(record));
+    step.countRead(record == null ? 0 : RecordSizes.bytes(record));
     return record == null || !step.time().isAhead(record.timestampMillis())
         ? dueMillis
         : Math.min(dueMillis, state.times().dueMillis(step, record));

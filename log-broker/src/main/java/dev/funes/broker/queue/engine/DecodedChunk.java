@@ -47,7 +47,7 @@ record DecodedChunk(long from, long to, List<LogRecord> records, List<Span> span
               if (record.offset() >= from) {
                 records.add(record);
                 bytes[0] +=
-                    LeaseGrant.sizeBytes(record)
+                    RecordSizes.bytes(record)
                         + RECORD_OVERHEAD_BYTES
                         + (long) HEADER_OVERHEAD_BYTES * record.headers().size();
               }

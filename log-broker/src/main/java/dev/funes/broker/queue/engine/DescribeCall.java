@@ -62,7 +62,7 @@ final class DescribeCall extends QueueCall<DescribeCall.Description> {
                         .setHolder(holder)
                         .setLeased(leased.getOrDefault(holder, 0))
                         .setActive(holders.mayLease(step.rules(), holder))));
-    step.respond(this, new Description(machine.figures(), blockingKeys, consumers.build()));
+    machine.respond(this, new Description(machine.figures(), blockingKeys, consumers.build()));
     return true;
   }
 

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Keeps the message groups of a partition with their consumers while they have no leases, for
@@ -53,13 +54,17 @@ final class GroupOwners {
     byKey.putLast(key, holder);
   }
 
-  /** Frees the groups of the consumers that have left or stopped. */
-  void releaseUnused(QueueStateMachine machine, QueueStep step) {
+  /**
+   * Frees the groups of the consumers that have left or stopped.
+   *
+   * @param waiting gives the holders that are waiting for records
+   * @param mayLease tests whether a holder is still subscribed, and allowed to lease
+   */
+  void releaseUnused(QueueStep step, Supplier<Set<String>> waiting, Predicate<String> mayLease) {
     if (owners.isEmpty()) {
       return;
     }
-    Set<String> asking =
-        machine.waiters().calls().stream().map(LeaseCall::holder).collect(Collectors.toSet());
+    Set<String> asking = waiting.get();
     Map.copyOf(owners)
         .forEach(
             (holder, owner) -> {
@@ -68,8 +73,7 @@ final class GroupOwners {
               owner.idleSinceMillis =
                   isBusy ? Long.MAX_VALUE : Math.min(owner.idleSinceMillis, step.elapsedMillis());
               if (owner.idleSinceMillis <= step.elapsedMillis() - IDLE_MILLIS
-                  || !machine.holders().isSubscribed(holder)
-                  || !machine.holders().mayLease(step.rules(), holder)) {
+                  || !mayLease.test(holder)) {
                 List.copyOf(owner.keys).forEach(this::release);
               } else if (window.ready() > 0) {
                 step.wakeIn(IDLE_MILLIS / 10);

@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * have an {@linkplain GroupOwners owner}, whose follower its first record is.
  */
 final class KeyOrder {
-  private static final long FNV_BASIS = 0xcbf29ce484222325L;
-  private static final long FNV_PRIME = 0x100000001b3L;
 
   /** The records of one key, by offset. */
   private static final class KeyRecords {
@@ -58,21 +56,6 @@ final class KeyOrder {
 
   static @Nullable UnsettledRange earlier(@Nullable UnsettledRange a, @Nullable UnsettledRange b) {
     return a == null || (b != null && b.from() < a.from()) ? b : a;
-  }
-
-  /**
-   * Returns the 64-bit FNV-1a hash of a key, or 0 without a key. Rows store it. Two keys with one
-   * hash share an order, which delays records but breaks no guarantee.
-   */
-  static long hash(byte @Nullable [] key) {
-    if (key == null) {
-      return 0;
-    }
-    long hash = FNV_BASIS;
-    for (byte each : key) {
-      hash = (hash ^ (each & 0xff)) * FNV_PRIME;
-    }
-    return hash == 0 ? 1 : hash;
   }
 
   boolean contains(long key) {
@@ -171,7 +154,7 @@ final class KeyOrder {
     if (holder != null
         && (last == null || next.from() > last.from())
         && next.state() == UnsettledRange.State.READY
-        && SettleCall.isConsumer(holder)) {
+        && HolderNames.isConsumer(holder)) {
       Map<Long, UnsettledRange> ofHolder = followers.computeIfAbsent(holder, _ -> new TreeMap<>());
       var _ = adds ? ofHolder.put(next.from(), next) : ofHolder.remove(next.from());
       if (ofHolder.isEmpty()) {

@@ -130,10 +130,10 @@ final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
 
   private String storedHolder(QueueStep step) {
     if (request.getTransferLease() && step.hasFeature(FeatureLevel.TRANSFER_LEASES)) {
-      return SettleCall.TRANSFER_HOLDER;
+      return HolderNames.TRANSFER;
     }
     return request.getSharedLease() && step.hasFeature(FeatureLevel.SHARED_LEASES)
-        ? SettleCall.SHARED_HOLDER
+        ? HolderNames.SHARED
         : holder();
   }
 

@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine;
 import dev.funes.broker.PlainRecords;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
-import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,11 +15,6 @@ import org.jspecify.annotations.Nullable;
  * consecutive ones share a range.
  */
 final class LeaseGrant {
-  /** The cost, in a step's budget, of a read that finds no record. */
-  static final int GAP_BYTES = 64 << 10;
-
-  private static final int RECORD_OVERHEAD_BYTES = 64;
-  private static final int HEADER_OVERHEAD_BYTES = 8;
 
   private final long queueId;
   private final String holder;
@@ -60,15 +54,6 @@ final class LeaseGrant {
     this.recordBytesMax = recordBytesMax;
   }
 
-  /** The approximate size of a record in a response. */
-  static int sizeBytes(LogRecord record) {
-    int size = RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
-    for (Header header : record.headers()) {
-      size += HEADER_OVERHEAD_BYTES + header.name().length() + length(header.value());
-    }
-    return size;
-  }
-
   /** Makes the holder the owner of each group that it leases. */
   void ownGroups() {
     ownsGroups = true;
@@ -99,7 +84,7 @@ final class LeaseGrant {
 
   /** Returns false, and ends the grant, if the record does not fit. The first may be larger. */
   boolean accepts(LogRecord record) {
-    int size = sizeBytes(record);
+    int size = RecordSizes.bytes(record);
     declinedBytes = size > recordBytesMax ? size : 0;
     full = declinedBytes > 0 || (!deliveries.isEmpty() && bytes + size > bytesMax);
     return !full;
@@ -142,7 +127,7 @@ final class LeaseGrant {
       from.owners().claim(step, taken.key(), holder);
     }
     from.countDelivered();
-    int size = sizeBytes(record);
+    int size = RecordSizes.bytes(record);
     bytes += size;
     step.countDelivery(size);
     Receipt.Builder receipt =
@@ -176,9 +161,5 @@ final class LeaseGrant {
       state.window().add(open.slice(open.from(), openTo));
     }
     open = null;
-  }
-
-  private static int length(byte @Nullable [] bytes) {
-    return bytes == null ? 0 : bytes.length;
   }
 }

@@ -104,7 +104,7 @@ final class LeaseHolders {
 
   /** Gives a holder whose leases were loaded the time to announce itself. */
   void expect(String name, long elapsedMillis) {
-    if (SettleCall.isConsumer(name)) {
+    if (HolderNames.isConsumer(name)) {
       see(name, elapsedMillis);
     }
   }

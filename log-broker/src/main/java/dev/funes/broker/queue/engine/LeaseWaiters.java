@@ -139,7 +139,7 @@ final class LeaseWaiters {
             && deliveries.size() < call.credit()) {
           demand = TailDemand.RETURNING;
         }
-        step.respond(
+        machine.respond(
             call,
             LeaseRecordsResponse.newBuilder()
                 .addAllDeliveries(deliveries)

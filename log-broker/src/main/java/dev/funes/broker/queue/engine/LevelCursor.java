@@ -191,7 +191,7 @@ final class LevelCursor {
           return null;
         }
         LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
-        step.countRead(record == null ? 0 : LeaseGrant.sizeBytes(record));
+        step.countRead(record == null ? 0 : RecordSizes.bytes(record));
         if (record == null) {
           state.countLost(
               range.from() < state.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,

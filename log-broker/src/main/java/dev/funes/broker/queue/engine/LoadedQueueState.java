@@ -115,7 +115,7 @@ final class LoadedQueueState {
                 deliveries.capacity(),
                 context.replica().view().featureLevel()));
     participant.stepped(machine, result.step());
-    cache.endStep(result.step());
+    result.step().wakeIn(cache.endStep(elapsedMillis));
     deliveries.set(result.step().deliveryBytes());
     window.set(
         weight

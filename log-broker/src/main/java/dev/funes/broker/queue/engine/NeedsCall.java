@@ -59,7 +59,7 @@ final class NeedsCall extends QueueCall<QueueNeeds> {
     for (LevelSpans.Span span : state.priorities().spans().all()) {
       firstUnread.merge(span.level(), span.from(), Math::min);
     }
-    step.respond(
+    machine.respond(
         this,
         new QueueNeeds(
             state.rewind().epoch(),

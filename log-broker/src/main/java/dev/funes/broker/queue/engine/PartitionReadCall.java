@@ -29,7 +29,7 @@ abstract class PartitionReadCall<T> extends QueueCall<T> {
       return false;
     }
     try {
-      step.respond(this, read(step, state));
+      machine.respond(this, read(step, state));
     } catch (QueuePartitionLog.UnreadableException e) {
       fail(BrokerErrors.unavailable(String.valueOf(e.getMessage())), false);
     }

@@ -1,7 +1,7 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.queue.engine.StoredLevels.Doubt;
 import dev.funes.record.LogRecord;
-import java.util.List;
 
 /**
  * The unread records before a partition's next offset, which only a queue with priorities has:
@@ -15,22 +15,10 @@ final class PriorityBacklog {
    */
   private static final int LAZY_SPANS_MAX = 16;
 
-  /** Why the count may be too high. The order is part of the stored format. */
-  enum Doubt {
-    NONE,
-    COMPACTED,
-    REMOVED,
-    REWOUND
-  }
-
-  record Stored(long count, Doubt doubt, List<LevelSpans.Span> spans) {
-    static final Stored NONE = new Stored(0, Doubt.NONE, List.of());
-  }
-
   private final QueuePartitionState state;
   private final RowDraft rows;
   private final LevelSpans spans;
-  private Stored stored;
+  private StoredLevels stored;
   private long storedLowest;
   private long count;
   private Doubt doubt;
@@ -51,7 +39,7 @@ final class PriorityBacklog {
     byte[] row = rows.get(RowKeys.of(state.partition(), RowKeys.LEVEL_SPANS));
     this.state = state;
     this.rows = rows;
-    this.stored = row == null ? Stored.NONE : RowValues.priorityBacklog(row);
+    this.stored = row == null ? StoredLevels.NONE : RowValues.priorityBacklog(row);
     this.spans = new LevelSpans(stored.spans());
     this.storedLowest = spans.lowest();
     this.count = stored.count();
@@ -148,7 +136,7 @@ final class PriorityBacklog {
   /** Ends a step. Returns true if the row is out of date. */
   boolean flush(QueueStep step) {
     changedInStep = false;
-    Stored current = current();
+    StoredLevels current = current();
     if (current.equals(stored)) {
       return false;
     }
@@ -160,7 +148,7 @@ final class PriorityBacklog {
 
   /** Returns true if it wrote the row. */
   boolean store() {
-    Stored current = current();
+    StoredLevels current = current();
     if (current.equals(stored)) {
       return false;
     }
@@ -175,8 +163,8 @@ final class PriorityBacklog {
     return true;
   }
 
-  private Stored current() {
-    return spans.isEmpty() ? Stored.NONE : new Stored(count, doubt, spans.all());
+  private StoredLevels current() {
+    return spans.isEmpty() ? StoredLevels.NONE : new StoredLevels(count, doubt, spans.all());
   }
 
   private void cut(long from, long to, Doubt cause) {

@@ -65,7 +65,7 @@ final class PurgeCall extends QueueCall<PurgeQueueResponse> {
         return false;
       }
     }
-    step.respond(this, PurgeQueueResponse.newBuilder().setCount(count).build());
+    machine.respond(this, PurgeQueueResponse.newBuilder().setCount(count).build());
     return true;
   }
 

@@ -335,7 +335,7 @@ final class QueuePartitionState {
       UnsettledRange ended = window.extractFirst(range, QueueStep.SLICE_RECORDS);
       if (range.state() != UnsettledRange.State.LEASED) {
         window.add(ended.released());
-      } else if (range.holder().equals(SettleCall.TRANSFER_HOLDER)) {
+      } else if (range.holder().equals(HolderNames.TRANSFER)) {
         window.add(ended.returned());
       } else {
         RequeueCause.FAILED.requeue(step, this, RequeueOrder.expired(step, this, ended), 0);

@@ -9,9 +9,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,6 +131,12 @@ final class QueueStateMachine {
     calls.add(call);
   }
 
+  /** Sets the response that the caller gets once the current step is applied. */
+  <T> void respond(QueueCall<T> call, T response) {
+    call.prepare(response);
+    responding.add(call);
+  }
+
   /** The calls whose responses wait for the last step. */
   List<QueueCall<?>> responding() {
     return responding;
@@ -156,7 +164,7 @@ final class QueueStateMachine {
   }
 
   Result step(QueueStep.Inputs inputs) {
-    QueueStep step = new QueueStep(inputs, rules, rows, responding);
+    QueueStep step = new QueueStep(inputs, rules, rows);
     partitions().forEach(state -> state.log().follow(true));
     step.beginPhase();
     partitions().forEach(state -> state.repair().moveLeases(step));
@@ -181,7 +189,7 @@ final class QueueStateMachine {
         var _ = state.staged().proceed(step);
         state.advanceTime(step);
         state.cursor().removeIneligible(step, credit);
-        state.owners().releaseUnused(this, step);
+        state.owners().releaseUnused(step, this::waitingHolders, this::mayKeepGroups);
       }
     }
 
@@ -216,6 +224,14 @@ final class QueueStateMachine {
       partitions().forEach(state -> state.storeProgress(step));
     }
     return new Result(step, rows.take());
+  }
+
+  private Set<String> waitingHolders() {
+    return waiters.calls().stream().map(LeaseCall::holder).collect(Collectors.toSet());
+  }
+
+  private boolean mayKeepGroups(String holder) {
+    return holders.isSubscribed(holder) && holders.mayLease(rules, holder);
   }
 
   /** Runs the calls of a phase in order. Returns false if one of them has to continue later. */

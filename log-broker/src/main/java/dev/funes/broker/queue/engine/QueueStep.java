@@ -2,7 +2,6 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.record.LogRecord;
 import dev.funes.time.Moment;
-import java.util.List;
 
 /**
  * One step of a state machine: its inputs, its budget and its results other than rows. A step has a
@@ -11,6 +10,9 @@ import java.util.List;
 final class QueueStep {
   /** How many records an operation may change between two checks of the budget. */
   static final int SLICE_RECORDS = 128;
+
+  /** The capacity of the node that large windows leave to small ones. */
+  static final int NODE_RESERVE_RECORDS = 50_000;
 
   static final long NO_WAKE = Long.MAX_VALUE;
 
@@ -43,7 +45,6 @@ final class QueueStep {
   private final Inputs inputs;
   private final RecordRules rules;
   private final RowDraft rows;
-  private final List<QueueCall<?>> responding;
   private long phaseRowBytes;
   private long phaseReadBytes;
   private long phaseDeliveryBytes;
@@ -56,8 +57,7 @@ final class QueueStep {
   private long creditSinceMillis = RecordRules.NEVER;
   private boolean progressWriteRequired;
 
-  QueueStep(Inputs inputs, RecordRules rules, RowDraft rows, List<QueueCall<?>> responding) {
-    this.responding = responding;
+  QueueStep(Inputs inputs, RecordRules rules, RowDraft rows) {
     this.inputs = inputs;
     this.rules = rules;
     this.rows = rows;
@@ -132,7 +132,7 @@ final class QueueStep {
       QueuePartitionLog log, long offset, QueuePartitionLog.Cursor cursor) {
     QueuePartitionLog.Found found = log.read(offset, cursor);
     LogRecord record = found.record();
-    countRead(record == null ? LeaseGrant.GAP_BYTES : LeaseGrant.sizeBytes(record));
+    countRead(record == null ? RecordSizes.GAP_BYTES : RecordSizes.bytes(record));
     return found;
   }
 
@@ -156,7 +156,7 @@ final class QueueStep {
 
   /** True while the windows of the node have well over their reserve left. */
   boolean hasSpareMemory() {
-    return inputs.windowCapacity() - windowRecords > 2L * UnsettledWindow.NODE_RESERVE_RECORDS;
+    return inputs.windowCapacity() - windowRecords > 2L * NODE_RESERVE_RECORDS;
   }
 
   void countWindowRecord() {
@@ -215,12 +215,6 @@ final class QueueStep {
   /** How long after its start the step wants to be followed by another, or {@link #NO_WAKE}. */
   long wakeMillis() {
     return wakeMillis;
-  }
-
-  /** Sets the response that the caller gets once this step is applied. */
-  <T> void respond(QueueCall<T> call, T response) {
-    call.prepare(response);
-    responding.add(call);
   }
 
   /** Leaves work for a later step. */

@@ -90,7 +90,7 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
     return state(State.LEASED, "")
         .setDeliveryCount(range.deliveries())
         .setUntilMillis(range.millis())
-        .setHolder(SettleCall.isConsumer(range.holder()) ? range.holder() : "");
+        .setHolder(HolderNames.isConsumer(range.holder()) ? range.holder() : "");
   }
 
   private QueueRecordState.Builder dead(DeadLetterRow dead) {

@@ -91,7 +91,7 @@ final class RecordRules {
   }
 
   long key(LogRecord record) {
-    return ordersKeys ? KeyOrder.hash(record.key()) : 0;
+    return ordersKeys ? KeyHash.of(record.key()) : 0;
   }
 
   boolean ordersKeys() {

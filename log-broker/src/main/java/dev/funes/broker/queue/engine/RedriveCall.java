@@ -39,7 +39,7 @@ final class RedriveCall extends QueueCall<RedriveResponse> {
     if (!done && (!all || step.elapsedMillis() < deadlineMillis)) {
       return false;
     }
-    step.respond(this, RedriveResponse.newBuilder().setCount(count).setMore(!done).build());
+    machine.respond(this, RedriveResponse.newBuilder().setCount(count).setMore(!done).build());
     return true;
   }
 

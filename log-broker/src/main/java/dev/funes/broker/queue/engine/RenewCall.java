@@ -45,7 +45,7 @@ final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>> {
         return false;
       }
     }
-    step.respond(this, results);
+    machine.respond(this, results);
     return true;
   }
 

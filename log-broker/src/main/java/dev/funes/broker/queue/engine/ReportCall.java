@@ -28,7 +28,7 @@ final class ReportCall extends QueueCall<ReportForwardingResponse> {
         state.dead().setForwardingProblem(report.getProblem());
       }
     }
-    step.respond(this, ReportForwardingResponse.getDefaultInstance());
+    machine.respond(this, ReportForwardingResponse.getDefaultInstance());
     return true;
   }
 }

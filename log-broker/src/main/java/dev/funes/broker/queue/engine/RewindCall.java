@@ -34,7 +34,7 @@ final class RewindCall extends QueueCall<RewindQueueResponse> {
         }
       }
     }
-    step.respond(this, response.build());
+    machine.respond(this, response.build());
     return true;
   }
 }

@@ -204,7 +204,7 @@ final class RowValues {
   }
 
   /** The spans run to the end of the value. */
-  static byte[] of(PriorityBacklog.Stored backlog) {
+  static byte[] of(StoredLevels backlog) {
     ByteBuffer out = ByteBuffer.allocate(backlog.spans().size() * LevelSpans.SPAN_BYTES);
     backlog
         .spans()
@@ -216,24 +216,24 @@ final class RowValues {
         .array();
   }
 
-  static PriorityBacklog.Stored priorityBacklog(byte[] value) {
+  static StoredLevels priorityBacklog(byte[] value) {
     ByteBuffer in = reader(value);
     long count = in.getLong();
-    PriorityBacklog.Doubt doubt = PriorityBacklog.Doubt.values()[in.get()];
+    StoredLevels.Doubt doubt = StoredLevels.Doubt.values()[in.get()];
     List<LevelSpans.Span> spans = new ArrayList<>();
     while (in.hasRemaining()) {
       spans.add(new LevelSpans.Span(Byte.toUnsignedInt(in.get()), in.getLong(), in.getLong()));
     }
-    return new PriorityBacklog.Stored(count, doubt, spans);
+    return new StoredLevels(count, doubt, spans);
   }
 
-  static byte[] of(BlockedRows.Totals totals) {
+  static byte[] of(BlockedTotals totals) {
     return writer(2 * Long.BYTES).putLong(totals.count()).putLong(totals.valueBytes()).array();
   }
 
-  static BlockedRows.Totals blockedTotals(byte[] value) {
+  static BlockedTotals blockedTotals(byte[] value) {
     ByteBuffer in = reader(value);
-    return new BlockedRows.Totals(in.getLong(), in.getLong());
+    return new BlockedTotals(in.getLong(), in.getLong());
   }
 
   private static RecordTraits traits(byte[] value) {

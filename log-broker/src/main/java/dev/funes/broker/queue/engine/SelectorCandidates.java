@@ -139,7 +139,7 @@ final class SelectorCandidates implements UnsettledWindow.Listener {
   /** Returns null after it has removed a record that is lost or expired. */
   @Nullable LogRecord read(QueueStep step, Candidate candidate) {
     LogRecord record = state.log().recordAt(candidate.offset, QueuePartitionLog.Cursor.BEHIND);
-    step.countRead(record == null ? 0 : LeaseGrant.sizeBytes(record));
+    step.countRead(record == null ? 0 : RecordSizes.bytes(record));
     if (record == null) {
       state.countLost(
           candidate.offset < state.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,

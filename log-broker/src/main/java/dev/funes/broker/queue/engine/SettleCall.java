@@ -9,26 +9,12 @@ import java.util.List;
 
 /** Settles leased records. Equal settlements of consecutive records change their range once. */
 final class SettleCall extends QueueCall<SettleResponse> {
-  /** Stored as the holder of a shared lease, which has none. A real holder's name is printable. */
-  static final String SHARED_HOLDER = "\0";
-
-  /** Like {@link #SHARED_HOLDER}, for a lease whose expiry does not count as a delivery. */
-  static final String TRANSFER_HOLDER = "\1";
-
   private final List<Settlement> settlements;
   private final SettleResponse.Builder response = SettleResponse.newBuilder();
 
   SettleCall(List<Settlement> settlements) {
     super(Phase.ORDERED);
     this.settlements = settlements;
-  }
-
-  /** False for the leases of Receive calls and transactions. */
-  static boolean isConsumer(String holder) {
-    return !holder.isEmpty()
-        && !holder.equals(SHARED_HOLDER)
-        && !holder.equals(TRANSFER_HOLDER)
-        && !StagedSettlements.isStaged(holder);
   }
 
   @Override
@@ -39,7 +25,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
       }
       settleNext(machine, step);
     }
-    step.respond(this, response.build());
+    machine.respond(this, response.build());
     return true;
   }
 
@@ -127,7 +113,7 @@ final class SettleCall extends QueueCall<SettleResponse> {
                   && range.state() == UnsettledRange.State.LEASED
                   && range.millis() > nowMillis;
           case ACROSS_SHARED_LEASES ->
-              isLatest || (leaseId < range.leaseId() && range.holder().equals(SHARED_HOLDER));
+              isLatest || (leaseId < range.leaseId() && range.holder().equals(HolderNames.SHARED));
         };
   }
 

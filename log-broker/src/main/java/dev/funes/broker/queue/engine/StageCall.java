@@ -33,7 +33,7 @@ final class StageCall extends QueueCall<SettleResponse> {
               ? List.of(SettleResponse.Result.LEASE_LOST)
               : Collections.nCopies(staged, SettleResponse.Result.SETTLED));
     }
-    step.respond(this, response.build());
+    machine.respond(this, response.build());
     return true;
   }
 

@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * producer's {@link QueueSlot} says what becomes of it. Not thread-safe.
  */
 final class StagedSettlements {
-  private static final String ACK_PREFIX = "\2";
-  private static final String REJECT_PREFIX = "\3";
-
   /** How long a closed slot rejects the delayed requests of its transaction. */
   static final long CLOSED_MILLIS_MIN = TimeUnit.HOURS.toMillis(24);
 
@@ -37,16 +34,13 @@ final class StagedSettlements {
     this.state = state;
     this.rows = rows;
     state.window().leasedByHolder().keySet().stream()
-        .filter(StagedSettlements::isStaged)
+        .filter(HolderNames::isStaged)
         .forEach(holder -> closing.add(producerOf(holder)));
   }
 
-  static boolean isStaged(String holder) {
-    return holder.startsWith(ACK_PREFIX) || holder.startsWith(REJECT_PREFIX);
-  }
-
   static String holder(long producerId, Settlement.Action action) {
-    return (action == Settlement.Action.REJECT ? REJECT_PREFIX : ACK_PREFIX) + producerId;
+    return (action == Settlement.Action.REJECT ? HolderNames.REJECT_PREFIX : HolderNames.ACK_PREFIX)
+        + producerId;
   }
 
   /** Returns false if the transaction has ended. */
@@ -87,7 +81,8 @@ final class StagedSettlements {
         state.window().withoutDeadline().stream()
             .filter(
                 range ->
-                    isStaged(range.holder()) && producerOf(range.holder()) == slot.producerId())
+                    HolderNames.isStaged(range.holder())
+                        && producerOf(range.holder()) == slot.producerId())
             .toList();
     for (UnsettledRange range : staged) {
       if (!step.hasBudget()) {
@@ -96,7 +91,7 @@ final class StagedSettlements {
       state.window().remove(range);
       if (slot.status() == QueueSlot.Status.ABORTED) {
         RequeueCause.FAILED.requeue(step, state, RequeueOrder.nacked(step, state, range), 0);
-      } else if (range.holder().startsWith(REJECT_PREFIX)) {
+      } else if (range.holder().startsWith(HolderNames.REJECT_PREFIX)) {
         state.deadLetter(step, range, DeadLetterReason.DEAD_LETTER_REASON_REJECTED, "");
       } else {
         state.countAcked(range.size());

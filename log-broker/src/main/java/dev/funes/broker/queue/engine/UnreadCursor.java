@@ -197,7 +197,7 @@ final class UnreadCursor {
             UnsettledRange.unread(record.offset(), key, rules.traits(record)),
             expiry,
             UnreadDelays.readyMillis(rules, record),
-            LeaseGrant.sizeBytes(record));
+            RecordSizes.bytes(record));
     if (delayed) {
       state.delay(pass(step), dueMillis);
     }

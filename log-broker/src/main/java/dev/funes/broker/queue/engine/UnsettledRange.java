@@ -96,7 +96,7 @@ record UnsettledRange(
         from, to, state, deliveries, uncounted, endMillis, leaseId, holder, key, redriven, traits);
   }
 
-  /** See {@link StagedSettlements}. */
+  /** A lease that only the decision of a transaction ends. */
   UnsettledRange staged(String transaction) {
     return new UnsettledRange(
         from,
@@ -104,7 +104,7 @@ record UnsettledRange(
         State.LEASED,
         deliveries,
         uncounted,
-        RecordRules.NEVER,
+        Long.MAX_VALUE,
         leaseId,
         transaction,
         key,
@@ -113,7 +113,7 @@ record UnsettledRange(
   }
 
   boolean isStaged() {
-    return StagedSettlements.isStaged(holder);
+    return HolderNames.isStaged(holder);
   }
 
   UnsettledRange expired() {

@@ -24,9 +24,6 @@ final class UnsettledWindow {
   /** The limit below feature level 7, and while the node has only its reserve left. */
   static final int SMALL_RECORDS_MAX = 10_000;
 
-  /** The capacity of the node that large windows leave to small ones. */
-  static final int NODE_RESERVE_RECORDS = 50_000;
-
   /** A window may have this many records even when the node's windows are full. */
   static final int RECORDS_MIN = 16;
 
@@ -111,7 +108,8 @@ final class UnsettledWindow {
     if (size > SMALL_RECORDS_MAX / 2 && step.hasFeature(FeatureLevel.QUEUE_POLICIES)) {
       capacity =
           Math.max(
-              capacity, Math.min(RECORDS_MAX - size, step.windowCapacity(NODE_RESERVE_RECORDS)));
+              capacity,
+              Math.min(RECORDS_MAX - size, step.windowCapacity(QueueStep.NODE_RESERVE_RECORDS)));
     }
     return (int) Math.max(0, capacity);
   }

@@ -200,7 +200,7 @@ final class QueueRecordStatesTest {
 
   @Test
   void aFullWindowLeasesNothingAndLargeSettlementsTakeSeveralSteps() {
-    test.windowCapacity = UnsettledWindow.NODE_RESERVE_RECORDS;
+    test.windowCapacity = QueueStep.NODE_RESERVE_RECORDS;
     test.append(UnsettledWindow.SMALL_RECORDS_MAX + 5, null);
     List<Delivery> leased = test.lease("a", 2 * UnsettledWindow.SMALL_RECORDS_MAX);
     assertThat(leased).hasSize(UnsettledWindow.SMALL_RECORDS_MAX);

@@ -66,7 +66,7 @@ final class RowFormatTest {
     assertBytes(RowKeys.of(1, RowKeys.BLOCKED, 2), "00000001 62 0000000000000002");
     assertBytes(RowKeys.blocked(1, -2, 3), "00000001 6b fffffffffffffffe 0000000000000003");
     assertBytes(RowKeys.of(1, RowKeys.BLOCKED_TOTALS), "00000001 6e");
-    assertBytes(RowValues.of(new BlockedRows.Totals(1, 2)), "01 0000000000000001 0000000000000002");
+    assertBytes(RowValues.of(new BlockedTotals(1, 2)), "01 0000000000000001 0000000000000002");
 
     WaitingRow waiting = new WaitingRow(10, 1, 2, 0, 3, true, new RecordTraits(255, 4));
     assertBytes(
@@ -74,12 +74,11 @@ final class RowFormatTest {
     assertThat(RowValues.waiting(row(10, RowValues.of(waiting)))).isEqualTo(waiting);
 
     var backlog =
-        new PriorityBacklog.Stored(
-            1, PriorityBacklog.Doubt.REMOVED, List.of(new LevelSpans.Span(255, 3, 4)));
+        new StoredLevels(1, StoredLevels.Doubt.REMOVED, List.of(new LevelSpans.Span(255, 3, 4)));
     assertBytes(
         RowValues.of(backlog), "01 0000000000000001 02 ff 0000000000000003 0000000000000004");
     assertThat(RowValues.priorityBacklog(RowValues.of(backlog))).isEqualTo(backlog);
-    assertThat(PriorityBacklog.Doubt.values())
+    assertThat(StoredLevels.Doubt.values())
         .extracting(Enum::name)
         .containsExactly("NONE", "COMPACTED", "REMOVED", "REWOUND");
   }
@@ -111,9 +110,9 @@ final class RowFormatTest {
 
   @Test
   void keysAreHashedWithFnv1a() {
-    assertThat(KeyOrder.hash(null)).isZero();
-    assertThat(KeyOrder.hash(new byte[0])).isEqualTo(0xcbf29ce484222325L);
-    assertThat(KeyOrder.hash("a".getBytes(UTF_8))).isEqualTo(0xaf63dc4c8601ec8cL);
+    assertThat(KeyHash.of(null)).isZero();
+    assertThat(KeyHash.of(new byte[0])).isEqualTo(0xcbf29ce484222325L);
+    assertThat(KeyHash.of("a".getBytes(UTF_8))).isEqualTo(0xaf63dc4c8601ec8cL);
   }
 
   @Test
