@@ -1,6 +1,6 @@
 package dev.funes.broker.move;
 
-import dev.funes.broker.queue.engine.QueueRowRanges;
+import dev.funes.broker.queue.engine.rows.QueueRowRanges;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;

@@ -6,7 +6,7 @@ import dev.funes.broker.NodeService;
 import dev.funes.broker.dedup.StoredIds;
 import dev.funes.broker.queue.engine.ChangedQueue;
 import dev.funes.broker.queue.engine.QueueEngine;
-import dev.funes.broker.queue.engine.QueueNeeds;
+import dev.funes.broker.queue.engine.call.QueueNeeds;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;

@@ -1,6 +1,6 @@
 package dev.funes.broker.retention;
 
-import dev.funes.broker.queue.engine.QueueNeeds;
+import dev.funes.broker.queue.engine.call.QueueNeeds;
 import dev.funes.record.LogRecord;
 import dev.funes.replication.compaction.NeededRecords;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.funes.broker.move;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.queue.engine.QueueRowRanges;
+import dev.funes.broker.queue.engine.rows.QueueRowRanges;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.PartitionId;

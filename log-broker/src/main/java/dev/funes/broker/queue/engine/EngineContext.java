@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.QueueLookup;
+import dev.funes.broker.queue.engine.log.NodeMemory;
 import dev.funes.concurrent.ChangeJournal;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.filter.ValueDecoder;

@@ -2,6 +2,10 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.Isolation;
+import dev.funes.broker.queue.engine.log.ReplicaLog;
+import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
+import dev.funes.broker.queue.engine.rows.DropReason;
+import dev.funes.broker.queue.engine.rows.QueueProgress;
 import dev.funes.broker.routing.IsolatedLog;
 import dev.funes.broker.routing.RecordCounts;
 import dev.funes.cluster.PartitionId;

@@ -1,5 +1,7 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.queue.engine.call.RenewCall;
+import dev.funes.broker.queue.engine.machine.HolderRoster;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.RenewHoldersRequest;

@@ -1,5 +1,7 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.queue.engine.machine.LeaseCall;
+import dev.funes.broker.queue.engine.machine.QueueCall;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.queue.engine.machine.LeaseHolders;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;

@@ -2,6 +2,8 @@ package dev.funes.broker.queue.engine;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.queue.engine.call.NeedsCall;
+import dev.funes.broker.queue.engine.call.QueueNeeds;
 import dev.funes.cluster.PartitionId;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,5 +1,8 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.queue.engine.machine.QueueStateMachine;
+import dev.funes.broker.queue.engine.machine.TailDemand;
+import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.propose.EntryBatcher;

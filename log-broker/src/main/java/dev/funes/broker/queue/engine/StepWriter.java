@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine;
 
+import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.RowCommand;

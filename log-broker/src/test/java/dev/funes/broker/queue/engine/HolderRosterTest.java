@@ -2,6 +2,8 @@ package dev.funes.broker.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.queue.engine.machine.LeaseHolders;
+import dev.funes.broker.queue.engine.machine.QueueFixture;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;

@@ -2,6 +2,7 @@ package dev.funes.broker.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import java.util.List;

@@ -1,0 +1,100 @@
+package dev.funes.broker.queue.engine.call;
+
+import com.google.protobuf.ByteString;
+import dev.funes.broker.queue.engine.log.QueuePartitionLog;
+import dev.funes.broker.queue.engine.machine.LeaseHolders;
+import dev.funes.broker.queue.engine.machine.QueueCall;
+import dev.funes.broker.queue.engine.machine.QueueStateMachine;
+import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
+import dev.funes.broker.queue.engine.partition.QueuePartitionState;
+import dev.funes.broker.queue.engine.rows.SubscribedHolder;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.broker.queue.engine.window.BlockedRows;
+import dev.funes.proto.v1.DescribePartsResponse;
+import dev.funes.proto.v1.QueueConsumerState;
+import dev.funes.record.LogRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes a queue's partitions in one Raft group. It reads only state in memory, and the key that
+ * blocks a partition.
+ */
+public final class DescribeCall extends QueueCall<DescribeCall.Description> {
+  private static final int CONSUMERS_MAX = 1_000;
+  private static final int KEY_BYTES_MAX = 1_024;
+
+  /**
+   * The result.
+   *
+   * @param blockingKeys by partition
+   * @param consumers the response without its partitions
+   */
+  public record Description(
+      List<QueuePartitionFigures> partitions,
+      Map<Integer, ByteString> blockingKeys,
+      DescribePartsResponse.Parts consumers) {}
+
+  public DescribeCall() {
+    super(Phase.READ);
+  }
+
+  @Override
+  public boolean run(QueueStateMachine machine, QueueStep step) {
+    LeaseHolders holders = machine.holders();
+    DescribePartsResponse.Parts.Builder consumers =
+        DescribePartsResponse.Parts.newBuilder()
+            .setConsumerCount(holders.subscribers().size())
+            .setUnusedMillis(holders.unusedMillis(step.elapsedMillis()));
+    Map<String, Integer> leased = new HashMap<>();
+    Map<Integer, ByteString> blockingKeys = new HashMap<>();
+    for (QueuePartitionState state : machine.partitions()) {
+      state
+          .window()
+          .leasedByHolder()
+          .forEach((holder, count) -> leased.merge(holder, count, Integer::sum));
+      byte[] key = blockingKey(step, state);
+      if (key != null) {
+        blockingKeys.put(
+            state.partition(), ByteString.copyFrom(key, 0, Math.min(key.length, KEY_BYTES_MAX)));
+      }
+    }
+    holders.subscribers().stream()
+        .limit(CONSUMERS_MAX)
+        .map(SubscribedHolder::holder)
+        .forEach(
+            holder ->
+                consumers.addConsumers(
+                    QueueConsumerState.newBuilder()
+                        .setHolder(holder)
+                        .setLeased(leased.getOrDefault(holder, 0))
+                        .setActive(holders.mayLease(step.rules(), holder))));
+    machine.respond(this, new Description(machine.figures(), blockingKeys, consumers.build()));
+    return true;
+  }
+
+  /** The engine confirms its leadership once for all queues of a request. */
+  @Override
+  public boolean needsLeadership() {
+    return false;
+  }
+
+  private static byte @Nullable [] blockingKey(QueueStep step, QueuePartitionState state) {
+    boolean blockedFull = state.blocked().count() >= BlockedRows.RECORDS_MAX;
+    if (state.window().firstEligible(0) != null
+        || (!blockedFull && state.window().capacity(step) > 0)) {
+      return null;
+    }
+    long offset =
+        blockedFull ? state.blocked().lowestOffset() : state.window().keys().firstOfLongest();
+    try {
+      LogRecord record =
+          offset < 0 ? null : state.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);
+      return record == null ? null : record.key();
+    } catch (QueuePartitionLog.UnreadableException e) {
+      return null;
+    }
+  }
+}

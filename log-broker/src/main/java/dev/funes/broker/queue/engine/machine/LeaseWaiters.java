@@ -1,0 +1,317 @@
+package dev.funes.broker.queue.engine.machine;
+
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.queue.engine.partition.LeaseGrant;
+import dev.funes.broker.queue.engine.partition.QueuePartitionState;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.broker.queue.engine.step.RecordRules;
+import dev.funes.proto.v1.Delivery;
+import dev.funes.proto.v1.LeaseRecordsResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The lease calls that wait for records. Calls of one priority are served in the order of their
+ * arrival, and each gets an equal share of the ready records, up to its credit. A consumer gets
+ * none while one with a higher priority has credit, unless one of its message groups has a record.
+ */
+public final class LeaseWaiters {
+  private static final int CALLS_MAX = 20_000;
+  private static final long FULL_RETRY_MILLIS = 1_000;
+
+  /** How long an empty response is delayed while steps are still skipping records. */
+  private static final long UNFINISHED_MILLIS_MAX = 2_000;
+
+  /**
+   * If the notified callers do not lease the available records, others are notified after this
+   * long.
+   */
+  private static final long ANNOUNCE_AGAIN_MILLIS = 20;
+
+  private static final Comparator<LeaseCall> BY_PRIORITY =
+      Comparator.comparingInt(LeaseCall::priority).reversed();
+
+  private final QueueStateMachine machine;
+  private final SpareCredit spare = new SpareCredit();
+  private List<LeaseCall> calls = new ArrayList<>();
+  private int rotation;
+  private TailDemand demand = TailDemand.NONE;
+
+  /** The highest priority of a consumer that has credit left in this step. */
+  private int leadingPriority;
+
+  /** The credit that waits in this step only because of that consumer. */
+  private long outrankedCredit;
+
+  LeaseWaiters(QueueStateMachine machine) {
+    this.machine = machine;
+  }
+
+  public List<LeaseCall> calls() {
+    return calls;
+  }
+
+  /** The demand that the last step has left. */
+  public TailDemand demand() {
+    return demand;
+  }
+
+  void add(LeaseCall call) {
+    if (calls.size() < CALLS_MAX) {
+      calls.add(call);
+    } else {
+      call.fail(
+          BrokerErrors.retry(
+              "the queue has " + CALLS_MAX + " waiting requests, which is the limit",
+              FULL_RETRY_MILLIS),
+          false);
+    }
+  }
+
+  /**
+   * Drops the calls that were cancelled or replaced. Returns the credit of the consumers that were
+   * waiting before this step.
+   */
+  long prune(QueueStep step) {
+    spare.expire(step, machine.holders());
+    outrankedCredit = 0;
+    long credit = 0;
+    for (LeaseCall call : calls) {
+      boolean continues = spare.remove(call.holder());
+      if (!machine.holders().isCurrent(call.holder(), call.epoch())) {
+        call.failAsReplaced();
+      } else if ((call.hasWaited() || continues) && mayLease(step, call)) {
+        credit += call.credit();
+      }
+    }
+    calls.removeIf(call -> call.result().isDone());
+    return credit + spareCredit(step);
+  }
+
+  /** Returns the credit that consumers are about to use. */
+  public long spareCredit(QueueStep step) {
+    return spare.total(step) + outrankedCredit;
+  }
+
+  /** True if a consumer would take another record. Call it after {@link #serve}. */
+  boolean hasCredit(QueueStep step) {
+    return spareCredit(step) > 0
+        || calls.stream().anyMatch(call -> call.credit() > 0 && mayLease(step, call));
+  }
+
+  /** Leases records, and responds to the calls that got some or have waited long enough. */
+  void serve(QueueStep step) {
+    demand = TailDemand.NONE;
+    if (calls.isEmpty()) {
+      return;
+    }
+    calls.sort(BY_PRIORITY);
+    leadingPriority = spare.highestPriority(step);
+    Map<LeaseCall, LeaseGrant> served = lease(step);
+    continueGroups(step, served);
+    List<QueuePartitionState> withRecords = withRecords(step);
+
+    long unannounced = ready(withRecords);
+    List<LeaseCall> staying = new ArrayList<>();
+    for (LeaseCall call : calls) {
+      boolean hasFollower = !withFollowers(step, call).isEmpty();
+      boolean hasRecords = hasFollower || isAvailable(step, call, withRecords);
+      boolean available = hasFollower || (hasRecords && !isOutranked(call));
+      long leftMillis = call.deadlineMillis() - step.elapsedMillis();
+      boolean over = leftMillis <= (step.isUnfinished() ? -UNFINISHED_MILLIS_MAX : 0);
+      LeaseGrant grant = served.get(call);
+      List<Delivery> deliveries = grant == null ? List.of() : grant.deliveries();
+      int declinedBytes = grant == null ? 0 : grant.declinedBytes();
+      boolean followsTail = !hasRecords && call.waitsWithCredit() && mayLease(step, call);
+      if (!deliveries.isEmpty()
+          || declinedBytes > 0
+          || over
+          || isAbandoned(call)
+          || (available
+              && call.recordsMax() == 0
+              && (hasFollower || call.isSelective() || unannounced-- > 0))) {
+        if (mayLease(step, call)) {
+          spare.keep(step, call, deliveries.size());
+        }
+        if (followsTail
+            && demand == TailDemand.NONE
+            && call.isSubscription()
+            && deliveries.size() < call.credit()) {
+          demand = TailDemand.RETURNING;
+        }
+        machine.respond(
+            call,
+            LeaseRecordsResponse.newBuilder()
+                .addAllDeliveries(deliveries)
+                .setAvailable(available)
+                .setDeclinedBytes(declinedBytes)
+                .build());
+      } else {
+        call.waits();
+        staying.add(call);
+        demand = followsTail ? TailDemand.WAITING : demand;
+        outrankedCredit += hasRecords && !available ? call.credit() : 0;
+        step.wakeIn(hasRecords || leftMillis <= 0 ? ANNOUNCE_AGAIN_MILLIS : leftMillis);
+      }
+    }
+    calls = staying;
+  }
+
+  private Map<LeaseCall, LeaseGrant> lease(QueueStep step) {
+    List<QueuePartitionState> withRecords = withRecords(step);
+    Map<LeaseCall, LeaseGrant> served = new HashMap<>();
+    boolean isDrained = withRecords.isEmpty();
+    if (isDrained && !machine.selectors().isActive()) {
+      return served;
+    }
+    List<LeaseCall> takers = new ArrayList<>();
+    for (LeaseCall call : calls) {
+      if (isTaker(step, call)) {
+        takers.add(call);
+      } else if (mayLease(step, call)) {
+        noteCredit(call, 0);
+      }
+    }
+    long ready = ready(withRecords);
+    int priorityEnd = 0;
+    for (int i = 0; i < takers.size(); i++) {
+      LeaseCall call = takers.get(i);
+      if (isOutranked(call) || (isDrained && !call.isSelective())) {
+        continue;
+      }
+      while (priorityEnd < takers.size() && takers.get(priorityEnd).priority() >= call.priority()) {
+        priorityEnd++;
+      }
+      List<QueuePartitionState> sources =
+          call.isSelective() ? List.copyOf(machine.partitions()) : withRecords;
+      long share = Math.ceilDiv(call.isSelective() ? ready(sources) : ready, priorityEnd - i);
+      LeaseGrant grant = call.newGrant(step, Math.max(1, share));
+      fill(step, call, grant, sources);
+      served.put(call, grant);
+      ready -= grant.deliveries().size();
+      noteCredit(call, grant.deliveries().size());
+      isDrained |= grant.hasCapacity() && call.readsAll() && !call.isSelective();
+    }
+    return served;
+  }
+
+  /** Serves the calls that got nothing, although there are records that only they may lease. */
+  private void continueGroups(QueueStep step, Map<LeaseCall, LeaseGrant> served) {
+    if (!QueueAttributes.hasMessageGroups(step.rules().queue())) {
+      return;
+    }
+    if (step.deliveryBytes() == 0) {
+      step.beginPhase(); // The search for other consumers may have used the whole budget.
+    }
+    for (LeaseCall call : calls) {
+      LeaseGrant earlier = served.get(call);
+      List<QueuePartitionState> partitions = withFollowers(step, call);
+      if (!partitions.isEmpty() && (earlier == null || earlier.deliveries().isEmpty())) {
+        LeaseGrant grant = call.newGrant(step, call.recordsMax());
+        fill(step, call, grant, partitions);
+        served.put(call, grant);
+      }
+    }
+  }
+
+  private List<QueuePartitionState> withFollowers(QueueStep step, LeaseCall call) {
+    return QueueAttributes.hasMessageGroups(step.rules().queue())
+            && !call.isSelective()
+            && mayLease(step, call)
+        ? machine.partitions().stream()
+            .filter(state -> call.reads(state) && state.cursor().hasFollower(step, call.holder()))
+            .toList()
+        : List.of();
+  }
+
+  private void noteCredit(LeaseCall call, int delivered) {
+    if (call.isSubscription() && delivered < call.credit()) {
+      leadingPriority = Math.max(leadingPriority, call.priority());
+    }
+  }
+
+  /** A single request is never held back, because it would take the queue for empty. */
+  private boolean isOutranked(LeaseCall call) {
+    return call.isSubscription() && call.priority() < leadingPriority;
+  }
+
+  /** Each grant starts at another partition, so that none is starved. */
+  private void fill(
+      QueueStep step, LeaseCall call, LeaseGrant grant, List<QueuePartitionState> withRecords) {
+    List<QueuePartitionState> partitions =
+        call.readsAll() ? withRecords : withRecords.stream().filter(call::reads).toList();
+    if (QueueAttributes.hasStickyGroups(step.rules().queue())
+        && !call.isSelective()
+        && machine.holders().isSubscribed(grant.holder())) {
+      grant.ownGroups();
+    }
+    int first = 0;
+    while (first < partitions.size() && partitions.get(first).partition() < rotation) {
+      first++;
+    }
+    for (int i = 0; i < partitions.size() && grant.hasCapacity(); i++) {
+      QueuePartitionState state = partitions.get((first + i) % partitions.size());
+      call.lease(step, state, grant);
+      rotation = state.partition() + 1;
+    }
+  }
+
+  private List<QueuePartitionState> withRecords(QueueStep step) {
+    List<QueuePartitionState> withRecords = new ArrayList<>();
+    boolean searches =
+        calls.stream().anyMatch(call -> !call.isSelective() && withFollowers(step, call).isEmpty());
+    for (QueuePartitionState state : machine.partitions()) {
+      if (state.cursor().hasRecord(step, searches)) {
+        withRecords.add(state);
+      }
+    }
+    return withRecords;
+  }
+
+  /** An upper bound on the records that can be leased. */
+  private static long ready(List<QueuePartitionState> partitions) {
+    long ready = 0;
+    for (QueuePartitionState state : partitions) {
+      ready += state.readyBehind() + Math.max(0, state.log().end() - state.next());
+    }
+    return ready;
+  }
+
+  private boolean isTaker(QueueStep step, LeaseCall call) {
+    return call.recordsMax() > 0 && mayLease(step, call);
+  }
+
+  private boolean isAvailable(
+      QueueStep step, LeaseCall call, List<QueuePartitionState> withRecords) {
+    if (call.isSelective()) {
+      return mayLease(step, call)
+          && machine.partitions().stream().anyMatch(state -> call.hasMatch(step, state));
+    }
+    return !withRecords.isEmpty()
+        && mayLease(step, call)
+        && (call.readsAll() || withRecords.stream().anyMatch(call::reads));
+  }
+
+  private boolean mayLease(QueueStep step, LeaseCall call) {
+    return !isAbandoned(call)
+        && (machine.holders().mayLease(step.rules(), call.holder())
+            || isClassicGet(step.rules(), call));
+  }
+
+  /** RabbitMQ's classic queues serve basic.get beside an exclusive or single active consumer. */
+  private static boolean isClassicGet(RecordRules rules, LeaseCall call) {
+    return !call.holder().isEmpty()
+        && !call.isSubscription()
+        && QueueAttributes.isDeclared(rules.queue())
+        && !rules.isQuorum();
+  }
+
+  /** True if the call's holder has timed out. */
+  private boolean isAbandoned(LeaseCall call) {
+    return !call.holder().isEmpty() && !machine.holders().contains(call.holder());
+  }
+}

@@ -1,0 +1,267 @@
+package dev.funes.broker.queue.engine.partition;
+
+import dev.funes.broker.queue.engine.log.QueuePartitionLog;
+import dev.funes.broker.queue.engine.log.RecordSizes;
+import dev.funes.broker.queue.engine.rows.DropReason;
+import dev.funes.broker.queue.engine.rows.UnsettledRange;
+import dev.funes.broker.queue.engine.rows.WaitingRow;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.broker.queue.engine.step.RecordExpiry;
+import dev.funes.broker.queue.engine.window.KeyOrder;
+import dev.funes.broker.queue.engine.window.UnsettledWindow;
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the next record of one priority level: the first eligible one of the window, or else one
+ * that is due, or else the first unread one. One that was requeued at the back follows those before
+ * its place. On the way it removes records that are lost or expired. A queue without priorities has
+ * only level 0. Not thread-safe.
+ */
+final class LevelCursor {
+  /** The offset that is returned if the level has no such record. */
+  static final long NONE = Long.MAX_VALUE;
+
+  /** Stands for a consumer that holds no message group. */
+  static final String ANYONE = "";
+
+  private final QueuePartitionState state;
+  private final int level;
+  private final UnreadCursor unread;
+
+  /** The last record of the window that was read, so that a step without changes reads nothing. */
+  private long checkedOffset = NONE;
+
+  private RecordExpiry checkedExpiry = RecordExpiry.NEVER;
+
+  LevelCursor(QueuePartitionState state, BacklogCounter backlog, int level) {
+    this.state = state;
+    this.level = level;
+    this.unread = new UnreadCursor(state, backlog, level);
+  }
+
+  UnreadCursor unread() {
+    return unread;
+  }
+
+  void reset() {
+    checkedOffset = NONE;
+    unread.reset();
+  }
+
+  void removeIneligible(QueueStep step) {
+    var _ = inWindow(step, ANYONE);
+    var _ = unread.search(step);
+  }
+
+  /** Returns the {@linkplain UnsettledRange#place place} of the record that can be leased. */
+  long leasable(QueueStep step, String holder) {
+    UnsettledRange range = inWindow(step, holder);
+    if (range == null && state.window().keys().hasGroups()) {
+      var _ = unread.search(step); // It may pass a record of one of the holder's groups.
+      range = inWindow(step, holder);
+    }
+    // Without a budget, the window may have an eligible record that was not checked.
+    if (range == null
+        && state.window().firstEligible(level) == null
+        && !state.waiting().hasDue(level)
+        && unread.search(step)
+        && follower(step, holder) == null
+        && state.window().capacity(step) > 0) {
+      range = unread.head();
+    }
+    return range == null ? NONE : range.place();
+  }
+
+  /** Returns the first record that only this holder may lease. See {@link KeyOrder}. */
+  @Nullable UnsettledRange follower(QueueStep step, String holder) {
+    if (state.window().keys().hasGroups() && hasKeys(step)) {
+      for (UnsettledRange range : state.window().keys().followers(holder)) {
+        if (state.blocked().firstBefore(range.key(), range) < 0) {
+          return range;
+        }
+      }
+    }
+    return null;
+  }
+
+  /** True if the first record has been delivered before, and returned to the front. */
+  boolean isRequeued() {
+    UnsettledRange range = state.window().firstEligible(level);
+    return range != null && range.deliveries() > 0 && !range.isBehind();
+  }
+
+  /**
+   * Leases the record that {@link #leasable} found, if the log still has it and the grant accepts
+   * it.
+   */
+  void lease(QueueStep step, LeaseGrant grant) {
+    UnsettledRange range = firstFor(step, grant.holder());
+    if (range == null) {
+      unread.lease(step, grant);
+      return;
+    }
+    LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+    if (record == null) {
+      checkedOffset = NONE;
+    } else if (grant.accepts(record)) {
+      checkedOffset = NONE;
+      grant.add(step, state, state.window().extractFirst(range, 1), record);
+    }
+  }
+
+  /**
+   * Returns the offset of the oldest ready record, even if it cannot be leased; 0 if it is on disk.
+   */
+  long oldest(QueueStep step) {
+    removeIneligible(step);
+    UnsettledRange range = firstReady(step);
+    if (range == null
+        && ((hasKeys(step) && state.blocked().count() > 0) || state.waiting().hasDue(level))) {
+      return 0;
+    }
+    range = range == null ? unread.head() : range;
+    return range == null ? NONE : range.place();
+  }
+
+  /** Removes and returns the record that {@link #oldest} found. */
+  UnsettledRange takeOldest(QueueStep step) {
+    UnsettledRange range = firstReady(step);
+    if (hasKeys(step) && state.blocked().lowestOffset() < (range == null ? NONE : range.from())) {
+      return state.blocked().take(state.blocked().lowestOffset());
+    }
+    if (range != null) {
+      return state.window().extractFirst(range, 1);
+    }
+    return state.waiting().hasDue(level)
+        ? state.waiting().takeDue(level, 1).getFirst().ready()
+        : unread.pass(step);
+  }
+
+  /**
+   * Moves a record into the window, which must have room. An unread one must precede the offset.
+   * Returns false if there is none.
+   */
+  boolean readAhead(QueueStep step, long before) {
+    boolean isDue = state.waiting().hasDue(level);
+    if (!isDue
+        && !(hasKeys(step)
+            && state.blocked().count() > 0
+            && state.blocked().lowestOffset() < before)) {
+      return unread.position(step) < before && unread.readAhead(step) >= 0;
+    } else if (!step.hasBudget()) {
+      return false;
+    }
+    step.countWindowRecord();
+    state
+        .window()
+        .add(
+            isDue
+                ? state.waiting().takeDue(level, 1).getFirst().ready()
+                : state.blocked().take(state.blocked().lowestOffset()));
+    return true;
+  }
+
+  private boolean hasKeys(QueueStep step) {
+    return step.rules().ordersKeys() && level == step.rules().keyedLevel();
+  }
+
+  private @Nullable UnsettledRange firstFor(QueueStep step, String holder) {
+    return KeyOrder.earlier(state.window().firstEligible(level), follower(step, holder));
+  }
+
+  private @Nullable UnsettledRange firstReady(QueueStep step) {
+    return hasKeys(step) && state.window().ready() > 0
+        ? state
+            .window()
+            .first(
+                each ->
+                    each.state() == UnsettledRange.State.READY && each.traits().level() == level)
+        : state.window().firstEligible(level);
+  }
+
+  /** Returns the range whose first record can be leased. */
+  private @Nullable UnsettledRange inWindow(QueueStep step, String holder) {
+    UnsettledWindow window = state.window();
+    while (true) {
+      state.blocked().unblock(window);
+      admitDue(step);
+      admitFromBack(step);
+      if (hasKeys(step)) {
+        state.blocked().admitFollowers(step, window);
+      }
+      UnsettledRange range = firstFor(step, holder);
+      if (range == null) {
+        return null;
+      }
+      if (checkedOffset != range.from() || range.from() < state.log().start()) {
+        if (!step.hasBudget()) {
+          return null;
+        }
+        LogRecord record = state.log().recordAt(range.from(), QueuePartitionLog.Cursor.BEHIND);
+        step.countRead(record == null ? 0 : RecordSizes.bytes(record));
+        if (record == null) {
+          state.countLost(
+              range.from() < state.log().start() ? DropReason.REMOVED : DropReason.COMPACTED,
+              window.extractFirst(range, 1).size());
+          continue;
+        }
+        checkedOffset = range.from();
+        checkedExpiry = state.times().expiry(step, record);
+      }
+      if (range.redriven()) {
+        return range;
+      }
+      if (!checkedExpiry.hasPassed(step, range.deliveries())) {
+        step.wakeAt(checkedExpiry.deadlineMillis(step, range.deliveries()));
+        return range;
+      }
+      state.deadLetter(
+          step, window.extractFirst(range, 1), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
+    }
+  }
+
+  /** Advances the first range at the back if no record that can be leased is before its place. */
+  private void admitFromBack(QueueStep step) {
+    UnsettledWindow window = state.window();
+    UnsettledRange back = window.firstBehind(level);
+    if (back == null) {
+      return;
+    }
+    UnsettledRange front = window.firstEligible(level);
+    if (front != null ? front.from() >= back.place() : !hasRecordBefore(step, back.place())) {
+      window.advance(back);
+    }
+  }
+
+  /** Also true if the budget ends before that is known. */
+  private boolean hasRecordBefore(QueueStep step, long offset) {
+    boolean found = unread.position(step) < offset && unread.searchPastBlocked(step);
+    if (state.window().capacity(step) == 0) {
+      return false;
+    }
+    return state.waiting().hasDue(level)
+        || (unread.position(step) < offset && (found || !step.hasBudget()));
+  }
+
+  /**
+   * Moves due records into the window. With keys, all of them must be there to block later ones.
+   */
+  private void admitDue(QueueStep step) {
+    boolean ordered = step.rules().settings().getOrderedByKey();
+    UnsettledWindow window = state.window();
+    while (state.waiting().hasDue(level)
+        && (ordered || window.firstEligible(level) == null)
+        && window.capacity(step) > 0
+        && step.hasBudget()) {
+      for (WaitingRow due :
+          state
+              .waiting()
+              .takeDue(level, Math.min(window.capacity(step), QueueStep.SLICE_RECORDS))) {
+        step.countWindowRecord();
+        window.add(due.ready());
+      }
+    }
+  }
+}

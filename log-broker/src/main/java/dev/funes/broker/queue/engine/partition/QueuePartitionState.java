@@ -1,0 +1,424 @@
+package dev.funes.broker.queue.engine.partition;
+
+import dev.funes.broker.queue.engine.log.QueuePartitionLog;
+import dev.funes.broker.queue.engine.rows.DeadLetterRow;
+import dev.funes.broker.queue.engine.rows.DropReason;
+import dev.funes.broker.queue.engine.rows.HolderNames;
+import dev.funes.broker.queue.engine.rows.PurgedRow;
+import dev.funes.broker.queue.engine.rows.QueueProgress;
+import dev.funes.broker.queue.engine.rows.RowDraft;
+import dev.funes.broker.queue.engine.rows.RowKeys;
+import dev.funes.broker.queue.engine.rows.RowValues;
+import dev.funes.broker.queue.engine.rows.UnsettledRange;
+import dev.funes.broker.queue.engine.rows.WaitingRow;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.broker.queue.engine.step.RecordTimes;
+import dev.funes.broker.queue.engine.window.BlockedRows;
+import dev.funes.broker.queue.engine.window.DeadRows;
+import dev.funes.broker.queue.engine.window.GroupOwners;
+import dev.funes.broker.queue.engine.window.KeyOrder;
+import dev.funes.broker.queue.engine.window.UnsettledWindow;
+import dev.funes.broker.queue.engine.window.WaitingRows;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * The state of one queue on one partition. This class moves records between the states below, and
+ * {@link LeaseCursor} decides which one is leased next. Not thread-safe.
+ *
+ * <pre>{@code
+ *     not yet due             nack with a delay
+ *   +-------------> DELAYED <-------------------+
+ *   |                  | due                    |
+ *   |     selected     v         lease          |      ack
+ * UNREAD ----------> READY -----------------> LEASED ------> DONE
+ *                    | ^ ^                     | |            ^
+ *                    | | +---------------------+ |            |
+ *           expired, | |  nack, return, timeout  | reject,    |
+ *       length limit | |                         | delivery   |
+ *                    v | redrive                 | limit      |
+ *                    DEAD <----------------------+            |
+ *                      |   forwarded, discarded, 14 days old  |
+ *                      +--------------------------------------+
+ * }</pre>
+ *
+ * <p>Not shown: a record is done at once if it is filtered out, purged, skipped or lost from the
+ * log, or if the queue discards its dead letter. One that the filter cannot decode or afford is
+ * dead. A rewind makes records unread again, and a late settlement counts until the next lease. A
+ * transaction keeps a lease until its decision.
+ *
+ * <p>A record is in exactly one place. Unread records start at {@link #next}, or are in the {@link
+ * PriorityBacklog}. Ready and leased ones are in the {@link UnsettledWindow}, as are delayed ones
+ * that block their key. Other delayed records and redriven ones are in {@link WaitingRows} until
+ * the window admits them, and ready ones far behind in their key are in {@link BlockedRows}. Dead
+ * ones are in {@link DeadRows}, and done ones have no row.
+ */
+public final class QueuePartitionState {
+  private static final long LAZY_PROGRESS_MILLIS = 1_000;
+
+  private final int partition;
+  private final QueuePartitionLog log;
+  private final RowDraft rows;
+  private final UnsettledWindow window;
+  private final WaitingRows waiting;
+  private final DeadRows dead;
+  private final BlockedRows blocked;
+  private final PriorityBacklog priorities;
+  private final PurgedRow purged;
+  private final GroupOwners owners;
+  private final StagedSettlements staged;
+  private final LeaseCursor cursor = new LeaseCursor(this);
+  private final QueuePartitionRewind rewind;
+  private final RecordTimes times;
+  private final DeadlineRepair repair = new DeadlineRepair(this);
+  private final Map<DropReason, Long> dropped = new EnumMap<>(DropReason.class);
+  private QueueProgress stored;
+  private long storedMillis;
+  private long next;
+  private long leaseId;
+  private long deliveredTotal;
+  private long ackedTotal;
+  private long deadTotal;
+  private long lostTotal;
+
+  /** Loads the state. It starts at the given offset if it has no rows yet. */
+  public QueuePartitionState(
+      int partition, QueuePartitionLog log, RowDraft rows, long startOffset, boolean hasGroups) {
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.PROGRESS));
+    this.stored = row == null ? QueueProgress.startingAt(startOffset) : RowValues.progress(row);
+    this.partition = partition;
+    this.log = log;
+    this.rows = rows;
+    this.times = new RecordTimes(log);
+    this.priorities = new PriorityBacklog(this, rows);
+    this.blocked = new BlockedRows(rows, partition, hasGroups);
+    this.window = new UnsettledWindow(rows, partition, new KeyOrder(hasGroups), blocked::touch);
+    this.waiting = new WaitingRows(rows, partition, stored.waiting());
+    this.dead = new DeadRows(rows, partition, stored);
+    this.purged = new PurgedRow(rows, partition);
+    this.rewind = new QueuePartitionRewind(this, stored.clearing());
+    this.owners = new GroupOwners(window);
+    this.staged = new StagedSettlements(this, rows);
+    this.next = stored.next();
+    this.leaseId = stored.leaseId();
+    this.deliveredTotal = stored.deliveredTotal();
+    this.ackedTotal = stored.ackedTotal();
+    this.deadTotal = stored.deadTotal();
+    this.lostTotal = stored.lostTotal();
+    dropped.putAll(stored.dropped());
+  }
+
+  public int partition() {
+    return partition;
+  }
+
+  public QueuePartitionLog log() {
+    return log;
+  }
+
+  public UnsettledWindow window() {
+    return window;
+  }
+
+  public WaitingRows waiting() {
+    return waiting;
+  }
+
+  public BlockedRows blocked() {
+    return blocked;
+  }
+
+  public PriorityBacklog priorities() {
+    return priorities;
+  }
+
+  public DeadRows dead() {
+    return dead;
+  }
+
+  public PurgedRow purged() {
+    return purged;
+  }
+
+  public StagedSettlements staged() {
+    return staged;
+  }
+
+  public GroupOwners owners() {
+    return owners;
+  }
+
+  public LeaseCursor cursor() {
+    return cursor;
+  }
+
+  public QueuePartitionRewind rewind() {
+    return rewind;
+  }
+
+  public DeadlineRepair repair() {
+    return repair;
+  }
+
+  public RecordTimes times() {
+    return times;
+  }
+
+  public long next() {
+    return next;
+  }
+
+  void moveNext(long offset) {
+    next = offset;
+  }
+
+  public long firstUnread() {
+    return Math.min(next, priorities.spans().lowest());
+  }
+
+  public boolean isUnread(QueueStep step, LogRecord record) {
+    return record.offset() >= Math.min(next, priorities.spans().first(step.rules().level(record)));
+  }
+
+  long newLeaseId() {
+    return ++leaseId;
+  }
+
+  void countDelivered() {
+    deliveredTotal++;
+  }
+
+  public void countAcked(int records) {
+    ackedTotal += records;
+  }
+
+  public void countDropped(DropReason reason, long records) {
+    if (records > 0) {
+      dropped.merge(reason, records, Long::sum);
+    }
+  }
+
+  /** Counts unsettled records that the log no longer has. */
+  void countLost(DropReason reason, long records) {
+    lostTotal += records;
+    countDropped(reason, records);
+  }
+
+  /** Moves the next offset past the unread records that retention or a trim has removed. */
+  void passRemoved() {
+    long start = log.start();
+    if (firstUnread() < start) {
+      priorities.trimmed(start);
+      countLost(DropReason.REMOVED, Math.max(0, start - next));
+      moveNext(Math.max(next, start));
+      cursor.reset();
+    }
+  }
+
+  /** Passes the unread records before an offset without reading them, and returns their number. */
+  public long skipTo(long offset) {
+    passRemoved();
+    cursor.reset();
+    priorities.rewind(offset);
+    long scanned = priorities.clear();
+    if (offset <= next) {
+      return scanned;
+    }
+    long records = log.count(next, offset);
+    // Without a read, compacted records cannot be distinguished from markers and aborted records.
+    // Once compaction has run, all of them count, so that no loss is hidden.
+    boolean mayBeCompacted =
+        !log.hasOnlySettledGaps() && (!log.hasTransactions() || log.generation() > 0);
+    countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
+    moveNext(offset);
+    return scanned + records;
+  }
+
+  public boolean hasDroppedStoredRecords() {
+    return dropped.keySet().stream().anyMatch(DropReason::isOfStoredRecord);
+  }
+
+  /** Returns the number of dead letters that are no longer here. */
+  public long departedDeadLetters() {
+    return deadTotal - dead.count();
+  }
+
+  /** Returns the number of ready records before the next offset. */
+  public long readyBehind() {
+    return window.ready() + waiting.due() + blocked.count() + priorities.count();
+  }
+
+  /** Makes dead letters of records that have been removed from their place. */
+  public void deadLetter(
+      QueueStep step, UnsettledRange range, DeadLetterReason reason, String detail) {
+    deadTotal += range.size();
+    if (!step.rules().keepsDeadLetters(reason)) {
+      countDropped(DropReason.of(reason), range.size());
+      return;
+    }
+    for (long offset = range.from(); offset < range.to(); offset++) {
+      dead.add(
+          new DeadLetterRow(
+              offset,
+              reason,
+              detail,
+              range.deliveries(),
+              step.time().millis(),
+              range.key(),
+              range.traits()));
+    }
+  }
+
+  /**
+   * Delays records that have been removed from their place. A key keeps blocking its successors.
+   */
+  void delay(UnsettledRange range, long dueMillis) {
+    if (range.key() != 0) {
+      window.add(range.delayed(dueMillis));
+      return;
+    }
+    for (long offset = range.from(); offset < range.to(); offset++) {
+      waiting.add(
+          new WaitingRow(
+              offset,
+              dueMillis,
+              range.deliveries(),
+              range.uncounted(),
+              0,
+              range.redriven(),
+              range.traits()));
+    }
+  }
+
+  /**
+   * Ends a holder's leases with ids greater than the given one.
+   *
+   * @param ending gives the state in which the records are put back
+   * @return false if the budget ran out first
+   */
+  public boolean release(
+      QueueStep step,
+      String holder,
+      long afterLeaseId,
+      RequeueCause cause,
+      UnaryOperator<UnsettledRange> ending) {
+    if (afterLeaseId >= leaseId || !window.leasedByHolder().containsKey(holder)) {
+      return true;
+    }
+    List<UnsettledRange> held =
+        window.from(0).stream()
+            .filter(
+                range ->
+                    range.state() == UnsettledRange.State.LEASED
+                        && range.leaseId() > afterLeaseId
+                        && range.holder().equals(holder))
+            .toList();
+    for (UnsettledRange range : held) {
+      for (long from = range.from(); from < range.to(); from += QueueStep.SLICE_RECORDS) {
+        if (!step.hasBudget()) {
+          return false;
+        }
+        cause.requeue(
+            step,
+            this,
+            ending.apply(
+                window.extractFirst(range.slice(from, range.to()), QueueStep.SLICE_RECORDS)),
+            0);
+      }
+    }
+    return true;
+  }
+
+  /** See {@code QueueStateMachine.timeStepped}. */
+  public void timeStepped(long stepMillis) {
+    repair.timeStepped(stepMillis);
+    times.reset();
+    waiting.recount();
+    dead.timeStepped();
+    cursor.settingsChanged();
+  }
+
+  /** Ends the leases and delays whose time has come. */
+  public void advanceTime(QueueStep step) {
+    if (repair.isMovingLeases()) {
+      return;
+    }
+    UnsettledRange range = window.firstTimed();
+    for (;
+        range != null && range.millis() <= step.nowMillis() && step.hasBudget();
+        range = window.firstTimed()) {
+      UnsettledRange ended = window.extractFirst(range, QueueStep.SLICE_RECORDS);
+      if (range.state() != UnsettledRange.State.LEASED) {
+        window.add(ended.released());
+      } else if (range.holder().equals(HolderNames.TRANSFER)) {
+        window.add(ended.returned());
+      } else {
+        RequeueCause.FAILED.requeue(step, this, RequeueOrder.expired(step, this, ended), 0);
+      }
+    }
+    waiting.advance(step);
+  }
+
+  /** Writes the rows that have changed. Progress that has only skipped records is stored lazily. */
+  public void flush(QueueStep step) {
+    purged.nextMovedTo(firstUnread());
+    blocked.unblock(window);
+    blocked.flush();
+    window.flush();
+    waiting.wakeWhenDue(step);
+    boolean scanned = priorities.flush(step);
+    UnsettledRange timed = window.firstTimed();
+    if (timed != null) {
+      step.wakeAt(timed.millis());
+    }
+    if (!progress().withProgress(stored.next(), stored.dropped()).equals(stored)) {
+      step.requireProgressWrite();
+    } else if (scanned || next != stored.next()) {
+      long leftMillis = storedMillis + LAZY_PROGRESS_MILLIS - step.elapsedMillis();
+      if (leftMillis <= 0) {
+        step.requireProgressWrite();
+      } else {
+        step.wakeIn(leftMillis);
+      }
+    }
+  }
+
+  public void storeProgress(QueueStep step) {
+    purged.store();
+    QueueProgress progress = progress();
+    if (priorities.store() || !progress.equals(stored)) {
+      QueueProgress written =
+          step.hasFeature(FeatureLevel.DROP_COUNTS)
+              ? progress
+              : progress.withProgress(next, Map.of());
+      rows.put(RowKeys.of(partition, RowKeys.PROGRESS), RowValues.of(written));
+      stored = progress;
+      storedMillis = step.elapsedMillis();
+    }
+  }
+
+  public QueuePartitionFigures figures() {
+    return QueuePartitionFigures.of(
+        this, progress(), Math.min(stored.next(), priorities.storedLowest()));
+  }
+
+  private QueueProgress progress() {
+    return new QueueProgress(
+        next,
+        leaseId,
+        waiting.count(),
+        dead.count(),
+        dead.sinceMillis(),
+        deliveredTotal,
+        ackedTotal,
+        deadTotal,
+        lostTotal,
+        rewind.clearing(),
+        Map.copyOf(dropped));
+  }
+}

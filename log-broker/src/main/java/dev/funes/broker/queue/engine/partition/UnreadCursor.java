@@ -1,0 +1,227 @@
+package dev.funes.broker.queue.engine.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.broker.queue.engine.log.QueuePartitionLog;
+import dev.funes.broker.queue.engine.log.RecordSizes;
+import dev.funes.broker.queue.engine.rows.DropReason;
+import dev.funes.broker.queue.engine.rows.UnsettledRange;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.broker.queue.engine.step.RecordExpiry;
+import dev.funes.broker.queue.engine.step.RecordRules;
+import dev.funes.broker.queue.engine.step.UnreadDelays;
+import dev.funes.broker.queue.engine.window.BlockedRows;
+import dev.funes.cluster.FeatureLevel;
+import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.record.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the first unread record of one priority level that can be leased. On the way it passes
+ * records that are expired, delayed, blocked by their key or not selected. It remembers the record
+ * that it stopped at, so that a step without changes reads nothing. Not thread-safe.
+ */
+final class UnreadCursor {
+  private record Checked(
+      UnsettledRange range, RecordExpiry expiry, long readyMillis, int sizeBytes) {}
+
+  private final QueuePartitionState state;
+  private final BacklogCounter backlog;
+  private final int level;
+  private final QueuePartitionLog.Cursor cursor;
+  private @Nullable Checked head;
+  private boolean demand;
+
+  /** True if the last search left a record for which no consumer had credit. */
+  private boolean hasBacklog;
+
+  /**
+   * The records below this offset arrived behind a backlog, so no consumer was waiting for them.
+   */
+  private long backlogEnd;
+
+  UnreadCursor(QueuePartitionState state, BacklogCounter backlog, int level) {
+    this.state = state;
+    this.backlog = backlog;
+    this.level = level;
+    this.cursor = level == 0 ? QueuePartitionLog.Cursor.NEXT : QueuePartitionLog.Cursor.URGENT;
+  }
+
+  void reset() {
+    head = null;
+  }
+
+  /**
+   * Sets whether consumers want more than they got. Only then are blocked records moved to disk.
+   */
+  void setDemand(boolean unmet) {
+    demand = unmet;
+  }
+
+  /** The record that the last search stopped at. */
+  @Nullable UnsettledRange head() {
+    return head == null ? null : head.range();
+  }
+
+  /** Returns true if the head can be leased, given capacity in the window. */
+  boolean search(QueueStep step) {
+    state.blocked().unblock(state.window());
+    if (hasBacklog) {
+      backlogEnd = state.log().end();
+    }
+    hasBacklog = false;
+    for (Checked first = check(step); first != null; first = check(step)) {
+      boolean blocked = state.window().keys().contains(first.range().key());
+      if (!blocked || !passBlocked(step, first.range().key())) {
+        step.wakeAt(first.expiry().deadlineMillis(step, 0));
+        hasBacklog = step.creditSinceMillis() == RecordRules.NEVER;
+        return !blocked;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Like {@link #search}, on behalf of a consumer that would otherwise get a failed record again.
+   */
+  boolean searchPastBlocked(QueueStep step) {
+    boolean before = demand;
+    demand = true;
+    try {
+      return search(step);
+    } finally {
+      demand = before;
+    }
+  }
+
+  /** Moves the next record into the window. Returns its size, or -1 if that is not possible. */
+  int readAhead(QueueStep step) {
+    Checked first = check(step);
+    if (first == null || !mayWaitInWindow(step, first.range().key())) {
+      return -1;
+    }
+    step.countWindowRecord();
+    state.window().add(pass(step));
+    return first.sizeBytes();
+  }
+
+  /** Leases the head if the log still has it and the grant accepts it. */
+  void lease(QueueStep step, LeaseGrant grant) {
+    LogRecord record = state.log().recordAt(position(step), cursor);
+    if (record == null) {
+      head = null;
+    } else if (grant.accepts(record)) {
+      step.countWindowRecord();
+      grant.add(step, state, pass(step), record);
+    }
+  }
+
+  /** Removes and returns the head. */
+  UnsettledRange pass(QueueStep step) {
+    Checked passed = requireNonNull(head);
+    head = null;
+    movePast(step, passed.range().from());
+    backlog.passed(passed.range().from(), passed.range().traits(), passed.readyMillis());
+    return passed.range();
+  }
+
+  private @Nullable Checked check(QueueStep step) {
+    while (true) {
+      if (position(step) < state.log().start()) {
+        state.passRemoved();
+      }
+      if (head == null) {
+        if (position(step) >= state.log().end() || !step.hasBudget() || !readNext(step)) {
+          return null;
+        }
+      } else if (head.expiry().hasPassed(step, 0)
+          || (head.expiry().immediate() && head.range().from() < backlogEnd)) {
+        state.deadLetter(step, pass(step), DeadLetterReason.DEAD_LETTER_REASON_EXPIRED, "");
+      } else {
+        return head;
+      }
+    }
+  }
+
+  private boolean passBlocked(QueueStep step, long key) {
+    if (mayWaitInWindow(step, key)) {
+      step.countWindowRecord();
+      state.window().add(pass(step));
+      return true;
+    }
+    if (demand
+        && step.hasFeature(FeatureLevel.QUEUE_POLICIES)
+        && !state.waiting().hasDue(level)
+        && state.blocked().count() < BlockedRows.RECORDS_MAX) {
+      state.blocked().add(pass(step));
+      return true;
+    }
+    return false;
+  }
+
+  private boolean mayWaitInWindow(QueueStep step, long key) {
+
+    return !state.waiting().hasDue(level)
+        && !state.blocked().hasKey(key)
+        && state.window().roomAhead(step) > 0;
+  }
+
+  /**
+   * Checks the next record or passes it. Returns false if a full window keeps it from doing either.
+   */
+  private boolean readNext(QueueStep step) {
+    long position = position(step);
+    QueuePartitionLog.Found found = step.read(state.log(), position, cursor);
+    LogRecord record = found.record();
+    RecordRules rules = step.rules();
+    if (found.offset() > position && position < state.log().start()) {
+      return true; // The log was trimmed just now. The caller counts the loss.
+    }
+    if (rules.hasPriorities()) {
+      boolean isOwn = record != null && rules.level(record) == level;
+      state.priorities().skipTo(level, isOwn ? found.offset() : found.next());
+    } else {
+      state.moveNext(found.offset());
+      state.countDropped(DropReason.COMPACTED, found.compacted());
+    }
+    if (record == null || record.offset() != position(step)) {
+      return true;
+    }
+    if (state.purged().passes(found) || !QueueFilterCheck.admits(step, state, record)) {
+      movePast(step, record.offset());
+      return true;
+    }
+    long key = rules.key(record);
+    RecordExpiry expiry = state.times().expiry(step, record);
+    long dueMillis = state.times().dueMillis(step, record);
+    boolean delayed = dueMillis > step.nowMillis();
+    if (delayed && key != 0) {
+      if (state.waiting().hasDue(level) || state.window().capacity(step) == 0) {
+        return false;
+      }
+      step.countWindowRecord();
+    }
+    head =
+        new Checked(
+            UnsettledRange.unread(record.offset(), key, rules.traits(record)),
+            expiry,
+            UnreadDelays.readyMillis(rules, record),
+            RecordSizes.bytes(record));
+    if (delayed) {
+      state.delay(pass(step), dueMillis);
+    }
+    return true;
+  }
+
+  long position(QueueStep step) {
+    return step.rules().hasPriorities() ? state.priorities().spans().first(level) : state.next();
+  }
+
+  private void movePast(QueueStep step, long offset) {
+    if (step.rules().hasPriorities()) {
+      state.priorities().take(level, offset);
+    } else {
+      state.moveNext(offset + 1);
+    }
+  }
+}

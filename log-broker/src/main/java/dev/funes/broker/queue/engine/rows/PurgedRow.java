@@ -1,0 +1,61 @@
+package dev.funes.broker.queue.engine.rows;
+
+import dev.funes.broker.queue.engine.log.QueuePartitionLog;
+
+/**
+ * The {@link PurgedTail} of a partition, which is stored together with its {@link QueueProgress}.
+ * Not thread-safe.
+ */
+public final class PurgedRow {
+  private final RowDraft rows;
+  private final int partition;
+  private PurgedTail stored;
+  private PurgedTail tail;
+
+  public PurgedRow(RowDraft rows, int partition) {
+    byte[] row = rows.get(RowKeys.of(partition, RowKeys.PURGED));
+    this.rows = rows;
+    this.partition = partition;
+    this.stored = row == null ? PurgedTail.NONE : RowValues.purgedTail(row);
+    this.tail = stored;
+  }
+
+  public PurgedTail tail() {
+    return tail;
+  }
+
+  /** Returns how many records of the previous tail had not been passed. */
+  public long replace(PurgedTail replacement) {
+    long remaining = tail.remaining();
+    tail = replacement;
+    return remaining;
+  }
+
+  /** Returns true if the record was purged. The caller must then move past it. */
+  public boolean passes(QueuePartitionLog.Found unread) {
+    boolean purged = tail.contains(unread);
+    if (purged) {
+      tail = tail.passedOne();
+    }
+    return purged;
+  }
+
+  public void nextMovedTo(long offset) {
+    if (offset >= tail.to()) {
+      tail = PurgedTail.NONE;
+    }
+  }
+
+  public void store() {
+    if (tail.equals(stored)) {
+      return;
+    }
+    byte[] key = RowKeys.of(partition, RowKeys.PURGED);
+    if (tail.equals(PurgedTail.NONE)) {
+      rows.delete(key);
+    } else {
+      rows.put(key, RowValues.of(tail));
+    }
+    stored = tail;
+  }
+}

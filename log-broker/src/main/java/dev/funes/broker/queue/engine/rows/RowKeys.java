@@ -1,0 +1,99 @@
+package dev.funes.broker.queue.engine.rows;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/**
+ * The keys of a state machine's rows, which are a stored format. A key is the partition (4 bytes),
+ * the kind of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
+ * {@link dev.funes.transaction.QueueSlot} adds the kind {@code s}.
+ */
+public final class RowKeys {
+  /** One row for the partition. */
+  public static final byte PROGRESS = 'h';
+
+  /** By the offset after the range, which stays the same while records are settled in order. */
+  public static final byte RANGE = 'r';
+
+  /** By offset. */
+  public static final byte WAITING = 'w';
+
+  /** The waiting rows again, by priority level (2 bytes), due time (6 bytes) and offset. */
+  public static final byte DUE = 't';
+
+  /** By offset. */
+  public static final byte DEAD = 'd';
+
+  /** At most one row for the partition. */
+  public static final byte PURGED = 'p';
+
+  /** At most one row for the partition. */
+  public static final byte LEVEL_SPANS = 'l';
+
+  /** By offset. */
+  public static final byte BLOCKED = 'b';
+
+  /** The blocked rows again, by the hash of their key, which may be negative, and offset. */
+  public static final byte BLOCKED_BY_KEY = 'k';
+
+  /** One row for a partition with blocked rows. */
+  public static final byte BLOCKED_TOTALS = 'n';
+
+  private static final int DUE_BITS = 48;
+  private static final byte SOLE_CONSUMER = 'c';
+  private static final int PREFIX_BYTES = 5;
+
+  private RowKeys() {}
+
+  /** The row of the state machine's exclusive or single active consumer. */
+  public static byte[] soleConsumer() {
+    return of(0, SOLE_CONSUMER);
+  }
+
+  /** A key that no row has. */
+  public static byte[] unused() {
+    return of(0, (byte) 0);
+  }
+
+  /** A key that precedes all rows of the partition. */
+  static byte[] first(int partition) {
+    return of(partition, (byte) 0);
+  }
+
+  public static byte[] of(int partition, byte kind) {
+    return prefix(partition, kind, 0).array();
+  }
+
+  public static byte[] of(int partition, byte kind, long offset) {
+    return prefix(partition, kind, 1).putLong(offset).array();
+  }
+
+  public static byte[] due(int partition, int level, long dueMillis, long offset) {
+    return prefix(partition, DUE, 2)
+        .putLong(((long) level << DUE_BITS) | dueMillis)
+        .putLong(offset)
+        .array();
+  }
+
+  public static byte[] blocked(int partition, long keyHash, long offset) {
+    return prefix(partition, BLOCKED_BY_KEY, 2).putLong(keyHash).putLong(offset).array();
+  }
+
+  /** A key that follows all rows of the kind. */
+  public static byte[] end(int partition, byte kind) {
+    return of(partition, (byte) (kind + 1));
+  }
+
+  /** The least key that follows the given one. */
+  public static byte[] after(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
+  public static long offset(byte[] key) {
+    return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
+  }
+
+  private static ByteBuffer prefix(int partition, byte kind, int numbers) {
+    return ByteBuffer.allocate(PREFIX_BYTES + numbers * Long.BYTES).putInt(partition).put(kind);
+  }
+}

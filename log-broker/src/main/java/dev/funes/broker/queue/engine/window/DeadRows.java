@@ -1,0 +1,145 @@
+package dev.funes.broker.queue.engine.window;
+
+import dev.funes.broker.queue.engine.rows.DeadLetterRow;
+import dev.funes.broker.queue.engine.rows.OffsetRows;
+import dev.funes.broker.queue.engine.rows.QueueProgress;
+import dev.funes.broker.queue.engine.rows.RowDraft;
+import dev.funes.broker.queue.engine.rows.RowKeys;
+import dev.funes.broker.queue.engine.rows.RowValues;
+import dev.funes.broker.queue.engine.rows.StoredRows;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.proto.v1.QueueSettings;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The dead letters of a partition, on disk by offset. */
+public final class DeadRows {
+  public static final long KEEP_MILLIS = Duration.ofDays(14).toMillis();
+
+  /** Finding the old dead letters reads all of them, so it is not done more often. */
+  private static final long SWEEP_INTERVAL_MILLIS = Duration.ofHours(1).toMillis();
+
+  private static final long NO_SWEEP = -1;
+
+  private final OffsetRows rows;
+  private long sinceMillis;
+  private long sweepOffset = NO_SWEEP;
+  private long sweepSinceMillis;
+  private long sweepAgainMillis;
+  private String forwardingProblem = "";
+
+  public DeadRows(RowDraft draft, int partition, QueueProgress progress) {
+    this.rows = new OffsetRows(draft, partition, RowKeys.DEAD, progress.dead());
+    this.sinceMillis = progress.deadSinceMillis();
+  }
+
+  public long count() {
+    return rows.count();
+  }
+
+  public long sinceMillis() {
+    return sinceMillis;
+  }
+
+  public long lowestOffset() {
+    return rows.lowest();
+  }
+
+  public boolean contains(long offset) {
+    return rows.get(offset) != null;
+  }
+
+  public @Nullable DeadLetterRow get(long offset) {
+    StoredRows.Entry row = rows.get(offset);
+    return row == null ? null : RowValues.dead(row);
+  }
+
+  public List<DeadLetterRow> scan(long from, long to, int rowsMax) {
+    return rows.scan(from, to, rowsMax).stream().map(RowValues::dead).toList();
+  }
+
+  public void add(DeadLetterRow dead) {
+    sinceMillis = count() == 0 ? dead.millis() : Math.min(sinceMillis, dead.millis());
+    sweepSinceMillis = Math.min(sweepSinceMillis, dead.millis());
+    rows.add(dead.offset(), RowValues.of(dead));
+  }
+
+  public void remove(DeadLetterRow dead) {
+    rows.remove(dead.offset());
+    if (count() == 0) {
+      forwardingProblem = "";
+    }
+  }
+
+  /** Why the dead letters are not forwarded; empty if no cause is known. It is not stored. */
+  public String forwardingProblem() {
+    return forwardingProblem;
+  }
+
+  public void setForwardingProblem(String problem) {
+    forwardingProblem = count() == 0 ? "" : problem;
+  }
+
+  /** Deletes the dead letters that have been kept long enough, and returns their number. */
+  public long expire(QueueStep step) {
+    if (step.rules().settings().getKeepUnroutable() && step.rules().hasDeadLetterTarget()) {
+      return 0;
+    }
+    long before = count();
+    long nowMillis = step.nowMillis();
+    if (sweepOffset == NO_SWEEP && count() > 0 && nowMillis >= nextSweepMillis()) {
+      sweepOffset = 0;
+      sweepSinceMillis = nowMillis;
+    }
+    while (sweepOffset != NO_SWEEP && step.hasBudget()) {
+      List<DeadLetterRow> slice = scan(sweepOffset, Long.MAX_VALUE, QueueStep.SLICE_RECORDS);
+      for (DeadLetterRow dead : slice) {
+        step.countRead(dead.detail().length());
+        sweepOffset = dead.offset() + 1;
+        if (nowMillis - dead.millis() >= KEEP_MILLIS) {
+          remove(dead);
+        } else {
+          sweepSinceMillis = Math.min(sweepSinceMillis, dead.millis());
+        }
+      }
+      if (slice.isEmpty()) {
+        sweepOffset = NO_SWEEP;
+        sinceMillis = sweepSinceMillis;
+        sweepAgainMillis = nowMillis + SWEEP_INTERVAL_MILLIS;
+      }
+    }
+    if (count() > 0) {
+      step.wakeAt(nextSweepMillis());
+    }
+    return before - count();
+  }
+
+  /**
+   * Deletes the dead letters beyond the queue's limit, and returns their number. A burst for a
+   * target that works is spared.
+   */
+  public long trim(QueueStep step) {
+    QueueSettings settings = step.rules().settings();
+    long max = settings.hasDeadLettersMax() ? settings.getDeadLettersMax() : -1;
+    if (max < 0
+        || (step.rules().hasDeadLetterTarget()
+            && (settings.getKeepUnroutable() || forwardingProblem.isEmpty()))) {
+      return 0;
+    }
+    long before = count();
+    while (count() > max && step.hasBudget()) {
+      scan(0, Long.MAX_VALUE, (int) Math.min(count() - max, QueueStep.SLICE_RECORDS))
+          .forEach(this::remove);
+    }
+    return before - count();
+  }
+
+  public void timeStepped() {
+    sweepAgainMillis = 0;
+  }
+
+  private long nextSweepMillis() {
+    return Math.max(sinceMillis + KEEP_MILLIS, sweepAgainMillis);
+  }
+}

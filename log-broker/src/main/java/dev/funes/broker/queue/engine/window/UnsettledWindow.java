@@ -1,0 +1,334 @@
+package dev.funes.broker.queue.engine.window;
+
+import dev.funes.broker.queue.engine.rows.RecordTraits;
+import dev.funes.broker.queue.engine.rows.RowDraft;
+import dev.funes.broker.queue.engine.rows.RowKeys;
+import dev.funes.broker.queue.engine.rows.RowValues;
+import dev.funes.broker.queue.engine.rows.UnsettledRange;
+import dev.funes.broker.queue.engine.step.QueueStep;
+import dev.funes.broker.queue.engine.step.RecordRules;
+import dev.funes.cluster.FeatureLevel;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.SequencedCollection;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ranges of a partition: the unsettled records that the leader keeps in memory. Each range is
+ * also a row, which {@link #flush} brings up to date.
+ */
+public final class UnsettledWindow {
+  static final int RECORDS_MAX = 150_000;
+
+  /** The limit below feature level 7, and while the node has only its reserve left. */
+  public static final int SMALL_RECORDS_MAX = 10_000;
+
+  /** A window may have this many records even when the node's windows are full. */
+  static final int RECORDS_MIN = 16;
+
+  private static final int ROW_BYTES = 48;
+  private static final Comparator<UnsettledRange> BY_TIME =
+      Comparator.comparingLong(UnsettledRange::millis).thenComparingLong(UnsettledRange::to);
+
+  private static final Comparator<UnsettledRange> BY_PLACE =
+      Comparator.comparingLong(UnsettledRange::place)
+          .thenComparingLong(UnsettledRange::leaseId)
+          .thenComparingLong(UnsettledRange::to);
+
+  /** Follows the records that enter or leave the window, or change their state. */
+  public interface Listener {
+    void added(UnsettledRange range);
+
+    void removed(UnsettledRange range);
+  }
+
+  private final RowDraft rows;
+  private final int partition;
+  private final LongConsumer onKeyRemoved;
+
+  /** By {@link UnsettledRange#to}. */
+  private final NavigableMap<Long, UnsettledRange> ranges = new TreeMap<>();
+
+  /** The ready ranges that no other record of their key blocks, by priority level and end. */
+  private final NavigableMap<Integer, NavigableMap<Long, UnsettledRange>> eligible =
+      new TreeMap<>();
+
+  /** The ranges that would be eligible if they did not wait at the back, by priority level. */
+  private final NavigableMap<Integer, NavigableSet<UnsettledRange>> behind = new TreeMap<>();
+
+  /** The leased and delayed ranges. */
+  private final NavigableSet<UnsettledRange> timed = new TreeSet<>(BY_TIME);
+
+  private final KeyOrder keys;
+  private final Map<String, Integer> leasedByHolder = new TreeMap<>();
+
+  /** The rows that this step has changed, and whether each existed before it. */
+  private final Map<Long, Boolean> changed = new TreeMap<>();
+
+  private @Nullable Listener listener;
+  private int size;
+  private int ready;
+  private int leased;
+  private long readyBytes;
+
+  /** Loads the stored ranges. The listener gets the key of each ordered range that is removed. */
+  public UnsettledWindow(RowDraft rows, int partition, KeyOrder keys, LongConsumer onKeyRemoved) {
+    this.keys = keys;
+    this.onKeyRemoved = onKeyRemoved;
+    this.rows = rows;
+    this.partition = partition;
+    rows.scan(
+            RowKeys.of(partition, RowKeys.RANGE),
+            RowKeys.end(partition, RowKeys.RANGE),
+            Integer.MAX_VALUE)
+        .forEach(row -> index(RowValues.range(row), 1));
+  }
+
+  public void setListener(@Nullable Listener changed) {
+    listener = changed;
+  }
+
+  public int size() {
+    return size;
+  }
+
+  public int ready() {
+    return ready;
+  }
+
+  public long readyBytes() {
+    return readyBytes;
+  }
+
+  /** Returns how many more records the window may take. */
+  public int capacity(QueueStep step) {
+    long capacity =
+        Math.min(SMALL_RECORDS_MAX - size, Math.max(RECORDS_MIN - size, step.windowCapacity(0)));
+    if (size > SMALL_RECORDS_MAX / 2 && step.hasFeature(FeatureLevel.QUEUE_POLICIES)) {
+      capacity =
+          Math.max(
+              capacity,
+              Math.min(RECORDS_MAX - size, step.windowCapacity(QueueStep.NODE_RESERVE_RECORDS)));
+    }
+    return (int) Math.max(0, capacity);
+  }
+
+  /** How many more ready records may be read ahead. They leave room for the leases of others. */
+  public int roomAhead(QueueStep step) {
+    int spared = step.hasFeature(FeatureLevel.QUEUE_POLICIES) ? RECORDS_MIN / 2 : 0;
+    return Math.min(SMALL_RECORDS_MAX - ready, capacity(step) - spared);
+  }
+
+  public int leased() {
+    return leased;
+  }
+
+  public Map<String, Integer> leasedByHolder() {
+    return leasedByHolder;
+  }
+
+  /** See {@link GroupOwners}. */
+  void setOwner(long key, @Nullable String holder) {
+    updateEligible(keys.eligible(key), -1);
+    keys.setOwner(key, holder);
+    updateEligible(keys.eligible(key), 1);
+  }
+
+  public KeyOrder keys() {
+    return keys;
+  }
+
+  /**
+   * The ranges that end after the offset, in order. The window must not change during iteration.
+   */
+  public Collection<UnsettledRange> from(long offset) {
+    return ranges.tailMap(offset, false).values();
+  }
+
+  public @Nullable UnsettledRange at(long offset) {
+    Map.Entry<Long, UnsettledRange> found = ranges.higherEntry(offset);
+    return found == null || found.getValue().from() > offset ? null : found.getValue();
+  }
+
+  public @Nullable UnsettledRange firstEligible(int level) {
+    NavigableMap<Long, UnsettledRange> ofLevel = eligible.get(level);
+    return ofLevel == null ? null : ofLevel.firstEntry().getValue();
+  }
+
+  public @Nullable UnsettledRange firstBehind(int level) {
+    NavigableSet<UnsettledRange> ofLevel = behind.get(level);
+    return ofLevel == null ? null : ofLevel.first();
+  }
+
+  /** Makes a range from the back eligible, until it or its key changes. No row records that. */
+  public void advance(UnsettledRange range) {
+    updateEligible(range, -1);
+    eligible.computeIfAbsent(range.traits().level(), _ -> new TreeMap<>()).put(range.to(), range);
+  }
+
+  /** Returns the next lower priority level with an eligible range or one at the back, or else 0. */
+  public int levelBelow(int level) {
+    Integer front = eligible.lowerKey(level);
+    Integer back = behind.lowerKey(level);
+    return Math.max(front == null ? 0 : front, back == null ? 0 : back);
+  }
+
+  /** The leased or delayed range whose time ends first. */
+  public @Nullable UnsettledRange firstTimed() {
+    return timed.isEmpty() ? null : timed.first();
+  }
+
+  /** The leased and delayed ranges, by their end. The window must not change during iteration. */
+  public SequencedCollection<UnsettledRange> timed() {
+    return Collections.unmodifiableSequencedCollection(timed);
+  }
+
+  /** The leased ranges that no time ends. */
+  public Collection<UnsettledRange> withoutDeadline() {
+    return timed.tailSet(
+        UnsettledRange.unread(-1, 0, RecordTraits.NONE).extended(RecordRules.NEVER));
+  }
+
+  public @Nullable UnsettledRange first(Predicate<UnsettledRange> test) {
+    for (UnsettledRange range : ranges.values()) {
+      if (test.test(range)) {
+        return range;
+      }
+    }
+    return null;
+  }
+
+  public void add(UnsettledRange range) {
+    put(range);
+    if (listener != null) {
+      listener.added(range);
+    }
+  }
+
+  private void put(UnsettledRange range) {
+    note(range, false);
+    index(range, 1);
+  }
+
+  /**
+   * Counts records in the size that are about to be added as one range. Undo it before adding them.
+   */
+  public void reserve(int records) {
+    size += records;
+  }
+
+  public void remove(UnsettledRange range) {
+    var _ = extract(range, range.from(), range.to());
+  }
+
+  private void delete(UnsettledRange range) {
+    note(range, true);
+    index(range, -1);
+    if (range.key() != 0) {
+      onKeyRemoved.accept(range.key());
+    }
+  }
+
+  /** Removes some offsets of a range, and returns them as a range. */
+  public UnsettledRange extract(UnsettledRange range, long from, long to) {
+    delete(range);
+    if (range.from() < from) {
+      put(range.slice(range.from(), from));
+    }
+    if (to < range.to()) {
+      put(range.slice(to, range.to()));
+    }
+    UnsettledRange extracted = range.slice(from, to);
+    if (listener != null) {
+      listener.removed(extracted);
+    }
+    return extracted;
+  }
+
+  /** Removes the first records of a range, and returns them as a range. */
+  public UnsettledRange extractFirst(UnsettledRange range, int recordsMax) {
+    return extract(range, range.from(), Math.min(range.to(), range.from() + recordsMax));
+  }
+
+  /** Writes the rows of the ranges that have changed. */
+  public void flush() {
+    changed.forEach(
+        (to, existed) -> {
+          UnsettledRange range = ranges.get(to);
+          if (range != null) {
+            rows.put(RowKeys.of(partition, RowKeys.RANGE, to), RowValues.of(range));
+          } else if (existed) {
+            rows.delete(RowKeys.of(partition, RowKeys.RANGE, to));
+          }
+        });
+    changed.clear();
+  }
+
+  private void note(UnsettledRange range, boolean existed) {
+    boolean first = changed.putIfAbsent(range.to(), existed) == null;
+    rows.reserve((first ? ROW_BYTES : 0) + (existed ? 0 : range.holder().length()));
+  }
+
+  /** Adds the range to every index if the sign is 1, and removes it if the sign is -1. */
+  private void index(UnsettledRange range, int sign) {
+    int records = sign * range.size();
+    size += records;
+    update(ranges, range, sign);
+    if (range.state() == UnsettledRange.State.READY) {
+      ready += records;
+      readyBytes += (long) records * range.traits().valueBytes();
+    } else {
+      var _ = sign > 0 ? timed.add(range) : timed.remove(range);
+    }
+    if (range.state() == UnsettledRange.State.LEASED) {
+      leased += records;
+      leasedByHolder.merge(range.holder(), records, (a, b) -> a + b == 0 ? null : a + b);
+    }
+    if (range.key() != 0) {
+      updateEligible(keys.eligible(range.key()), -1);
+      if (sign > 0) {
+        keys.add(range);
+      } else {
+        keys.remove(range);
+      }
+      updateEligible(keys.eligible(range.key()), 1);
+    } else if (range.state() == UnsettledRange.State.READY) {
+      updateEligible(range, sign);
+    }
+  }
+
+  private void updateEligible(@Nullable UnsettledRange range, int sign) {
+    if (range == null) {
+      return;
+    }
+    int level = range.traits().level();
+    if (range.isBehind()) {
+      NavigableSet<UnsettledRange> back =
+          behind.computeIfAbsent(level, _ -> new TreeSet<>(BY_PLACE));
+      boolean isAtBack = sign > 0 ? back.add(range) : back.remove(range);
+      if (back.isEmpty()) {
+        behind.remove(level);
+      }
+      if (isAtBack) {
+        return;
+      }
+    }
+    Map<Long, UnsettledRange> ofLevel = eligible.computeIfAbsent(level, _ -> new TreeMap<>());
+    update(ofLevel, range, sign);
+    if (ofLevel.isEmpty()) {
+      eligible.remove(level);
+    }
+  }
+
+  private static void update(Map<Long, UnsettledRange> index, UnsettledRange range, int sign) {
+    var _ = sign > 0 ? index.put(range.to(), range) : index.remove(range.to());
+  }
+}
