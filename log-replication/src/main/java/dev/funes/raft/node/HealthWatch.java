@@ -66,7 +66,7 @@ final class HealthWatch implements AutoCloseable {
     List<RaftGroupStatus> statuses = new ArrayList<>();
     for (LocalRaftGroup group : groups.values()) {
       if (group.lifeCycle() == LifeCycle.State.RUNNING) {
-        group.addVotersTo(peers);
+        RaftConfigurations.addVoters(group.division().getRaftConf(), peers);
         group.silentMillis().forEach((node, millis) -> silentMillis.merge(node, millis, Math::min));
         if (group.isLeader()) {
           statuses.add(group.status());

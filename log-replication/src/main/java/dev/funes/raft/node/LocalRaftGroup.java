@@ -289,13 +289,6 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
         .collect(Collectors.toSet());
   }
 
-  void addVotersTo(Set<NodeId> nodes) {
-    division
-        .getRaftConf()
-        .getAllPeers()
-        .forEach(peer -> nodes.add(RatisIds.node(peer.getId().toString())));
-  }
-
   /** Returns the followers that have responded recently; none if this node does not lead. */
   Set<RaftPeerId> responsiveFollowers(long millisMax) {
     return FollowerStates.of(division).stream()

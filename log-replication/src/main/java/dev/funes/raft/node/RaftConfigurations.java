@@ -1,5 +1,6 @@
 package dev.funes.raft.node;
 
+import java.util.Set;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.RaftVoters;
@@ -75,5 +76,10 @@ final class RaftConfigurations {
 
   private static List<NodeId> ids(Collection<RaftPeer> peers) {
     return peers.stream().map(peer -> RatisIds.node(peer.getId().toString())).toList();
+  }
+
+  /** Includes the voters that are leaving. */
+  static void addVoters(RaftConfiguration configuration, Set<NodeId> nodes) {
+    configuration.getAllPeers().forEach(peer -> nodes.add(RatisIds.node(peer.getId().toString())));
   }
 }

@@ -46,52 +46,36 @@ import org.slf4j.LoggerFactory;
 /** Runs all Raft groups of this node. Groups can be added and removed at run time. Thread-safe. */
 public final class RaftNode implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
   private static final int TRANSFER_MILLIS_MAX = 5_000;
-  private static final int REMOVAL_MILLIS_MAX = 60_000;
 
-  private final RaftServer server;
   private final RaftSettings settings;
   private final NodeEndpoint endpoint;
   private final Supplier<Placement> placements;
-  private final String clusterId;
-  private final FatalHandler fatal;
-  private final Consumer<RaftGroupId> onLeft;
-  private final ClientId client = ClientId.randomId();
-  private final Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters;
-  private final Map<RaftGroupId, LocalRaftGroup> groups = new ConcurrentSkipListMap<>();
-  private final ApplyBacklogs backlogs = new ApplyBacklogs();
-  private final StageTimes times = new StageTimes();
+  private final LocalReplicas replicas;
+  private final Map<RaftGroupId, LocalRaftGroup> groups;
   private final RaftWatch watch;
   private final NodeLinks links;
   private final LeaderLoss leaderLoss;
   private final EntryListener entries;
-  private volatile boolean starting;
 
   private RaftNode(
-      RaftServer server,
       RaftSettings settings,
       NodeEndpoint endpoint,
       Supplier<Placement> placements,
-      FatalHandler fatal,
-      Consumer<RaftGroupId> onLeft,
-      Map<org.apache.ratis.protocol.RaftGroupId, StateMachineAdapter> adapters,
+      LocalReplicas replicas,
+      RaftWatch watch,
       LeaderLoss leaderLoss,
       NodeLinks links,
       EntryListener entries) {
-    this.server = server;
     this.settings = settings;
     this.endpoint = endpoint;
     this.placements = placements;
-    this.clusterId = placements.get().clusterId();
-    this.fatal = fatal;
-    this.onLeft = onLeft;
-    this.adapters = adapters;
+    this.replicas = replicas;
+    this.groups = replicas.groups;
+    this.watch = watch;
     this.leaderLoss = leaderLoss;
     this.entries = entries;
     this.links = links;
-    this.watch = RaftWatch.start(server, groups, settings, endpoint.id(), placements, links, fatal);
-    leaderLoss.watch(groups.values());
   }
 
   /**
@@ -140,20 +124,14 @@ public final class RaftNode implements AutoCloseable {
               entries,
               links.echo());
       server.start();
-      RaftNode node =
-          new RaftNode(
-              server,
-              settings,
-              endpoint,
-              placements,
-              fatal,
-              onLeft,
-              adapters,
-              leaderLoss,
-              links,
-              entries);
+      String clusterId = placements.get().clusterId();
+      var replicas =
+          new LocalReplicas(server, adapters, settings, endpoint, clusterId, links.health(), fatal, onLeft);
+      RaftWatch watch =
+          RaftWatch.start(server, replicas.groups, settings, endpoint.id(), placements, links, fatal);
+      leaderLoss.watch(replicas.groups.values());
       started = true;
-      return node;
+      return new RaftNode(settings, endpoint, placements, replicas, watch, leaderLoss, links, entries);
     } catch (IOException | RuntimeException e) {
       throw RatisServer.cannotStart(settings, endpoint, "its raft groups", e);
     } finally {
@@ -191,87 +169,7 @@ public final class RaftNode implements AutoCloseable {
       List<NodeEndpoint> initialVoters,
       List<NodeEndpoint> listeners)
       throws IOException {
-    RaftGroupDirectory directory = directory(id);
-    AppliedMark applied = new AppliedMark(directory.path());
-    Candidacy candidacy =
-        new Candidacy(() -> starting, settings.electionMillisMax(), System::nanoTime);
-    StateMachineAdapter adapter =
-        new StateMachineAdapter(
-            id,
-            state,
-            applied,
-            settings.segmentBytes(),
-            times,
-            candidacy,
-            links.health(),
-            fatal,
-            () -> left(id));
-    org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
-    boolean begun = false;
-    try {
-      state.foundUpTo(directory.repair(state.latestCheckpoint(), state.isCheckpointCopied()));
-      if (adapters.putIfAbsent(ratisId, adapter) != null) {
-        throw new IllegalStateException("raft group " + id + " already exists on this node");
-      }
-      RaftGroup group =
-          RaftGroup.valueOf(ratisId, RaftConfigurations.initialPeers(initialVoters, listeners));
-      CompletableFuture<Void> added =
-          server
-              .groupManagementAsync(
-                  GroupManagementRequest.newAdd(
-                      client, server.getId(), id.value(), group, !directory.exists()))
-              .thenAccept(reply -> added(id, ratisId, reply))
-              .thenRun(adapter::replay)
-              .thenRun(adapter.appendGate()::open)
-              .exceptionallyCompose(failure -> notAdded(id, ratisId, adapter, failure));
-      begun = true;
-      return added;
-    } finally {
-      if (!begun) {
-        adapters.remove(ratisId, adapter);
-        close(id, adapter);
-      }
-    }
-  }
-
-  private void added(
-      RaftGroupId id, org.apache.ratis.protocol.RaftGroupId ratisId, RaftClientReply reply) {
-    if (!reply.isSuccess()) {
-      throw new CompletionException(reply.getException());
-    }
-    try {
-      groups.put(
-          id,
-          new LocalRaftGroup(
-              id,
-              server,
-              server.getDivision(ratisId),
-              client,
-              settings.proposalMillisMax(),
-              backlogs,
-              times));
-    } catch (IOException e) {
-      throw new CompletionException(e);
-    }
-  }
-
-  private void left(RaftGroupId id) {
-    LocalRaftGroup local = groups.get(id);
-    if (local != null) {
-      local.leave();
-    }
-    onLeft.accept(id);
-  }
-
-  private CompletableFuture<Void> notAdded(
-      RaftGroupId id,
-      org.apache.ratis.protocol.RaftGroupId ratisId,
-      StateMachineAdapter adapter,
-      Throwable failure) {
-    adapters.remove(ratisId, adapter);
-    close(id, adapter);
-    return CompletableFuture.failedFuture(
-        RatisServer.cannotStart(settings, endpoint, "raft group " + id, failure));
+    return replicas.add(id, state, RaftConfigurations.initialPeers(initialVoters, listeners));
   }
 
   /**
@@ -280,39 +178,16 @@ public final class RaftNode implements AutoCloseable {
    * @throws IOException if the replica fails to stop
    */
   public void removeRaftGroup(RaftGroupId id) throws IOException {
-    org.apache.ratis.protocol.RaftGroupId ratisId = RatisIds.groupId(clusterId, id);
-    groups.remove(id);
-    StateMachineAdapter adapter = adapters.remove(ratisId);
-    if (adapter == null) {
-      return;
-    }
-    adapter.appendGate().close();
-    try {
-      RaftClientReply reply =
-          server
-              .groupManagementAsync(
-                  GroupManagementRequest.newRemove(
-                      client, server.getId(), id.value(), ratisId, false, false))
-              .orTimeout(REMOVAL_MILLIS_MAX, TimeUnit.MILLISECONDS)
-              .join();
-      if (!reply.isSuccess()) {
-        throw new IOException("raft group " + id + " failed to stop", reply.getException());
-      }
-    } catch (CompletionException e) {
-      throw new IOException(
-          "raft group " + id + " failed to stop", SubmissionOutcomes.unwrapped(e));
-    } finally {
-      close(id, adapter);
-    }
+    replicas.remove(id);
   }
 
   /** While this is set, the replicas follow a leader but take no part in elections. */
   public void markStarting(boolean isStarting) {
-    starting = isStarting;
+    replicas.markStarting(isStarting);
   }
 
   public StageTimes stageTimes() {
-    return times;
+    return replicas.times;
   }
 
   public Path directory() {
@@ -321,7 +196,7 @@ public final class RaftNode implements AutoCloseable {
 
   /** Returns the directory of a Raft group, whether or not this node has a replica. */
   public RaftGroupDirectory directory(RaftGroupId id) {
-    return RaftGroupDirectory.of(settings, clusterId, id);
+    return replicas.directory(id);
   }
 
   /**
@@ -338,7 +213,7 @@ public final class RaftNode implements AutoCloseable {
    * check the target's apply backlog.
    */
   public void useAppliedIndexes(AppliedIndexes others) {
-    backlogs.ask(others);
+    replicas.backlogs.ask(others);
   }
 
   public NodeLinks links() {
@@ -492,11 +367,7 @@ public final class RaftNode implements AutoCloseable {
   public void close() {
     watch.close();
     leaderLoss.close();
-    adapters.values().forEach(adapter -> adapter.appendGate().close());
-    RatisServer.close(server);
-    RatisServer.close(entries);
-    // Ratis does not close the state machine of a group that never started.
-    adapters.values().forEach(adapter -> close(adapter.group(), adapter));
+    replicas.close(entries);
   }
 
   LocalRaftGroup local(RaftGroupId group) {
@@ -507,11 +378,4 @@ public final class RaftNode implements AutoCloseable {
     return local;
   }
 
-  private static void close(RaftGroupId group, StateMachineAdapter adapter) {
-    try {
-      adapter.close();
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("failed to close the state machine of raft group {}", group, e);
-    }
-  }
 }

@@ -48,7 +48,6 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PathMonitor.class);
 
   static final long SWEEP_MILLIS = 30_000;
-  static final int NEIGHBORS_MAX = 12;
   static final int CHECKS_IN_FLIGHT_MAX = 16;
   private static final long FAST_MILLIS = 1_000;
   private static final long SLOW_MILLIS = 5_000;
@@ -65,16 +64,12 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     int entriesPort();
   }
 
-  private final NodeId self;
   private final Supplier<Placement> placements;
-  private final Own own;
   private final PeerChecks checks;
   private final UnreachableNodes unreachable;
   private final LongSupplier millis;
   private final Runnable onClose;
-  private final Map<NodeId, PeerState> states = new TreeMap<>();
-  private @Nullable Placement placement;
-  private Set<NodeId> peers = Set.of();
+  private final PeerStates states;
   private long sweptMillis;
   private long alertEndMillis = PeerState.NEVER;
   private long passOnEndMillis = PeerState.NEVER;
@@ -88,9 +83,8 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
       UnreachableNodes unreachable,
       LongSupplier millis,
       Runnable onClose) {
-    this.self = self;
+    this.states = new PeerStates(self, own);
     this.placements = placements;
-    this.own = own;
     this.checks = checks;
     this.unreachable = unreachable;
     this.millis = millis;
@@ -133,22 +127,20 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
    */
   public PathMap check(Set<NodeId> voters, Set<NodeId> silent, Set<NodeId> suspects) {
     PathMap map;
-    Set<NodeId> lost = new HashSet<>();
+    Set<NodeId> lost;
     synchronized (this) {
       long now = millis.getAsLong();
-      updateNodes();
-      peers = voters;
-      states.forEach(
-          (node, state) -> observe(state, silent.contains(node), suspects.contains(node), now));
-      boolean troubled = isTroubled();
+      states.update(placements.get());
+      states.setPeers(voters);
+      for (PeerState state : states.all()) {
+        NodeId node = state.endpoint.id();
+        observe(state, silent.contains(node), suspects.contains(node), now);
+      }
+      boolean troubled = states.isTroubled();
       start(state -> now - state.startedMillis >= intervalMillis(state, troubled, now), now);
       sweep(now);
-      map = map(troubled, now);
-      if (troubled) {
-        states.values().stream()
-            .filter(state -> isUnreachable(state, map))
-            .forEach(state -> lost.add(state.endpoint.id()));
-      }
+      map = states.map(troubled, unreachable.snapshot(), now);
+      lost = states.unreachable(map);
     }
     // The listeners fail calls, which must not happen under the lock.
     unreachable.snapshot().stream()
@@ -156,21 +148,6 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
         .forEach(unreachable::remove);
     lost.forEach(unreachable::add);
     return map;
-  }
-
-  private void updateNodes() {
-    Placement current = placements.get();
-    if (placement != null && placement.nodes().equals(current.nodes())) {
-      return;
-    }
-    placement = current;
-    states.keySet().removeIf(node -> current.node(node) == null);
-    for (NodeEndpoint node : current.nodes()) {
-      PeerState known = states.get(node.id());
-      if (!node.id().equals(self) && (known == null || !known.endpoint.hasAddressesOf(node))) {
-        states.put(node.id(), new PeerState(node));
-      }
-    }
   }
 
   private void observe(PeerState state, boolean isSilent, boolean isSuspect, long now) {
@@ -200,21 +177,8 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     }
   }
 
-  private boolean isTroubled() {
-    for (PeerState state : states.values()) {
-      if (state.hasBrokenPath() || !state.unreached().isEmpty()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isNeighbor(PeerState state) {
-    return states.size() <= NEIGHBORS_MAX || peers.contains(state.endpoint.id());
-  }
-
   private long intervalMillis(PeerState state, boolean troubled, long now) {
-    boolean isNeighbor = isNeighbor(state);
+    boolean isNeighbor = states.isNeighbor(state);
     if (state.isSuspected
         || state.hasBrokenPath()
         || state.hasSilentPort()
@@ -229,7 +193,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
   private void sweep(long now) {
     if (now - sweptMillis >= SWEEP_MILLIS) {
       sweptMillis = now;
-      states.values().stream()
+      states.all().stream()
           .filter(state -> state.inFlight == null)
           .min(Comparator.comparingLong(state -> state.startedMillis))
           .ifPresent(oldest -> start(oldest::equals, now));
@@ -240,7 +204,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
   private void start(Predicate<PeerState> isDue, long now) {
     List<PeerState> due = new ArrayList<>();
     int free = closed ? 0 : CHECKS_IN_FLIGHT_MAX;
-    for (PeerState state : states.values()) {
+    for (PeerState state : states.all()) {
       if (state.inFlight != null) {
         free--;
       } else if (isDue.test(state)) {
@@ -260,23 +224,12 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     state.isSuspected = false;
     var request =
         new PeerChecks.Request(
-            state.endpoint, state.entriesPort, now < passOnEndMillis, doubted(state));
+            state.endpoint, state.entriesPort, now < passOnEndMillis, states.doubted(state));
     var _ =
         checks
             .start(request, report -> reported(state, done, report))
             .thenAccept(result -> checked(state, done, result))
             .whenComplete((_, _) -> done.complete(null));
-  }
-
-  /** Leaves out the nodes that are known to be stopped, which no node reaches. */
-  private Set<NodeId> doubted(PeerState asked) {
-    return asked.entriesPort != 0 || !isTroubled()
-        ? Set.of()
-        : states.values().stream()
-            .filter(state -> !state.equals(asked) && isNeighbor(state))
-            .filter(state -> state.report != null || state.hasBrokenPath())
-            .map(state -> state.endpoint.id())
-            .collect(Collectors.toSet());
   }
 
   private synchronized void reported(
@@ -313,96 +266,34 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     }
   }
 
-  /**
-   * Existing connections may work although new ones do not, and small calls although large ones do
-   * not. Those are given up only if they fail too, or if the work can move to other nodes.
-   */
-  private boolean isUnreachable(PeerState state, PathMap map) {
-    PathFailure failure = state.failureOf(PeerPort.PORT);
-    if (failure == null || failure == PathFailure.REFUSED) {
-      return false;
-    }
-    return failure == PathFailure.LARGE_PACKETS_LOST
-        ? !map.isCutOff(self) || map.hasConnectedPeer()
-        : state.callsFail || state.isSilent;
-  }
-
-  private PathMap map(boolean troubled, long now) {
-    if (!troubled) {
-      return new PathMap(self, peers, Set.of(), Map.of(), Set.of());
-    }
-    Map<NodeId, PathReport> reports = new HashMap<>(Map.of(self, report(now)));
-    states.forEach(
-        (node, state) -> {
-          if (state.report != null && !state.isOutdated(now)) {
-            reports.put(node, state.report);
-          }
-        });
-    Set<NodeId> everyone = new HashSet<>();
-    if (states.size() <= NEIGHBORS_MAX) {
-      everyone.addAll(states.keySet());
-      everyone.add(self);
-    }
-    return new PathMap(self, peers, everyone, reports, unreachable.snapshot());
-  }
-
   /** Returns this node's report in response to a probe. */
   public synchronized PathReport greeted(boolean alert) {
     long now = millis.getAsLong();
     if (alert) {
       alert(now + SHORT_ALERT_MILLIS, false);
     }
-    return report(now);
-  }
-
-  private PathReport report(long now) {
-    Map<NodeId, Set<PeerPort>> broken = new HashMap<>();
-    Set<NodeId> unverified = new HashSet<>();
-    Set<NodeId> absent = new HashSet<>();
-    states.forEach(
-        (node, state) -> {
-          if (state.hasBrokenPath()) {
-            broken.put(node, state.brokenPorts());
-          }
-          if (state.isLate(now) || (isNeighbor(state) && state.isOutdated(now))) {
-            unverified.add(node);
-          }
-          if (state.isChecked() && !state.serves()) {
-            absent.add(node);
-          }
-        });
-    return new PathReport(
-        own.serves(), own.portsOpen(), own.entriesPort(), broken, unverified, absent);
+    return states.report(now);
   }
 
   @Override
   public synchronized List<PeerPath> known() {
-    return states.values().stream()
-        .flatMap(state -> state.paths.stream().filter(path -> path.isBroken() || isNeighbor(state)))
-        .toList();
+    return states.known();
   }
 
   @Override
   public synchronized Set<NodeId> unreached() {
-    Set<NodeId> nodes = new HashSet<>();
-    states.forEach(
-        (node, state) -> {
-          if (state.hasBrokenPath()) {
-            nodes.add(node);
-          }
-        });
-    return nodes;
+    return states.unreached();
   }
 
   @Override
   public synchronized CompletableFuture<Void> refresh() {
     long now = millis.getAsLong();
-    updateNodes();
+    states.update(placements.get());
     start(
-        state -> now - state.startedMillis >= (isNeighbor(state) ? FAST_MILLIS : SWEEP_MILLIS),
+        state -> now - state.startedMillis >= (states.isNeighbor(state) ? FAST_MILLIS : SWEEP_MILLIS),
         now);
     return CompletableFuture.allOf(
-            states.values().stream()
+            states.all().stream()
                 .filter(state -> !state.hasBrokenPath() && !state.isPaused)
                 .map(state -> state.inFlight)
                 .filter(Objects::nonNull)
@@ -412,7 +303,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
 
   @Override
   public synchronized void callFailed(NodeId node) {
-    PeerState state = states.get(node);
+    PeerState state = states.of(node);
     if (state != null) {
       state.callsFail = true;
       suspect(state, millis.getAsLong());
@@ -421,7 +312,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
 
   @Override
   public synchronized void callSucceeded(NodeId node, Set<NodeId> theirUnreached) {
-    PeerState state = states.get(node);
+    PeerState state = states.of(node);
     if (state == null) {
       return;
     }
@@ -434,23 +325,12 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
 
   @Override
   public synchronized boolean servesClients(NodeId node) {
-    PeerState state = states.get(node);
+    PeerState state = states.of(node);
     if (state == null) {
       return false;
     }
-    long now = millis.getAsLong();
     state.isSuspected = true;
-    if (state.report != null || !state.hasBrokenPath()) {
-      return state.serves();
-    }
-    return states.values().stream()
-        .filter(witness -> !witness.isOutdated(now))
-        .map(witness -> witness.report)
-        .anyMatch(
-            report ->
-                report != null
-                    && !report.absent().contains(node)
-                    && !report.unverified().contains(node));
+    return states.servesClients(state, millis.getAsLong());
   }
 
   @Override
