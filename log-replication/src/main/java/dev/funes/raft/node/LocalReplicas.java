@@ -1,49 +1,35 @@
 package dev.funes.raft.node;
 
-import dev.funes.raft.NodeHealth;
 import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
-import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.raft.AppliedIndexes;
 import dev.funes.raft.FatalHandler;
 import dev.funes.raft.GroupStateMachine;
-import dev.funes.raft.RaftGroupStatus;
+import dev.funes.raft.NodeHealth;
 import dev.funes.raft.RaftSettings;
-import dev.funes.raft.RaftUnavailableException;
-import dev.funes.raft.RaftVoters;
 import dev.funes.raft.StageTimes;
-import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.entries.EntryListener;
 import dev.funes.raft.ratis.AppliedMark;
 import dev.funes.raft.ratis.Candidacy;
 import dev.funes.raft.ratis.RatisIds;
-import dev.funes.raft.ratis.RatisSettings;
 import dev.funes.raft.ratis.StateMachineAdapter;
 import dev.funes.raft.ratis.SubmissionOutcomes;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.apache.ratis.protocol.RaftPeer;
 
 /** Starts and stops this node's replicas in its Ratis server. Thread-safe. */
 final class LocalReplicas {
@@ -96,7 +82,8 @@ final class LocalReplicas {
   }
 
   /** See {@link RaftNode#addRaftGroup}. */
-  CompletableFuture<Void> add(RaftGroupId id, GroupStateMachine state, List<RaftPeer> initialPeers) throws IOException {
+  CompletableFuture<Void> add(RaftGroupId id, GroupStateMachine state, List<RaftPeer> initialPeers)
+      throws IOException {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
     Candidacy candidacy =
@@ -119,8 +106,7 @@ final class LocalReplicas {
       if (adapters.putIfAbsent(ratisId, adapter) != null) {
         throw new IllegalStateException("raft group " + id + " already exists on this node");
       }
-      RaftGroup group =
-          RaftGroup.valueOf(ratisId, initialPeers);
+      RaftGroup group = RaftGroup.valueOf(ratisId, initialPeers);
       CompletableFuture<Void> added =
           server
               .groupManagementAsync(

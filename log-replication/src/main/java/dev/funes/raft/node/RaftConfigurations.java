@@ -1,6 +1,5 @@
 package dev.funes.raft.node;
 
-import java.util.Set;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.RaftVoters;
@@ -8,6 +7,7 @@ import dev.funes.raft.ratis.RatisIds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;

@@ -14,12 +14,8 @@ import dev.funes.raft.RaftVoters;
 import dev.funes.raft.StageTimes;
 import dev.funes.raft.SubmissionOutcome;
 import dev.funes.raft.entries.EntryListener;
-import dev.funes.raft.ratis.AppliedMark;
-import dev.funes.raft.ratis.Candidacy;
-import dev.funes.raft.ratis.RatisIds;
 import dev.funes.raft.ratis.RatisSettings;
 import dev.funes.raft.ratis.StateMachineAdapter;
-import dev.funes.raft.ratis.SubmissionOutcomes;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,20 +24,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.GroupManagementRequest;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs all Raft groups of this node. Groups can be added and removed at run time. Thread-safe. */
 public final class RaftNode implements AutoCloseable {
@@ -126,12 +113,15 @@ public final class RaftNode implements AutoCloseable {
       server.start();
       String clusterId = placements.get().clusterId();
       var replicas =
-          new LocalReplicas(server, adapters, settings, endpoint, clusterId, links.health(), fatal, onLeft);
+          new LocalReplicas(
+              server, adapters, settings, endpoint, clusterId, links.health(), fatal, onLeft);
       RaftWatch watch =
-          RaftWatch.start(server, replicas.groups, settings, endpoint.id(), placements, links, fatal);
+          RaftWatch.start(
+              server, replicas.groups, settings, endpoint.id(), placements, links, fatal);
       leaderLoss.watch(replicas.groups.values());
       started = true;
-      return new RaftNode(settings, endpoint, placements, replicas, watch, leaderLoss, links, entries);
+      return new RaftNode(
+          settings, endpoint, placements, replicas, watch, leaderLoss, links, entries);
     } catch (IOException | RuntimeException e) {
       throw RatisServer.cannotStart(settings, endpoint, "its raft groups", e);
     } finally {
@@ -377,5 +367,4 @@ public final class RaftNode implements AutoCloseable {
     }
     return local;
   }
-
 }

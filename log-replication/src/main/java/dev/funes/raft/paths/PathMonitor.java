@@ -1,6 +1,5 @@
 package dev.funes.raft.paths;
 
-import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.UnreachableNodes;
@@ -11,13 +10,10 @@ import dev.funes.raft.PeerPort;
 import dev.funes.raft.RemoteLinks;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -25,8 +21,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -290,7 +284,8 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     long now = millis.getAsLong();
     states.update(placements.get());
     start(
-        state -> now - state.startedMillis >= (states.isNeighbor(state) ? FAST_MILLIS : SWEEP_MILLIS),
+        state ->
+            now - state.startedMillis >= (states.isNeighbor(state) ? FAST_MILLIS : SWEEP_MILLIS),
         now);
     return CompletableFuture.allOf(
             states.all().stream()

@@ -21,7 +21,8 @@ import java.util.stream.Stream;
  * @param portsOpen false while it starts or shuts down
  * @param entriesPort 0 if unknown
  * @param broken the ports that it cannot reach, by node
- * @param unverified the nodes for which its last check is outdated, or a new one is late
+ * @param unverified the nodes for which its last check is outdated, a new one is late, or paths
+ *     keep failing briefly
  * @param absent the nodes that, as far as it can tell, serve no clients
  */
 public record PathReport(

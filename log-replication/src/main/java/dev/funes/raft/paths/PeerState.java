@@ -27,6 +27,14 @@ final class PeerState {
   /** Longer than the interval between checks while any path is broken. */
   private static final long OUTDATED_MILLIS = 8_000;
 
+  /** A path that works again after a shorter time may only be losing packets. */
+  private static final long BRIEF_FAULT_MILLIS_MAX = 10_000;
+
+  private static final long UNSTEADY_MILLIS = 30_000;
+
+  private final Map<PeerPort, Long> brokenSinceMillis = new EnumMap<>(PeerPort.class);
+  private long briefFaultMillis = NEVER;
+  private long earlierBriefFaultMillis = NEVER;
   private final Map<PeerPort, Integer> silentChecks = new EnumMap<>(PeerPort.class);
   private long checkedMillis = NEVER;
 
@@ -73,12 +81,35 @@ final class PeerState {
       }
     }
     paths = List.copyOf(found);
+    paths.forEach(this::time);
     isPaused = report == null && result.outcomes().containsValue(ProbeOutcome.SILENT);
     if (report != null) {
       entriesPort = report.entriesPort();
     } else if (!hasBrokenPath() && !isPaused) {
       entriesPort = 0; // The process is gone, and the next one may be of another release.
     }
+  }
+
+  private void time(PeerPath path) {
+    if (path.isBroken()) {
+      brokenSinceMillis.putIfAbsent(path.port(), checkedMillis);
+      return;
+    }
+    Long since = brokenSinceMillis.remove(path.port());
+    if (since != null
+        && checkedMillis - since <= BRIEF_FAULT_MILLIS_MAX
+        && briefFaultMillis != checkedMillis) {
+      earlierBriefFaultMillis = briefFaultMillis;
+      briefFaultMillis = checkedMillis;
+    }
+  }
+
+  /**
+   * True after two brief faults. On a network that loses packets everywhere, any path looks good or
+   * bad for a moment.
+   */
+  boolean isUnsteady(long nowMillis) {
+    return nowMillis - earlierBriefFaultMillis < UNSTEADY_MILLIS;
   }
 
   /** A node that is stopped or paused has no broken path: it shows the same on every port. */

@@ -1,21 +1,22 @@
 package dev.funes.raft.paths;
 
+import dev.funes.cluster.NodeEndpoint;
+import dev.funes.cluster.NodeId;
+import dev.funes.cluster.Placement;
+import dev.funes.raft.PathFailure;
+import dev.funes.raft.PeerPath;
+import dev.funes.raft.PeerPort;
 import java.util.Collection;
-import java.util.stream.Collectors;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
-import org.jspecify.annotations.Nullable;
-import dev.funes.raft.PathFailure;
-import dev.funes.raft.PeerPath;
-import dev.funes.raft.PeerPort;
-import dev.funes.cluster.Placement;
-import java.util.function.Predicate;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /** What is known about all other nodes, and the views of it. Guarded by the {@link PathMonitor}. */
 final class PeerStates {
   /** With more other nodes, only the voters of this node's Raft groups are its neighbors. */
@@ -125,7 +126,9 @@ final class PeerStates {
           if (state.hasBrokenPath()) {
             broken.put(node, state.brokenPorts());
           }
-          if (state.isLate(now) || (isNeighbor(state) && state.isOutdated(now))) {
+          if (state.isLate(now)
+              || state.isUnsteady(now)
+              || (isNeighbor(state) && state.isOutdated(now))) {
             unverified.add(node);
           }
           if (state.isChecked() && !state.serves()) {
@@ -135,7 +138,6 @@ final class PeerStates {
     return new PathReport(
         own.serves(), own.portsOpen(), own.entriesPort(), broken, unverified, absent);
   }
-
 
   /** The nodes to which calls should fail at once. */
   Set<NodeId> unreachable(PathMap map) {
@@ -173,6 +175,8 @@ final class PeerStates {
         .map(witness -> witness.report)
         .anyMatch(
             report ->
-                report != null && !report.absent().contains(node) && !report.unverified().contains(node));
+                report != null
+                    && !report.absent().contains(node)
+                    && !report.unverified().contains(node));
   }
 }

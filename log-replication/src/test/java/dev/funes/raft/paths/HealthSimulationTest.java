@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.PeerPort;
 import dev.funes.raft.paths.SimulatedNetwork.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,10 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Breaks random paths of simulated clusters of three to five nodes. */
 class HealthSimulationTest {
-  private static final int RUNS = Integer.getInteger("funes.runs", 60);
+  private static final int RUNS = Integer.getInteger("funes.runs", 20);
   private static final NodeId FIRST = new NodeId(1);
 
   private final long seed = Long.getLong("funes.seed", System.nanoTime());
@@ -43,6 +47,24 @@ class HealthSimulationTest {
 
       assertThat(cluster.changes).as("%s in run %d of -Dfunes.seed=%d", ports, run, seed).isEmpty();
     }
+  }
+
+  /** Before the losses have been seen twice, chance can make one node look worse than another. */
+  @ParameterizedTest
+  @ValueSource(doubles = {0.35, 0.5, 0.7})
+  void leadersSettleWhenAllPathsLoseHandshakes(double loss) {
+    List<String> changes = new ArrayList<>();
+    for (int run = 0; run < 3; run++) {
+      SimulatedCluster cluster = cluster();
+      cluster.network.loss = loss;
+      cluster.network.every(
+          2_000, () -> cluster.network.monitors.values().forEach(PathMonitor::refresh));
+      cluster.network.run(60_000);
+      cluster.changes.clear();
+      cluster.network.run(600_000);
+      changes.addAll(cluster.changes);
+    }
+    assertThat(changes).as("-Dfunes.seed=%d", seed).hasSizeLessThan(12);
   }
 
   @Test

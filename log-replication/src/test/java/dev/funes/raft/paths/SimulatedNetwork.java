@@ -37,6 +37,9 @@ final class SimulatedNetwork {
   /** False if only new connections are blocked. */
   boolean blocksExisting = true;
 
+  /** The share of handshakes that are lost on paths that are not blocked. */
+  double loss;
+
   long millis;
 
   private final Random random;
@@ -128,19 +131,23 @@ final class SimulatedNetwork {
       // TCP repeats a lost handshake after a second.
       Runnable repeat =
           () -> {
-            if (blocked.test(path)) {
+            if (isLost(path)) {
               after(500, () -> end.accept(ProbeOutcome.NO_RESPONSE));
             } else {
               arrive.run();
             }
           };
-      if (blocked.test(path)) {
+      if (isLost(path)) {
         after(1_000, repeat);
       } else {
         after(1 + random.nextInt(20), arrive);
       }
     }
     return result;
+  }
+
+  private boolean isLost(Path path) {
+    return blocked.test(path) || random.nextDouble() < loss;
   }
 
   /** The first run has a random delay, so that the nodes are out of step. */

@@ -48,7 +48,7 @@ class BrokenPathsTest {
 
   @BeforeAll
   static void start() throws IOException {
-    nodes = FilteredNodes.startOrSkip(directory, Feature.AMQP, Feature.MQTT);
+    nodes = FilteredNodes.startOrSkip(directory, Feature.ENTRIES, Feature.AMQP, Feature.MQTT);
   }
 
   @AfterAll
