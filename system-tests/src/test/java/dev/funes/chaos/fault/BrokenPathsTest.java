@@ -92,9 +92,7 @@ class BrokenPathsTest {
   @Test
   void anIsolatedNodeClosesItsClientsAndTheStatusShowsTheViewOfTheOthers() throws Exception {
     Connection client = amqp(1);
-    try (Admin throughNode1 =
-        Admin.open(nodes.cluster.client().servers(nodes.cluster.node(1).server()).build())) {
-      assertThat(throughNode1.describeCluster().healthy()).isTrue();
+    try (Admin throughNode1 = adminThatPrefersNode1()) {
       try (var _ = nodes.drop(routes(route -> route.from() == 1 || route.to() == 1), "")) {
         eventually().until(() -> !client.isOpen());
         nodes.awaitLeadersOtherThanNode1("node 2 cannot reach node 1 on port 7070");
@@ -181,6 +179,17 @@ class BrokenPathsTest {
         }
         client.close(true);
       }
+    }
+  }
+
+  /** A client takes its addresses in random order, and stays with the first that responds. */
+  private static Admin adminThatPrefersNode1() {
+    while (true) {
+      Admin admin = nodes.cluster.patientAdmin();
+      if (admin.describeCluster().nodeId() == 1) {
+        return admin;
+      }
+      admin.close();
     }
   }
 

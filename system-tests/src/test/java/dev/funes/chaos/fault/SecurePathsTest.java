@@ -23,7 +23,8 @@ class SecurePathsTest {
 
   @Test
   void theChecksLogNothingAndFindLostLargePacketsOnEveryPort() throws Exception {
-    try (FilteredNodes nodes = FilteredNodes.startOrSkip(directory, Feature.ENTRIES, Feature.SECURITY)) {
+    try (FilteredNodes nodes =
+        FilteredNodes.startOrSkip(directory, Feature.ENTRIES, Feature.SECURITY)) {
       nodes.awaitBalanced();
       nodes.admin.createTopic("events", 1, TopicSettings.DEFAULTS);
       Map<ChaosNode, Long> positions = new HashMap<>();
