@@ -209,7 +209,7 @@ final class ClusterStatus {
 
   /**
    * Prefers a node that reports itself as the leader, and otherwise one that a follower names. A
-   * leader that does not respond counts only if a broken path of that follower explains it.
+   * leader that does not respond counts only if a broken path to it explains that.
    */
   private static @Nullable NodeId leader(
       List<NodeId> desired,
@@ -230,10 +230,10 @@ final class ClusterStatus {
       RaftGroup report = seen.get(node);
       if (report != null && report.hasLeader() && report.getTerm() > term) {
         NodeId named = new NodeId(report.getLeader().getNodeId());
-        leader =
-            seen.containsKey(named) || hasBrokenPath(response(responses, node), named)
-                ? named
-                : null;
+        boolean isBehindPath =
+            seen.keySet().stream()
+                .anyMatch(from -> hasBrokenPath(response(responses, from), named));
+        leader = seen.containsKey(named) || isBehindPath ? named : null;
         term = report.getTerm();
       }
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
+import dev.funes.raft.PathFailure;
 import dev.funes.raft.PeerPort;
 import dev.funes.raft.RemoteLinks;
 import dev.funes.testing.FreePorts;
@@ -103,6 +104,22 @@ class SocketChecksTest {
     assertThat(probe("c", listen(greetsOnly), PortProbe.STEP_MILLIS_MAX))
         .isEqualTo(ProbeOutcome.LARGE_PACKETS_LOST);
     assertThat(probe("c", listen(_ -> {}), 100)).isEqualTo(ProbeOutcome.SILENT);
+  }
+
+  @Test
+  void aSilentPortIsBrokenAfterThreeChecksUnlessTheWholeNodeIsPaused() {
+    entriesPort = 3;
+    var silent = Map.of(PeerPort.PORT, ProbeOutcome.SILENT);
+    PeerState running = record(new PeerChecks.Result(silent, 3, report()));
+    PeerState paused = record(new PeerChecks.Result(silent, 3, null));
+    for (int i = 0; i < 2; i++) {
+      assertThat(running.hasBrokenPath()).isFalse();
+      running.record(new PeerChecks.Result(silent, 3, report()));
+      paused.record(new PeerChecks.Result(silent, 3, null));
+    }
+
+    assertThat(running.failureOf(PeerPort.PORT)).isEqualTo(PathFailure.NO_DATA);
+    assertThat(paused.hasBrokenPath()).isFalse();
   }
 
   @Test

@@ -75,6 +75,40 @@ class ClusterStatusTest {
     }
   }
 
+  @Test
+  void aLeaderBehindABrokenPathIsStillTheLeader() {
+    CLUSTER.awaitPreferredLeaders();
+    Replica replica = CLUSTER.node(3).replica();
+    try (PeerClient peers = new GrpcPeerNetwork(replica, PeerDialer.PLAINTEXT).newClient()) {
+      ClusterStatus status = new ClusterStatus(replica, nodeStatus(replica), peers);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(
+              () ->
+                  status.merge(responses(0)).getHealthy()
+                      && new NodeId(1).equals(replica.leader(RaftGroupId.METADATA)));
+      var responses = responses(0);
+      responses.put(new NodeId(1), CompletableFuture.completedFuture(Optional.empty()));
+      assertThat(status.merge(responses).getProblemsList()).contains("raft group 0 has no leader");
+
+      DescribeClusterResponse.Builder third = nodeStatus(replica).describe().toBuilder();
+      third
+          .getNodesBuilder(0)
+          .addBrokenPathsBuilder()
+          .setToNodeId(1)
+          .setPortName("port")
+          .setPort(7070)
+          .setReason("why");
+      responses.put(replica.self(), CompletableFuture.completedFuture(Optional.of(third.build())));
+      DescribeClusterResponse described = status.merge(responses);
+
+      assertThat(described.getRaftGroups(0).getLeader().getNodeId()).isOne();
+      assertThat(described.getProblemsList())
+          .contains("node 3 cannot reach node 1 on port 7070: why")
+          .doesNotContain("raft group 0 has no leader");
+    }
+  }
+
   private static NodeStatus nodeStatus(Replica replica) {
     return new NodeStatus(
         replica, "test", List.of(), () -> 0, new SecurityStatus(replica.self(), null, null));
