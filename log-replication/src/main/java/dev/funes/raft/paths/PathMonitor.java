@@ -148,6 +148,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     if (state.isSilent && !isSilent && state.hasBrokenPath()) {
       // The network may be back, and a check in flight would report the past.
       state.inFlight = null;
+      state.checkNumber++;
       state.startedMillis = now - FAST_MILLIS;
     }
     state.isSilent = isSilent;
@@ -213,6 +214,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
 
   private void start(PeerState state, long now) {
     CompletableFuture<Void> done = new CompletableFuture<>();
+    long check = ++state.checkNumber;
     state.inFlight = done;
     state.startedMillis = now;
     state.isSuspected = false;
@@ -221,14 +223,13 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
             state.endpoint, state.entriesPort, now < passOnEndMillis, states.doubted(state));
     var _ =
         checks
-            .start(request, report -> reported(state, done, report))
-            .thenAccept(result -> checked(state, done, result))
+            .start(request, report -> reported(state, check, report))
+            .thenAccept(result -> checked(state, check, result))
             .whenComplete((_, _) -> done.complete(null));
   }
 
-  private synchronized void reported(
-      PeerState state, CompletableFuture<Void> check, PathReport report) {
-    if (check.equals(state.inFlight)) {
+  private synchronized void reported(PeerState state, long check, PathReport report) {
+    if (check == state.checkNumber) {
       if (!report.broken().equals(state.report == null ? Map.of() : state.report.broken())) {
         alert(millis.getAsLong() + ALERT_MILLIS, false);
       }
@@ -236,9 +237,8 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     }
   }
 
-  private synchronized void checked(
-      PeerState state, CompletableFuture<Void> check, PeerChecks.Result result) {
-    if (!check.equals(state.inFlight)) {
+  private synchronized void checked(PeerState state, long check, PeerChecks.Result result) {
+    if (check != state.checkNumber) {
       return;
     }
     state.inFlight = null;

@@ -48,6 +48,10 @@ final class PeerState {
   @Nullable PathReport report;
 
   @Nullable CompletableFuture<Void> inFlight;
+
+  /** Counts the checks, so that the result of an abandoned one is ignored. */
+  long checkNumber;
+
   long startedMillis = NEVER;
   long symptomMillis = NEVER;
   boolean isSuspected;
