@@ -4,6 +4,7 @@ import dev.funes.raft.paths.PathEcho;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelFutureListener;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.SimpleChannelInboundHandler;
 
@@ -17,10 +18,11 @@ final class RaftPortEcho extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    var timeout =
-        context
-            .executor()
-            .schedule(() -> context.close(), PathEcho.MILLIS_MAX, TimeUnit.MILLISECONDS);
+    Runnable close =
+        () -> {
+          var _ = context.close();
+        };
+    var timeout = context.executor().schedule(close, PathEcho.MILLIS_MAX, TimeUnit.MILLISECONDS);
     var _ = context.channel().closeFuture().addListener(_ -> timeout.cancel(false));
   }
 
@@ -29,7 +31,7 @@ final class RaftPortEcho extends SimpleChannelInboundHandler<ByteBuf> {
     var written =
         context.writeAndFlush(Unpooled.wrappedBuffer(exchange.received(bytes.nioBuffer())));
     if (exchange.isOver()) {
-      var _ = written.addListener(_ -> context.close());
+      var _ = written.addListener(ChannelFutureListener.CLOSE);
     }
   }
 

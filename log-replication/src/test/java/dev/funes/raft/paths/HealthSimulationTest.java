@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Breaks random paths of simulated clusters of three to five nodes. */
 class HealthSimulationTest {
   private static final int RUNS = Integer.getInteger("funes.runs", 20);
+  private static final List<PeerPort> PORTS = List.of(PeerPort.values());
   private static final NodeId FIRST = new NodeId(1);
 
   private final long seed = Long.getLong("funes.seed", System.nanoTime());
@@ -58,7 +59,16 @@ class HealthSimulationTest {
       SimulatedCluster cluster = cluster();
       cluster.network.loss = loss;
       cluster.network.every(
-          2_000, () -> cluster.network.monitors.values().forEach(PathMonitor::refresh));
+          2_000,
+          () ->
+              cluster
+                  .network
+                  .monitors
+                  .values()
+                  .forEach(
+                      monitor -> {
+                        var _ = monitor.refresh();
+                      }));
       cluster.network.run(60_000);
       cluster.changes.clear();
       cluster.network.run(600_000);
@@ -110,7 +120,7 @@ class HealthSimulationTest {
       int nodes = cluster.leaders.size();
       for (int i = 1 + random.nextInt(2 * nodes * nodes); i > 0; i /= 2) {
         for (int j = 0; j < Math.ceilDiv(i, 2); j++) {
-          blocked.add(new Path(anyOf(nodes), anyOf(nodes), PeerPort.values()[random.nextInt(3)]));
+          blocked.add(new Path(anyOf(nodes), anyOf(nodes), PORTS.get(random.nextInt(3))));
         }
       }
       String name = "%s in run %d of -Dfunes.seed=%d".formatted(blocked, run, seed);
@@ -146,7 +156,7 @@ class HealthSimulationTest {
     int mask = 1 + random.nextInt(7);
     return IntStream.range(0, 3)
         .filter(bit -> (mask >> bit & 1) != 0)
-        .mapToObj(bit -> PeerPort.values()[bit])
+        .mapToObj(PORTS::get)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -3,6 +3,7 @@ package dev.funes.server.grpc.tls;
 import dev.funes.raft.paths.PathEcho;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import java.util.concurrent.TimeUnit;
@@ -38,10 +39,11 @@ final class GrpcPortEcho extends SimpleChannelInboundHandler<ByteBuf> {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    var timeout =
-        context
-            .executor()
-            .schedule(() -> context.close(), PathEcho.MILLIS_MAX, TimeUnit.MILLISECONDS);
+    Runnable close =
+        () -> {
+          var _ = context.close();
+        };
+    var timeout = context.executor().schedule(close, PathEcho.MILLIS_MAX, TimeUnit.MILLISECONDS);
     var _ = context.channel().closeFuture().addListener(_ -> timeout.cancel(false));
   }
 
@@ -50,7 +52,7 @@ final class GrpcPortEcho extends SimpleChannelInboundHandler<ByteBuf> {
     var written =
         context.writeAndFlush(Unpooled.wrappedBuffer(exchange.received(bytes.nioBuffer())));
     if (exchange.isOver()) {
-      var _ = written.addListener(_ -> context.close());
+      var _ = written.addListener(ChannelFutureListener.CLOSE);
     }
   }
 
