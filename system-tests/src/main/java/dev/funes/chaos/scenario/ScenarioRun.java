@@ -1,8 +1,6 @@
 package dev.funes.chaos.scenario;
 
 import dev.funes.chaos.check.CheckReport;
-import dev.funes.chaos.check.Checks;
-import dev.funes.chaos.check.ExitCodes;
 import dev.funes.chaos.cluster.ChaosCluster;
 import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.ClusterOptions;
@@ -18,7 +16,6 @@ import dev.funes.chaos.history.LoadMarks;
 import dev.funes.chaos.history.NemesisLog;
 import dev.funes.chaos.history.RunClock;
 import dev.funes.chaos.history.RunInfo;
-import dev.funes.chaos.timeline.Timeline;
 import dev.funes.chaos.workload.ClientAccess;
 import dev.funes.chaos.workload.ExtraWorkload;
 import dev.funes.chaos.workload.FinalReads;
@@ -35,7 +32,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** One run from the first start to the verdicts. */
 final class ScenarioRun {
@@ -76,10 +72,10 @@ final class ScenarioRun {
       try {
         run.observe();
       } catch (WorkloadTurns.NeededException e) {
-        run.removeDisks();
+        RunEvaluation.removeDisks(plan);
         throw e;
       }
-      return run.evaluate();
+      return RunEvaluation.evaluate(plan, journal, run.history);
     }
   }
 
@@ -321,45 +317,6 @@ final class ScenarioRun {
                     load.hasKafkaStarted() ? "too little" : "no Kafka record", FIRST_SECONDS_MAX));
       }
       Shell.pause(100);
-    }
-  }
-
-  private CheckReport evaluate() throws IOException {
-    History loaded = History.load(history);
-    CheckReport report = Checks.all().run(loaded);
-    report.write(plan.directory().resolve("report.json"));
-    Path picture = plan.directory().resolve("timeline.html");
-    Timeline.write(loaded, report, picture);
-    journal.print("\n" + report.text().stripTrailing());
-    journal.print(
-        "history:  " + history + "\ntimeline: " + picture + "\nrepeat:   " + plan.repeat());
-    String run = plan.scenario().name() + " seed " + plan.seed();
-    journal.print(
-        switch (report.exitCode()) {
-          case ExitCodes.GREEN -> "GREEN " + run;
-          case ExitCodes.WAITS_NOT_EVALUATED -> "NOT EVALUATED " + run + ": " + report.red();
-          default -> "RED " + run + ": " + report.red();
-        });
-    if (report.exitCode() != ExitCodes.RED && !plan.keepData()) {
-      removeDisks();
-    }
-    return report;
-  }
-
-  /** Deletes the data of a run that found no violation. */
-  private void removeDisks() throws IOException {
-    for (String name : List.of("cluster/objects", "cluster/restored")) {
-      Shell.run("rm", "-rf", "--one-file-system", plan.directory().resolve(name).toString());
-    }
-    try (Stream<Path> nodes = Files.list(plan.directory().resolve("cluster/nodes"))) {
-      for (Path node : nodes.toList()) {
-        Shell.run(
-            "rm",
-            "-rf",
-            "--one-file-system",
-            node.resolve("disk").toString(),
-            node.resolve("disk.img").toString());
-      }
     }
   }
 
