@@ -25,7 +25,10 @@ import java.util.List;
  */
 public final class DeadlineRepair {
   /** The longest visibility timeout of SQS. */
-  private static final long FIFO_LEASE_MILLIS_MAX = Duration.ofHours(12).toMillis();
+  private static final long SQS_LEASE_MILLIS_MAX = Duration.ofHours(12).toMillis();
+
+  /** The longest retention period of SQS. */
+  private static final long SQS_TTL_MILLIS_MAX = Duration.ofDays(14).toMillis();
 
   private static final long UNREADABLE_RETRY_MILLIS = 10_000;
   private static final long NONE = Long.MAX_VALUE;
@@ -100,7 +103,7 @@ public final class DeadlineRepair {
 
   private void check(QueueStep step) {
     for (UnsettledRange range : state.window().timed().reversed()) {
-      if (range.millis() <= step.time().millis() + FIFO_LEASE_MILLIS_MAX) {
+      if (range.millis() <= step.time().millis() + SQS_LEASE_MILLIS_MAX) {
         break;
       }
       if (range.millis() != RecordRules.NEVER && isImpossible(step, range)) {
@@ -124,11 +127,19 @@ public final class DeadlineRepair {
     if (range.state() != UnsettledRange.State.LEASED) {
       return isDuration(range) && range.millis() > latestDelay(step);
     }
-    long longest =
-        range.holder().isEmpty() && QueueAttributes.isFifo(step.rules().queue())
-            ? Math.max(FIFO_LEASE_MILLIS_MAX, step.rules().leaseMillis(0))
-            : QueueTimeLimits.LEASE_MILLIS_MAX;
-    return step.time().isAhead(range.millis() - longest);
+    return step.time().isAhead(range.millis() - longestLease(step, range));
+  }
+
+  /** Nothing marks a lease as one of SQS, so this goes by the limits that its queues have. */
+  private static long longestLease(QueueStep step, UnsettledRange range) {
+    long ttlMillis = step.rules().settings().getTtlMillis();
+    long longest = QueueTimeLimits.LEASE_MILLIS_MAX;
+    if (range.holder().isEmpty() && QueueAttributes.isFifo(step.rules().queue())) {
+      longest = SQS_LEASE_MILLIS_MAX;
+    } else if (range.holder().isEmpty() && ttlMillis >= 0 && ttlMillis <= SQS_TTL_MILLIS_MAX) {
+      longest = SQS_TTL_MILLIS_MAX;
+    }
+    return Math.max(longest, step.rules().leaseMillis(0));
   }
 
   private static long latestDelay(QueueStep step) {

@@ -117,12 +117,14 @@ final class WrongClocksTest {
     assertThat(queue.lease("", 1)).as("a long delay from a right clock").isEmpty();
   }
 
-  @Test
-  void aLeaseThatSqsCannotHaveGrantedEndsUnderTheNextLeader() {
-    QueueFixture queue = queue(settings -> settings.setOrderedByKey(true));
-    queue.queue = queue.queue.toBuilder().setName("jobs.fifo").build();
-    queue.append(2, "key");
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLeaseThatSqsCannotHaveGrantedEndsUnderTheNextLeader(boolean isFifo) {
+    QueueFixture queue =
+        queue(settings -> settings.setOrderedByKey(isFifo).setTtlMillis(isFifo ? -1 : 96 * HOUR));
+    queue.queue = queue.queue.toBuilder().setName(isFifo ? "jobs.fifo" : "jobs").build();
     queue.jump(DAYS_20);
+    queue.append(1, "key");
     assertThat(queue.lease("", 1)).hasSize(1);
 
     queue.jump(-DAYS_20);
