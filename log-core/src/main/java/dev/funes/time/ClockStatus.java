@@ -15,7 +15,7 @@ import java.util.List;
  */
 public record ClockStatus(
     long offsetMillis, boolean isAgreed, boolean isDisputed, long jumpMillis, long holdMillis) {
-  static final ClockStatus RIGHT = new ClockStatus(0, true, false, 0, 0);
+  public static final ClockStatus RIGHT = new ClockStatus(0, true, false, 0, 0);
 
   private boolean isWrong() {
     return Math.abs(offsetMillis) * 1_000 > Timeline.JUMP_MICROS;
@@ -23,6 +23,15 @@ public record ClockStatus(
 
   public boolean isHeld() {
     return jumpMillis != 0;
+  }
+
+  /** Whether more has changed than the rest of a hold, or the noise of the measurement. */
+  public boolean differsFrom(ClockStatus other) {
+    return isAgreed != other.isAgreed
+        || isDisputed != other.isDisputed
+        || isWrong() != other.isWrong()
+        || Math.abs(offsetMillis - other.offsetMillis) > 1_000
+        || Math.abs(jumpMillis - other.jumpMillis) > 1_000;
   }
 
   /** Returns one line for each thing that is wrong. */

@@ -15,8 +15,11 @@ import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.time.ClockFile;
 import dev.funes.time.ClockStatus;
 import dev.funes.time.ClusterClock;
+import dev.funes.time.ClusterTime;
 import dev.funes.time.HostClock;
+import dev.funes.time.Moment;
 import dev.funes.time.TimeState;
+import dev.funes.units.Amounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,6 +52,8 @@ final class NodeClock implements AutoCloseable {
 
   // Only the round that is running uses these.
   private long storedMillis;
+  private long expiryLeadMillis;
+  private ClockStatus last = ClockStatus.RIGHT;
   private boolean hasWarned;
 
   NodeClock(NodeConfig config, HostClock host) {
@@ -119,12 +124,32 @@ final class NodeClock implements AutoCloseable {
       storedMillis = now;
       var _ = disk.execute("store the time", this::store);
     }
-    List<String> warnings = status.warnings(config.self().value());
-    warnings.forEach(LOG::warn);
-    if (hasWarned && warnings.isEmpty()) {
-      LOG.info("the clock of this node agrees with cluster time again");
+    log(status);
+  }
+
+  /** Logs what has changed. The status and the metrics show what lasts. */
+  private void log(ClockStatus status) {
+    Moment now = clock.moment();
+    long leadMillis = now.expiryMillis() - now.steadyMillis();
+    long stepMillis = leadMillis - expiryLeadMillis;
+    expiryLeadMillis = leadMillis;
+    if (last.holdMillis() > 0 && Math.abs(stepMillis) > ClusterTime.AHEAD_MILLIS_MAX) {
+      LOG.warn(
+          "the hold has ended: cluster time moves {} {}, and data now expires by that time",
+          Amounts.duration((double) Math.abs(stepMillis)),
+          stepMillis > 0 ? "ahead" : "back");
+    } else if (last.isHeld() && !status.isHeld()) {
+      LOG.info("the hold has ended, because the clocks agree with cluster time again");
     }
-    hasWarned = !warnings.isEmpty();
+    if (status.differsFrom(last)) {
+      List<String> warnings = status.warnings(config.self().value());
+      warnings.forEach(LOG::warn);
+      if (hasWarned && warnings.isEmpty() && !last.isHeld()) {
+        LOG.info("the clock of this node agrees with cluster time again");
+      }
+      hasWarned = !warnings.isEmpty();
+    }
+    last = status;
   }
 
   private synchronized void store() {

@@ -111,7 +111,7 @@ public final class ClockRounds implements AutoCloseable {
       List<NodeId> voters = current.get().ids();
       clock.update(ask(voters), voters.size(), voters.contains(self));
       ClockStatus status = clock.status();
-      boolean hasChanged = hasChanged(last, status);
+      boolean hasChanged = status.differsFrom(last);
       hasNews = hasChanged && status.isHeld() != last.isHeld();
       pauseMillis = hasChanged ? PAUSE_MILLIS_MIN : 2 * pauseMillis;
       last = status;
@@ -129,12 +129,6 @@ public final class ClockRounds implements AutoCloseable {
     return last.isHeld() && last.holdMillis() > 0
         ? Math.clamp(last.holdMillis(), PAUSE_MILLIS_MIN, max)
         : max;
-  }
-
-  private static boolean hasChanged(ClockStatus before, ClockStatus after) {
-    return before.isAgreed() != after.isAgreed()
-        || Math.abs(before.offsetMillis() - after.offsetMillis()) > 1_000
-        || Math.abs(before.jumpMillis() - after.jumpMillis()) > 1_000;
   }
 
   private List<PeerSample> ask(List<NodeId> voters) throws InterruptedException {
