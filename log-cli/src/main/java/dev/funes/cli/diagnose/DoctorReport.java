@@ -28,7 +28,7 @@ record DoctorReport(List<Section> nodes) {
     for (Section node : nodes) {
       out.println("node %d at %s".formatted(node.nodeId, node.address));
       for (PrintedFinding check : node.checks) {
-        String prefix = "  %s%-14s".formatted(check.label(), check.code());
+        String prefix = "  %s%-13s ".formatted(check.label(), check.code());
         ParagraphPrinter.print(prefix, check.text(), out);
         check.printAdvice(prefix.length(), out);
       }
