@@ -49,7 +49,7 @@ for scenario in wrong-clock blocked-port overlap; do
   define "$scenario" "$faults" faults both run "$scenario"
 done
 # From the last release, 1.1.0.
-define overlap-upgrade "$faults" faults-upgrade b850c373d
+define overlap-upgrade "$faults" faults-upgrade 27f6f9cce
 
 # The 99th percentile of the failover time needs 100 kills of one node.
 define_long many-kills "$faults" faults both run kill --faults 150
