@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.chaos.history.History;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.StatusMarks;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 final class BrokenPathReportedTest {
   private final Check check = new BrokenPathReported();
@@ -25,13 +28,18 @@ final class BrokenPathReportedTest {
     assertThat(verdict.numbers()).containsEntry("requests", 2L).containsEntry("statuses", 1L);
   }
 
-  @Test
-  void failsIfOneNodeReportsAHealthyCluster() {
-    Verdict verdict = check.run(history(StatusMarks.UNHEALTHY, StatusMarks.HEALTHY));
+  static List<Edit> faults() {
+    return List.of(
+        Edit.adding(
+            "C29",
+            "node 2 says healthy",
+            new Op.Mark(2, StatusMarks.HEALTHY, "node 2 says healthy")));
+  }
 
-    assertThat(verdict.findings())
-        .extracting(Verdict.Finding::text)
-        .containsExactly("about " + StatusMarks.HEALTHY);
+  @ParameterizedTest
+  @MethodSource("faults")
+  void failsIfOneNodeReportsAHealthyCluster(Edit fault) {
+    fault.assertDetected(new Checks(List.of(check)), history(StatusMarks.UNHEALTHY));
   }
 
   private static History history(String... marks) {

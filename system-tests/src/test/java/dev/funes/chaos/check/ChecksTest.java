@@ -99,6 +99,8 @@ final class ChecksTest {
     QueueChecksTest.faults().forEach(fault -> covered.add(fault.check()));
     MessageChecksTest.faults().forEach(fault -> covered.add(fault.check()));
     StoreChecksTest.faults().forEach(fault -> covered.add(fault.check()));
+    BrokenPathReportedTest.faults().forEach(fault -> covered.add(fault.check()));
+    ConnectionsEndInTimeTest.faults().forEach(fault -> covered.add(fault.check()));
 
     assertThat(covered).isEqualTo(checks);
   }
