@@ -39,7 +39,7 @@ class PartitionAgendaTest {
       visit.count(2);
       visit.rest();
     }
-    assertThat(due(trio, Long.MAX_VALUE)).isEmpty();
+    assertThat(due(trio, 0)).isEmpty();
     assertThat(agenda.total()).isEqualTo(40);
 
     trio.append(topic, 7, TestCommands.batch("b"));
@@ -49,6 +49,8 @@ class PartitionAgendaTest {
     due(trio, 0).forEach(visit -> visit.restWhile(millis -> millis < 40_000));
     assertThat(due(trio, 20_000)).isEmpty();
     assertThat(due(trio, 40_000)).hasSize(1);
+    assertThat(due(trio, Long.MAX_VALUE)).as("the others rest for any time").hasSize(1);
+    assertThat(due(trio, 0)).as("the time has stepped back").hasSize(20);
   }
 
   private List<PartitionAgenda.Visit> due(ReplicaTrio trio, long nowMillis) {
