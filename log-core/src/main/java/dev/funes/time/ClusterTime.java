@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * The time of a node. Thread-safe.
  *
- * <p>Normally there is one time. When most clocks jump at once, nobody can tell whether the old or
- * the new time is right, and a <b>hold</b> begins. Timestamps then take the later time, and expiry
- * the earlier one, so that nothing expires early whichever is right.
+ * <p>Normally there is one time. When most clocks jump at once, a node cannot determine whether the
+ * old or the new time is right, and a <b>hold</b> begins. Timestamps then take the later time, and
+ * expiry the earlier one, so that nothing expires early whichever is right.
  *
  * <p>Both times can step in either direction, so measure intervals with {@link #steady}.
  */

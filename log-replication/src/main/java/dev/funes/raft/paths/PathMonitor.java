@@ -312,7 +312,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
       return;
     }
     state.callsFail = false;
-    // A node that nobody can connect to learns it only in this way.
+    // A node that no peer can connect to learns it only in this way.
     if (!theirUnreached.equals(state.unreached())) {
       suspect(state, millis.getAsLong());
     }

@@ -21,7 +21,7 @@ import java.util.List;
  * partition is loaded, because a wrong clock may have stored them. Not thread-safe.
  *
  * <p>A lease and a retry's delay last for a duration, so they move with a step. The first delay of
- * a record is computed again from the record. A deadline that nobody could have asked for ends.
+ * a record is computed again from the record. A deadline beyond the limits of a request ends.
  */
 public final class DeadlineRepair {
   /** The longest visibility timeout of SQS. */
