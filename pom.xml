@@ -113,7 +113,8 @@
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.13.0</lz4.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11</nimbus.version>
+    <nimbus-sdk.version>11.39.1</nimbus-sdk.version>
     <nullaway.version>0.14.3</nullaway.version>
     <paho.version>1.2.5</paho.version>
     <picocli.version>4.7.7</picocli.version>
@@ -349,6 +350,11 @@
         <groupId>com.nimbusds</groupId>
         <artifactId>nimbus-jose-jwt</artifactId>
         <version>${nimbus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${nimbus-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>
