@@ -101,7 +101,7 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <kafka.version>4.3.1</kafka.version>
+    <kafka.version>4.4.0</kafka.version>
     <amqp-client.version>5.38.0</amqp-client.version>
     <amqp10-client.version>1.7.0</amqp10-client.version>
     <protonj2.version>1.5.0</protonj2.version>

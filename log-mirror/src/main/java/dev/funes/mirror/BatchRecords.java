@@ -16,8 +16,8 @@ import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
 import org.apache.kafka.common.record.internal.Record;
-import org.apache.kafka.common.utils.ByteUtils;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +66,12 @@ final class BatchRecords implements AutoCloseable {
           batch.timestampType() == TimestampType.LOG_APPEND_TIME ? batch.maxTimestamp() : null;
       return convert(
           DefaultRecord.readFrom(
-              in, batch.baseOffset(), current.baseTimestamp(), batch.baseSequence(), appendTime));
+              in,
+              batch.baseOffset(),
+              current.baseTimestamp(),
+              batch.baseSequence(),
+              appendTime,
+              RecordBatch.BYTES_MAX));
     } catch (IOException | IllegalArgumentException e) {
       throw source.malformed(e);
     }

@@ -17,8 +17,8 @@ import org.apache.kafka.common.internals.ClusterResourceListeners;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * Sends requests to the source's brokers with Kafka's network client, and tracks the leaders of
@@ -47,12 +47,14 @@ final class SourceConnections implements AutoCloseable {
                 topics.get(), /* allowAutoTopicCreation= */ false);
           }
         };
-    metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
+    List<String> servers = config.getList(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG);
+    ClientUtils.maybeBootstrapMetadataSynchronously(config, servers, metadata);
     // A connection can carry a fetch and a metadata request.
     int requestsMax = 2;
     this.client =
         ClientUtils.createNetworkClient(
             config,
+            servers,
             metrics,
             "mirror",
             context,

@@ -38,7 +38,7 @@ final class TransactionalCommits {
         new OffsetCommitter(
             data.memberId(),
             requireNonNullElse(data.groupInstanceId(), ""),
-            data.generationId(),
+            data.generationIdOrMemberEpoch(),
             request.commitConnection());
     boolean adds = request.version() >= ADDS_GROUP_VERSION;
     return CoordinatorCalls.call(

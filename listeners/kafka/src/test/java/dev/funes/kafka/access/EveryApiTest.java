@@ -474,7 +474,10 @@ final class EveryApiTest {
         api(new EndTxnRequestData().setTransactionalId(id), write),
         api(new DescribeTransactionsRequestData().setTransactionalIds(List.of(id)), describe),
         api(
-            new DescribeProducersRequestData().setTopics(List.of(producers)),
+            new DescribeProducersRequestData()
+                .setTopics(
+                    new DescribeProducersRequestData.TopicRequestCollection(
+                        List.of(producers).iterator())),
             "READ TOPIC " + topic));
   }
 
