@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from pathlib import Path
 
-KAFKA_VERSION = "4.3.1"
+KAFKA_VERSION = "4.4.0"
 CLIENT_FLAGS = ("-Xms512m", "-Xmx512m", "-XX:+UseG1GC")
 """Both clients' JVMs: the heap that Kafka's own performance tools have."""
 
