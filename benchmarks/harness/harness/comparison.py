@@ -23,7 +23,10 @@ THROUGHPUT = {"mib_per_s": "MiB/s"}
 
 
 class Load(NamedTuple):
-    """`figures` maps the client's names of figures to their labels."""
+    """`figures` maps the client's names of figures to their labels.
+
+    `seconds_min` lengthens the measurement of a load that needs it.
+    """
 
     title: str
     traffic: Traffic
@@ -32,6 +35,9 @@ class Load(NamedTuple):
     partitions: int = PARTITIONS
     nodes: int = NODES
     kafka_fsyncs: bool = False
+    kind: str = "STREAM"
+    client_settings: Sequence[tuple[str, str]] = ()
+    seconds_min: int = 0
 
     def runs_on(self, system: str) -> bool:
         return self.neighbor != "QUEUE" or system == "funes"
@@ -46,7 +52,46 @@ EVERYDAY = {
     "end_to_end_p50": "end to end p50, ms",
     "node_cores": "cores of all nodes",
 }
+PER_SECOND = {"per_s": "per second"}
+
+
+def _loop(title: str, kind: str, clients: int, record_bytes: int = 200) -> Load:
+    return Load(title, Traffic(clients, record_bytes), PER_SECOND, kind=kind)
+
+
+def _without_backoff(load: Load) -> Load:
+    """The client waits for its backoff when Kafka is still completing the previous transaction."""
+    title = f"{load.title}, `retry.backoff.ms=1`"
+    return load._replace(title=title, client_settings=(("retry.backoff.ms", "1"),))
+
+
+TRANSACTION = _loop("Transactions, one producer", "TRANSACTION", 1)
+TRANSACTIONS = _loop("Transactions, 8 producers", "TRANSACTION", 8)
+APPLICATION_LOADS = {
+    "send": _loop("One sender that waits for each record", "SEND", 1),
+    "send-32": _loop("32 such senders", "SEND", 32),
+    "keyed-300": Load(
+        "Keyed records to 300 partitions",
+        Traffic(2, 1000, keyed=True),
+        {"records_per_s": "per second"},
+        partitions=300,
+    ),
+    "commit": _loop("`commitSync`, 8 consumers", "COMMIT", 8),
+    "share": _loop("A share group of four", "SHARE", 4, record_bytes=100),
+    "transaction": TRANSACTION,
+    "transaction-no-backoff": _without_backoff(TRANSACTION),
+    "transactions": TRANSACTIONS,
+    "transactions-no-backoff": _without_backoff(TRANSACTIONS),
+}
 LOADS = {
+    **APPLICATION_LOADS,
+    # Long enough to include checkpoints, and purges of the Raft logs.
+    "pauses": Load(
+        "10 MiB/s for three minutes",
+        Traffic(4, 1024, keyed=True, records_per_second=10_000),
+        {"ack_p50": "p50, ms", "ack_p99": "p99, ms", "ack_p999": "p99.9, ms", "ack_max": "max, ms"},
+        seconds_min=180,
+    ),
     "small": Load("Bulk beside a small producer", BULK, THROUGHPUT | SMALL_LATENCY, "SMALL"),
     "100b": Load("100 B records", Traffic(1, 100, 64 << 10)),
     "json": Load("Compressed JSON", Traffic(1, EVENTS, 64 << 10, compression="lz4")),
@@ -70,6 +115,12 @@ LOADS = {
     ),
 }
 DEFAULT_LOADS = ["small", "100b", "json", "everyday", "one-partition", "one-node"]
+SETS = {"applications": list(APPLICATION_LOADS)}
+
+
+def loads_named(names: Sequence[str]) -> list[Load]:
+    """A name is that of a load or of a set. Each load is measured once."""
+    return [LOADS[n] for n in dict.fromkeys(n for name in names for n in SETS.get(name, [name]))]
 
 
 def rows_of(load: Load, runs: Sequence[Sequence[Mapping[str, float]]]) -> list[list[str]]:

@@ -160,6 +160,8 @@ def run_on(
             "flush": load.kafka_fsyncs and nodes.system == "kafka",
             "seconds": seconds,
             "sync_at_end": sync_at_end,
+            "client_settings": dict(load.client_settings),
+            "kind": load.kind,
             "traffic": load.traffic._asdict(),
             "neighbor": load.neighbor,
         }

@@ -2,7 +2,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from harness.comparison import LOADS, rows_of
+from harness.comparison import LOADS, loads_named, rows_of
 from harness.settings import Places
 from harness.shared_cluster import shared_nodes
 
@@ -15,6 +15,13 @@ class ComparisonTest(unittest.TestCase):
             [["100 B records: MiB/s", "20 (10-40)", "20 (10-30)", "0.5 (0.5-3)"]],
             rows_of(LOADS["100b"], [kafka, funes]),
         )
+
+    def test_a_load_that_is_also_in_a_named_set_runs_once(self):
+        loads = loads_named(["commit", "applications", "pauses"])
+
+        self.assertEqual(1, loads.count(LOADS["commit"]))
+        self.assertIn(LOADS["transactions"], loads)
+        self.assertEqual(LOADS["pauses"], loads[-1])
 
     def test_a_load_that_kafka_cannot_run_has_no_ratio(self):
         rows = rows_of(LOADS["queue"], [[], [{"mib_per_s": 7, "neighbor_records_per_s": 500}]])

@@ -1,6 +1,7 @@
 package dev.funes.sharedload;
 
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param rampSeconds how long the load runs before it is measured; at least 2 apply
  * @param startedFile is created when the ramp starts
  * @param syncAtEnd whether all data reaches the disk before the topic is deleted
+ * @param clientSettings apply to every client of the load
  */
 record Load(
     String servers,
@@ -26,8 +28,19 @@ record Load(
     int rampSeconds,
     @Nullable String startedFile,
     boolean syncAtEnd,
+    Map<String, String> clientSettings,
+    Kind kind,
     Traffic traffic,
     Neighbor neighbor) {
+
+  /** What the main application does. For all but a stream, the producers are its clients. */
+  enum Kind {
+    STREAM,
+    SEND,
+    TRANSACTION,
+    COMMIT,
+    SHARE
+  }
 
   /**
    * What the producers of one topic send.

@@ -38,7 +38,7 @@ public final class SharedLoad {
 
   private static Map<String, Double> run(Load load) throws Exception {
     try (Application neighbor = neighborOf(load);
-        Application main = new RecordStream(load, load.traffic())) {
+        Application main = mainOf(load)) {
       Period period = Period.afterRamp(load.rampSeconds(), load.seconds());
       if (load.startedFile() != null) {
         Files.createFile(Path.of(load.startedFile()));
@@ -68,6 +68,14 @@ public final class SharedLoad {
         .map(pid -> ProcessHandle.of(pid).flatMap(node -> node.info().totalCpuDuration()))
         .mapToLong(cpu -> cpu.orElseThrow().toNanos())
         .sum();
+  }
+
+  private static Application mainOf(Load load) throws Exception {
+    return switch (load.kind()) {
+      case STREAM -> new RecordStream(load, load.traffic());
+      case SEND, TRANSACTION, COMMIT -> new RequestLoop(load);
+      case SHARE -> new ShareBacklog(load);
+    };
   }
 
   private static @Nullable Application neighborOf(Load load) throws Exception {

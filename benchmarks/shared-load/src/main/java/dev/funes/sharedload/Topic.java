@@ -11,9 +11,13 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -43,13 +47,17 @@ final class Topic implements AutoCloseable {
         .all()
         .get();
 
-    Map<String, Object> settings = new HashMap<>(connection);
-    settings.put("group.id", name);
-    settings.put("auto.offset.reset", "earliest");
-    settings.put("auto.commit.interval.ms", 1_000);
-    settings.put("allow.auto.create.topics", false);
     consumer =
-        new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        newConsumer(
+            Map.of(
+                "group.id",
+                name,
+                "auto.offset.reset",
+                "earliest",
+                "auto.commit.interval.ms",
+                1_000,
+                "allow.auto.create.topics",
+                false));
     consumer.subscribe(List.of(name));
     while (consumer.assignment().size() < load.partitions()) {
       consumer.poll(POLL);
@@ -58,7 +66,7 @@ final class Topic implements AutoCloseable {
   }
 
   private static Map<String, Object> connectionOf(Load load) throws IOException {
-    Map<String, Object> settings = new HashMap<>();
+    Map<String, Object> settings = new HashMap<>(load.clientSettings());
     if (load.tls() != null) {
       Properties tls = new Properties();
       tls.load(new StringReader(Files.readString(Path.of(load.tls()))));
@@ -74,15 +82,52 @@ final class Topic implements AutoCloseable {
    * @param batchBytes 0 for the client's default
    */
   KafkaProducer<byte[], byte[]> newProducer(int batchBytes, String compression) {
-    Map<String, Object> settings = new HashMap<>(connection);
+    Map<String, Object> settings = new HashMap<>();
     settings.put("compression.type", compression);
     if (batchBytes > 0) {
       settings.put("batch.size", batchBytes);
     }
+    return newProducer(settings);
+  }
+
+  KafkaProducer<byte[], byte[]> newProducer(Map<String, ?> settings) {
     var producer =
-        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+        new KafkaProducer<>(
+            withConnection(settings), new ByteArraySerializer(), new ByteArraySerializer());
     producer.partitionsFor(name);
     return producer;
+  }
+
+  KafkaConsumer<byte[], byte[]> newConsumer(Map<String, ?> settings) {
+    return new KafkaConsumer<>(
+        withConnection(settings), new ByteArrayDeserializer(), new ByteArrayDeserializer());
+  }
+
+  /** Returns a new member of the topic's one share group. */
+  KafkaShareConsumer<byte[], byte[]> newShareConsumer() throws Exception {
+    String group = name + "-share";
+    // Otherwise, a partition that the group first reads after the backlog would skip it.
+    var earliest = new ConfigEntry("share.auto.offset.reset", "earliest");
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                new ConfigResource(ConfigResource.Type.GROUP, group),
+                List.of(new AlterConfigOp(earliest, AlterConfigOp.OpType.SET))))
+        .all()
+        .get();
+    var member =
+        new KafkaShareConsumer<>(
+            withConnection(Map.of("group.id", group)),
+            new ByteArrayDeserializer(),
+            new ByteArrayDeserializer());
+    member.subscribe(List.of(name));
+    return member;
+  }
+
+  private Map<String, Object> withConnection(Map<String, ?> settings) {
+    Map<String, Object> all = new HashMap<>(connection);
+    all.putAll(settings);
+    return all;
   }
 
   @Override
