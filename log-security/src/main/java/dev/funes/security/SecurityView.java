@@ -121,6 +121,15 @@ public final class SecurityView {
     return user == null ? RabbitAccount.NONE : user.account();
   }
 
+  /** True if the user has a password or an access key. */
+  public boolean hasCredential(String name) {
+    User user = users.get(name);
+    return user != null
+        && (!user.credentials().isEmpty()
+            || user.account().hash() != null
+            || !accessKeysOf(name).isEmpty());
+  }
+
   /** The quota that applies to a principal. */
   public Quota quota(String principal) {
     return quotas

@@ -2,56 +2,40 @@ package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
 import dev.funes.cluster.NodeId;
-import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsSettings;
-import dev.funes.security.token.JwksUrl;
+import dev.funes.security.token.IssuerSettings;
+import dev.funes.security.token.TokenIssuers;
 import dev.funes.security.token.TokenVerifier;
 import dev.funes.time.ClusterTime;
 import dev.funes.time.HostClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code security} section of the configuration file, as read for one node. The files that it
  * names need not exist until {@link #load} is called.
  *
  * @param superUsers the principals to which no access rule applies
- * @param tokens null if the node accepts no tokens
- * @param jwksUrl null if the operator provides the file of token keys
- * @param audienceClaim the claim of a token that holds its audience
+ * @param issuers those of {@code issuers} and {@code tokens}; empty if the node accepts no tokens
  */
 public record SecurityConfig(
-    TlsSettings tls,
-    Set<String> superUsers,
-    @Nullable TokenSettings tokens,
-    Path auditLog,
-    @Nullable JwksUrl jwksUrl,
-    String audienceClaim) {
+    TlsSettings tls, Set<String> superUsers, Path auditLog, List<IssuerSettings> issuers) {
 
   /** The default audit log, relative to the data directory. */
   static final String AUDIT_LOG_DEFAULT = "audit/audit.log";
 
   public SecurityConfig {
     superUsers = Set.copyOf(superUsers);
+    issuers = List.copyOf(issuers);
   }
 
-  /** Creates a configuration without a JWKS URL. */
-  public SecurityConfig(
-      TlsSettings tls, Set<String> superUsers, @Nullable TokenSettings tokens, Path auditLog) {
-    this(tls, superUsers, tokens, auditLog, null, TokenVerifier.AUDIENCE_CLAIM_DEFAULT);
-  }
-
-  /** Downloads the token keys, if they have a URL, and returns why they cannot be used. */
-  public Optional<String> probeJwksUrl() {
-    return tokens == null || jwksUrl == null
-        ? Optional.empty()
-        : TokenVerifier.probe(tokens, jwksUrl);
+  /** Downloads the token keys that have a URL, and returns why some cannot be used. */
+  public List<String> probeJwksUrls() {
+    return issuers.stream().flatMap(each -> TokenVerifier.probe(each.keys()).stream()).toList();
   }
 
   /**
@@ -68,7 +52,7 @@ public record SecurityConfig(
       return new NodeSecurity(
           NodeTls.load(tls, advertisedHosts, time),
           superUsers,
-          tokens == null ? null : verifier(tokens).withAudienceClaim(audienceClaim),
+          TokenIssuers.load(issuers, superUsers),
           auditLog);
     } catch (TlsFileException e) {
       boolean isSetUp = Files.exists(tls.ca()) || Files.exists(tls.certificate());
@@ -89,11 +73,5 @@ public record SecurityConfig(
     } catch (TlsFileException e) {
       throw new StartException("node %s: %s".formatted(node, e.getMessage()), e);
     }
-  }
-
-  private TokenVerifier verifier(TokenSettings settings) {
-    return jwksUrl == null
-        ? TokenVerifier.load(settings)
-        : TokenVerifier.downloading(settings, jwksUrl);
   }
 }

@@ -1,29 +1,22 @@
 package dev.funes.server;
 
-import static dev.funes.server.config.YamlValue.visible;
-
 import dev.funes.cluster.HostPort;
 import dev.funes.security.PrincipalName;
-import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.ServerCertificate;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
-import dev.funes.security.token.JwksUrl;
-import dev.funes.security.token.TokenVerifier;
+import dev.funes.security.token.IssuerSettings;
 import dev.funes.server.config.ConfigPaths;
 import dev.funes.server.config.ConfigSection;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the {@code security} section of the configuration file. It opens no other file. */
 final class SecuritySection {
   private static final String KEY = "security";
-
-  private static final Set<String> ALGORITHMS_DEFAULT = Set.of("ES256", "RS256");
 
   private final ConfigSection section;
   private final ConfigPaths paths;
@@ -72,22 +65,16 @@ final class SecuritySection {
             section.choice("tls-min-version", List.of("1.3", "1.2"), "1.3").equals("1.2"),
             serverCertificate(hosts),
             nodeDnsName());
-    section.rejectEmpty("tokens", "set jwks and audience under it, or remove it");
-    ConfigSection tokens = section.section("tokens");
-    JwksUrl url = section.has("tokens") ? jwksUrl(tokens) : null;
-    String audienceClaim =
-        Objects.requireNonNullElse(
-            tokens.optionalText("audience-claim"), TokenVerifier.AUDIENCE_CLAIM_DEFAULT);
+    Set<String> superUsers = superUsers();
+    List<IssuerSettings> issuers = IssuersSection.read(section, this::file, data, superUsers);
     SecurityConfig config =
         new SecurityConfig(
             tls,
-            superUsers(),
-            section.has("tokens") ? tokens(tokens, url, data) : null,
+            superUsers,
             section.has("audit-log")
                 ? file("audit-log")
                 : data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT),
-            url,
-            audienceClaim);
+            issuers);
     section.rejectUnknownKeys();
     return config;
   }
@@ -123,47 +110,6 @@ final class SecuritySection {
       }
     }
     return Set.copyOf(names);
-  }
-
-  private TokenSettings tokens(ConfigSection tokens, @Nullable JwksUrl url, Path data) {
-    TokenSettings settings =
-        new TokenSettings(
-            url == null ? paths.file(tokens, "jwks", nodeId) : url.copyIn(data),
-            tokens.has("algorithms") ? algorithms(tokens) : ALGORITHMS_DEFAULT,
-            tokens.text("audience"),
-            tokens.optionalText("issuer"),
-            Objects.requireNonNullElse(tokens.optionalText("principal-claim"), "sub"));
-    tokens.rejectUnknownKeys();
-    if (url != null && settings.issuer() == null) {
-      throw tokens.problem(
-          "jwks",
-          "is a URL, which requires 'issuer': a provider may sign for all its tenants with the same keys");
-    }
-    return settings;
-  }
-
-  private @Nullable JwksUrl jwksUrl(ConfigSection tokens) {
-    if (!tokens.text("jwks").contains("://")) {
-      tokens.rejectAny(List.of("jwks-ca", "jwks-refresh-millis"), "requires a URL in 'jwks'");
-      return null;
-    }
-    return new JwksUrl(
-        tokens.parsed("jwks", JwksUrl::parse),
-        tokens.has("jwks-ca") ? file(tokens, "jwks-ca") : null,
-        tokens.millis("jwks-refresh-millis", 1_000, 86_400_000, JwksUrl.REFRESH_MILLIS_DEFAULT));
-  }
-
-  private static Set<String> algorithms(ConfigSection tokens) {
-    List<String> algorithms = tokens.texts("algorithms");
-    for (String algorithm : algorithms) {
-      if (!TokenVerifier.ALGORITHMS.contains(algorithm)) {
-        throw tokens.problem(
-            "algorithms",
-            "may list only the asymmetric algorithms %s, but lists %s"
-                .formatted(String.join(", ", TokenVerifier.ALGORITHMS), visible(algorithm)));
-      }
-    }
-    return Set.copyOf(algorithms);
   }
 
   private Path file(String key) {

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.cluster.SecurityStatus;
-import dev.funes.security.TokenSettings;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.security.token.ClaimPath;
+import dev.funes.security.token.ClaimSettings;
+import dev.funes.security.token.IssuerNames;
+import dev.funes.security.token.IssuerSettings;
+import dev.funes.security.token.KeySettings;
 import dev.funes.server.security.SecureNodes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,8 +54,8 @@ class SecuritySectionTest {
                     TlsMode.REQUIRED,
                     false),
                 Set.of("admin"),
-                null,
-                nodes.file("data-2/audit/audit.log")));
+                nodes.file("data-2/audit/audit.log"),
+                List.of()));
   }
 
   @Test
@@ -77,10 +81,15 @@ class SecuritySectionTest {
                     TlsMode.PREFERRED,
                     true),
                 Set.of("admin"),
-                new TokenSettings(nodes.file("keys.json"), Set.of("PS256"), "a", "i", "email"),
                 Path.of("/var/log/audit-2.log"),
-                null,
-                "client_id"));
+                List.of(
+                    new IssuerSettings(
+                        "tokens",
+                        "i",
+                        new KeySettings(nodes.file("keys.json"), null, Set.of("PS256")),
+                        new ClaimSettings(
+                            Set.of("a"), "client_id", ClaimPath.topLevel("email"), null),
+                        IssuerNames.SHARED))));
   }
 
   @ParameterizedTest

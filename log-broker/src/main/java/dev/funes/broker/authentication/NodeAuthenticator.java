@@ -9,6 +9,8 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.security.Principal;
 import dev.funes.security.ScramMechanism;
+import dev.funes.security.token.InvalidTokenException;
+import dev.funes.security.token.TokenIssuers;
 import dev.funes.security.token.TokenVerifier;
 import dev.funes.time.ClusterTime;
 import java.security.cert.CertificateException;
@@ -25,7 +27,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   private static final int KEY_CHECK_SECONDS = 1;
 
   private final @Nullable NodeSecurity security;
-  private final @Nullable TokenVerifier tokens;
+  private final TokenIssuers issuers;
   private final Routing routing;
   private final AuditLog audit;
   private final ClusterTime clock;
@@ -39,7 +41,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   public NodeAuthenticator(
       @Nullable NodeSecurity security, Routing routing, AuditLog audit, ClusterTime clock) {
     this.security = security;
-    this.tokens = security == null ? null : security.tokens();
+    this.issuers = security == null ? TokenIssuers.NONE : security.issuers();
     this.routing = routing;
     this.audit = audit;
     this.clock = clock;
@@ -49,13 +51,13 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     this.signatures = new AccessKeyVerifier(store);
   }
 
-  /** Starts to watch the JWKS file or URL. */
+  /** Starts to watch the JWKS files and URLs. */
   public void start(Scheduler timer) {
-    if (tokens != null) {
+    for (TokenVerifier issuer : issuers.all()) {
       timer.nowAndEvery(
           "reload token keys",
           TimeUnit.SECONDS.toMillis(KEY_CHECK_SECONDS),
-          tokens::reloadIfChanged);
+          issuer::reloadIfChanged);
     }
   }
 
@@ -66,7 +68,13 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     }
     LoginAttempt attempt = new LoginAttempt(audit, connection, "certificate");
     try {
-      return security.tls().principal(session).map(attempt::accept);
+      Optional<Principal> principal = security.tls().principal(session);
+      String name = principal.map(Principal::name).orElse("");
+      String problem = issuers.localNameProblem(name);
+      if (problem != null) {
+        throw attempt.rejection(name, "the certificate is rejected: " + problem);
+      }
+      return principal.map(attempt::accept);
     } catch (CertificateException e) {
       throw attempt.rejection("", "the certificate is rejected: " + e.getMessage());
     }
@@ -79,17 +87,50 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future
   public CompletableFuture<Principal> token(
       BrokerConnection connection, String mechanism, String user, String token) {
     LoginAttempt attempt = new LoginAttempt(audit, connection, mechanism);
-    return tokens == null
-        ? attempt.reject(user, "this node accepts no tokens: security.tokens is not configured")
-        : new TokenLogin(tokens, threads, clock, attempt, user, token).start();
+    if (issuers.isEmpty()) {
+      return attempt.reject(
+          user,
+          "this node accepts no tokens: neither security.issuers nor security.tokens is configured");
+    }
+    // Parsing takes time too, so it runs on a login thread.
+    return threads
+        .submit(connection.host(), () -> select(attempt, user, token))
+        .thenCompose(login -> login);
+  }
+
+  private CompletableFuture<Principal> select(LoginAttempt attempt, String user, String token) {
+    try {
+      return login(issuers.select(token), attempt, user, token).run();
+    } catch (InvalidTokenException e) {
+      return attempt.reject(user, String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future
+  public CompletableFuture<Principal> tokenOf(
+      BrokerConnection connection, String mechanism, String issuer, String audience, String token) {
+    TokenVerifier verifier = issuers.named(issuer).orElseThrow().withAudience(audience);
+    TokenLogin login = login(verifier, new LoginAttempt(audit, connection, mechanism), "", token);
+    return threads.submit(connection.host(), login::run).thenCompose(result -> result);
+  }
+
+  private TokenLogin login(
+      TokenVerifier verifier, LoginAttempt attempt, String user, String token) {
+    return new TokenLogin(verifier, this::namesLocalUser, threads, clock, attempt, user, token);
+  }
+
+  private boolean namesLocalUser(Principal principal) {
+    return issuers.namesLocalUser(principal, routing.replica().view().security());
   }
 
   @Override
   public boolean mayBeToken(String secret) {
-    return tokens != null && TokenVerifier.looksLikeToken(secret);
+    return !issuers.isEmpty() && TokenVerifier.looksLikeToken(secret);
   }
 
   @Override
@@ -123,15 +164,13 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
   public boolean isRevoked(Principal principal) {
     return routing.replica().view().security().isRevoked(principal, clock.expiryMillis())
         || (principal.kind() == Principal.Kind.TOKEN
-            && tokens != null
-            && !tokens.hasKeyOf(principal));
+            && !issuers.isEmpty()
+            && (!issuers.hasKeyOf(principal) || namesLocalUser(principal)));
   }
 
   @Override
   public void close() {
     threads.close();
-    if (tokens != null) {
-      tokens.stop();
-    }
+    issuers.all().forEach(TokenVerifier::stop);
   }
 }

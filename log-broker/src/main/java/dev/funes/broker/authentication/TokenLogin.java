@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * One login with a token. If its key is unknown, the login waits for current keys without holding a
@@ -16,6 +17,7 @@ import java.util.function.Function;
  */
 final class TokenLogin {
   private final TokenVerifier verifier;
+  private final Predicate<Principal> namesLocalUser;
   private final LoginThreads threads;
   private final ClusterTime clock;
   private final LoginAttempt attempt;
@@ -25,12 +27,14 @@ final class TokenLogin {
   /** The user is empty unless the client names one beside the token. */
   TokenLogin(
       TokenVerifier verifier,
+      Predicate<Principal> namesLocalUser,
       LoginThreads threads,
       ClusterTime clock,
       LoginAttempt attempt,
       String user,
       String token) {
     this.verifier = verifier;
+    this.namesLocalUser = namesLocalUser;
     this.threads = threads;
     this.clock = clock;
     this.attempt = attempt;
@@ -38,8 +42,13 @@ final class TokenLogin {
     this.token = token;
   }
 
-  CompletableFuture<Principal> start() {
-    return submit(_ -> verifier.refreshKeys().thenCompose(this::repeat));
+  /** Call this on a login thread. */
+  CompletableFuture<Principal> run() {
+    return verify(_ -> verifier.refreshKeys().thenCompose(this::repeat))
+        .whenComplete(
+            (_, failure) ->
+                (failure == null ? verifier.logins().accepted() : verifier.logins().rejected())
+                    .increment());
   }
 
   /** Clients give up after a failed login, so an outage of the provider must not look like one. */
@@ -78,6 +87,12 @@ final class TokenLogin {
       Function<String, CompletableFuture<Principal>> onUnknownKey) {
     try {
       Principal principal = verifyAtAnyTime();
+      if (namesLocalUser.test(principal)) {
+        return attempt.reject(
+            principal.name(),
+            "the token names a user with a password or an access key, which requires allow-local-users for issuer "
+                + principal.issuer());
+      }
       return user.isEmpty() || user.equals(principal.name())
           ? CompletableFuture.completedFuture(attempt.accept(principal))
           : attempt.reject(user, "the token belongs to another user");

@@ -4,6 +4,7 @@ import dev.funes.broker.NodeSecurity;
 import dev.funes.cluster.NodeId;
 import dev.funes.proto.v1.Node;
 import dev.funes.security.tls.NodeTls;
+import dev.funes.security.token.TokenVerifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -51,10 +52,15 @@ public final class SecurityStatus {
               .formatted(node, mode(tls)));
     }
     warnings.addAll(tls.warnings(EXPIRY_NOTICE));
-    security
-        .tokenKeyProblem()
-        .map(problem -> "node %s cannot refresh its token keys: %s".formatted(node, problem))
-        .ifPresent(warnings::add);
+    for (TokenVerifier issuer : security.issuers().all()) {
+      issuer
+          .keyProblem()
+          .map(
+              problem ->
+                  "node %s cannot refresh its token keys: %s (issuer %s)"
+                      .formatted(node, problem, issuer.settings().name()))
+          .ifPresent(warnings::add);
+    }
     return warnings;
   }
 

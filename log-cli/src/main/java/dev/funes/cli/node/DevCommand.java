@@ -170,7 +170,9 @@ public final class DevCommand implements Callable<Integer> {
   private DevCluster start(Path directory) throws IOException {
     try {
       security =
-          secure ? DevSecurity.in(directory.resolve("security"), TlsMode.REQUIRED, null) : null;
+          secure
+              ? DevSecurity.in(directory.resolve("security"), TlsMode.REQUIRED, List.of())
+              : null;
       return network.start(
           directory,
           security,

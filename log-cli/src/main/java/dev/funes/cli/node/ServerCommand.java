@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -199,10 +198,11 @@ public final class ServerCommand implements Callable<Integer> {
 
   /** This is no error, because a node starts while its identity provider is down. */
   private void warnOfJwksUrl(@Nullable SecurityConfig security) {
-    Optional.ofNullable(security)
-        .flatMap(SecurityConfig::probeJwksUrl)
-        .ifPresent(
-            problem -> spec.commandLine().getErr().println("warning: no token keys: " + problem));
+    if (security != null) {
+      for (String problem : security.probeJwksUrls()) {
+        spec.commandLine().getErr().println("warning: no token keys: " + problem);
+      }
+    }
   }
 
   private void printOverrides(List<String> variables, boolean forOneNode) {

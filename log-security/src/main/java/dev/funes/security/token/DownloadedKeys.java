@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 
-import dev.funes.security.TokenSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The keys at a JWKS URL. One download runs at a time, on a thread of its own. The last good
- * response is saved in {@link TokenSettings#keys}, for a node that starts during an outage.
+ * response is saved in {@link KeySettings#file}, for a node that starts during an outage.
  */
 final class DownloadedKeys implements KeySource {
   private static final Logger LOG = LoggerFactory.getLogger(DownloadedKeys.class);
@@ -32,7 +31,7 @@ final class DownloadedKeys implements KeySource {
 
   static final int WAITING_MAX = 1_024;
 
-  private final TokenSettings settings;
+  private final KeySettings settings;
   private final JwksClient client;
   private final LongSupplier nanoTime;
   private volatile List<SigningKey> keys = List.of();
@@ -52,7 +51,7 @@ final class DownloadedKeys implements KeySource {
   private long lastEndNanos;
 
   /** Downloads nothing before the first call of {@link #poll} or {@link #refresh}. */
-  DownloadedKeys(TokenSettings settings, JwksClient client, LongSupplier nanoTime) {
+  DownloadedKeys(KeySettings settings, JwksClient client, LongSupplier nanoTime) {
     this.settings = settings;
     this.client = client;
     this.nanoTime = nanoTime;
@@ -144,9 +143,9 @@ final class DownloadedKeys implements KeySource {
 
   private void useSavedCopy() {
     try {
-      use(KeySets.read(settings.keys()), settings.keys().toString());
+      use(KeySets.read(settings.file()), settings.file().toString());
     } catch (KeySetException e) {
-      LOG.info("no saved token keys: {} {}", settings.keys(), e.getMessage());
+      LOG.info("no saved token keys: {} {}", settings.file(), e.getMessage());
     }
   }
 
@@ -154,13 +153,13 @@ final class DownloadedKeys implements KeySource {
     if (closed || keySet.equals(savedText)) {
       return;
     }
-    Path temporary = Path.of(settings.keys() + ".tmp");
+    Path temporary = Path.of(settings.file() + ".tmp");
     try {
       Files.writeString(temporary, keySet, CREATE, TRUNCATE_EXISTING, SYNC);
-      Files.move(temporary, settings.keys(), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(temporary, settings.file(), StandardCopyOption.ATOMIC_MOVE);
       savedText = keySet;
     } catch (IOException e) {
-      LOG.warn("cannot save the token keys in {}: {}", settings.keys(), e.toString());
+      LOG.warn("cannot save the token keys in {}: {}", settings.file(), e.toString());
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.funes.security.token;
 
-import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsFileException;
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +12,22 @@ import org.slf4j.LoggerFactory;
 final class KeyFile implements KeySource {
   private static final Logger LOG = LoggerFactory.getLogger(KeyFile.class);
 
-  private final TokenSettings settings;
+  private final KeySettings settings;
   private volatile List<SigningKey> keys;
   private volatile @Nullable String problem;
   private String text;
 
   /** Throws {@link TlsFileException} unless the file has a usable key. */
-  KeyFile(TokenSettings settings) {
+  KeyFile(KeySettings settings) {
     this.settings = settings;
     try {
-      this.text = KeySets.read(settings.keys());
-      this.keys = KeySets.parse(text, settings.keys().toString(), settings);
+      this.text = KeySets.read(settings.file());
+      this.keys = KeySets.parse(text, settings.file().toString(), settings);
       if (keys.isEmpty()) {
         throw KeySets.noUsableKey(settings);
       }
     } catch (KeySetException e) {
-      throw new TlsFileException(settings.keys(), String.valueOf(e.getMessage()));
+      throw new TlsFileException(settings.file(), String.valueOf(e.getMessage()));
     }
   }
 
@@ -45,15 +44,15 @@ final class KeyFile implements KeySource {
   @Override
   public synchronized void poll() {
     try {
-      String read = KeySets.read(settings.keys());
+      String read = KeySets.read(settings.file());
       if (!read.equals(text)) {
-        keys = KeySets.parse(read, settings.keys().toString(), settings);
+        keys = KeySets.parse(read, settings.file().toString(), settings);
         text = read;
-        LOG.info("reloaded {}; usable token keys: {}", settings.keys(), keys.size());
+        LOG.info("reloaded {}; usable token keys: {}", settings.file(), keys.size());
       }
       problem = null;
     } catch (KeySetException e) {
-      String found = settings.keys() + " " + e.getMessage();
+      String found = settings.file() + " " + e.getMessage();
       if (!found.equals(problem)) {
         LOG.warn("keeping the previous token keys: {}", found);
       }

@@ -4,7 +4,6 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.JSONObjectUtils;
-import dev.funes.security.TokenSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -53,7 +52,7 @@ final class KeySets {
   }
 
   /** Returns the usable keys. The result is empty only if the set lists no key at all. */
-  static List<SigningKey> parse(String text, String origin, TokenSettings settings)
+  static List<SigningKey> parse(String text, String origin, KeySettings settings)
       throws KeySetException {
     List<SigningKey> usable = new ArrayList<>();
     int listed;
@@ -85,11 +84,11 @@ final class KeySets {
     return List.copyOf(usable);
   }
 
-  static KeySetException noUsableKey(TokenSettings settings) {
+  static KeySetException noUsableKey(KeySettings settings) {
     return new KeySetException("has no usable key: one must be " + requirement(settings));
   }
 
-  private static String requirement(TokenSettings settings) {
+  private static String requirement(KeySettings settings) {
     return "a signature key for %s, with kty \"EC\", or kty \"RSA\" and at least %d bits"
         .formatted(
             String.join(" or ", new TreeSet<>(settings.algorithms())), SigningKey.RSA_BITS_MIN);

@@ -4,8 +4,6 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import dev.funes.security.Principal;
-import dev.funes.security.PrincipalName;
-import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.Pem;
 import dev.funes.security.tls.TlsFileException;
 import java.text.ParseException;
@@ -13,18 +11,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies tokens with the newest valid keys of a JWKS file or URL. Thread-safe. */
+/**
+ * Verifies the tokens of one issuer with the newest valid keys of a JWKS file or URL. Thread-safe.
+ */
 public final class TokenVerifier {
 
   /** The algorithms that a configuration may name. All are asymmetric. */
   public static final List<String> ALGORITHMS =
       List.of("ES256", "ES384", "ES512", "RS256", "RS384", "RS512", "PS256", "PS384", "PS512");
-
-  public static final String AUDIENCE_CLAIM_DEFAULT = "aud";
 
   public static final int LENGTH_MAX = 12 << 10;
 
@@ -35,40 +35,69 @@ public final class TokenVerifier {
 
   private static final Pattern SHAPE = Pattern.compile("e[wy][\\w=-]++\\.[\\w=-]++\\.[\\w=-]++");
 
-  private final TokenSettings settings;
+  /** The logins with an issuer's tokens, as counted by the callers. */
+  public record Logins(LongAdder accepted, LongAdder rejected) {}
+
+  private final IssuerSettings settings;
+  private final Logins logins;
   private final KeySource source;
+  private final TokenNames names;
+  private final Set<String> audiences;
   private final String audienceClaim;
 
-  private TokenVerifier(TokenSettings settings, KeySource source, String audienceClaim) {
+  private TokenVerifier(
+      IssuerSettings settings,
+      Logins logins,
+      KeySource source,
+      TokenNames names,
+      Set<String> audiences,
+      String audienceClaim) {
     this.settings = settings;
+    this.logins = logins;
     this.source = source;
+    this.names = names;
+    this.audiences = audiences;
     this.audienceClaim = audienceClaim;
   }
 
-  /** Reads the JWKS file. Throws {@link TlsFileException} unless it has a usable key. */
-  public static TokenVerifier load(TokenSettings settings) {
-    return new TokenVerifier(settings, new KeyFile(settings), AUDIENCE_CLAIM_DEFAULT);
+  /**
+   * Reads the JWKS file, or prepares the downloads, which start with the first {@link
+   * #reloadIfChanged}. Throws {@link TlsFileException} if the JWKS or CA file cannot be used.
+   */
+  static TokenVerifier load(IssuerSettings settings, TokenNames names) {
+    ClaimSettings claims = settings.claims();
+    return new TokenVerifier(
+        settings,
+        new Logins(new LongAdder(), new LongAdder()),
+        source(settings.keys()),
+        names,
+        claims.audiences(),
+        claims.audienceClaim());
   }
 
-  /**
-   * Takes the keys from a URL, starting with the first {@link #reloadIfChanged}, and keeps a copy
-   * in the file of the settings. Throws {@link TlsFileException} if the CA file cannot be used.
-   */
-  public static TokenVerifier downloading(TokenSettings settings, JwksUrl url) {
+  private static KeySource source(KeySettings keys) {
+    JwksUrl url = keys.url();
+    if (url == null) {
+      return new KeyFile(keys);
+    }
     if (url.ca() != null) {
       var _ = Pem.certificates(url.ca());
     }
-    JwksClient client = new JwksClient(url, DOWNLOAD_TIMEOUT);
-    return new TokenVerifier(
-        settings, new DownloadedKeys(settings, client, System::nanoTime), AUDIENCE_CLAIM_DEFAULT);
+    return new DownloadedKeys(keys, new JwksClient(url, DOWNLOAD_TIMEOUT), System::nanoTime);
   }
 
-  /** Downloads the keys once and saves nothing. Returns the problem unless a key is usable. */
-  public static Optional<String> probe(TokenSettings settings, JwksUrl url) {
+  /**
+   * Downloads keys that have a URL, and saves nothing. Returns the problem unless one is usable.
+   */
+  public static Optional<String> probe(KeySettings keys) {
+    JwksUrl url = keys.url();
+    if (url == null) {
+      return Optional.empty();
+    }
     try {
       String text = new JwksClient(url, DOWNLOAD_TIMEOUT).download();
-      if (KeySets.parse(text, url.toString(), settings).isEmpty()) {
-        throw KeySets.noUsableKey(settings);
+      if (KeySets.parse(text, url.toString(), keys).isEmpty()) {
+        throw KeySets.noUsableKey(keys);
       }
       return Optional.empty();
     } catch (KeySetException e) {
@@ -76,9 +105,18 @@ public final class TokenVerifier {
     }
   }
 
-  /** Returns a verifier that shares these keys, and finds the audience in another claim. */
-  public TokenVerifier withAudienceClaim(String claim) {
-    return new TokenVerifier(settings, source, claim);
+  public IssuerSettings settings() {
+    return settings;
+  }
+
+  public Logins logins() {
+    return logins;
+  }
+
+  /** Returns a verifier with these keys and names that expects another value in {@code aud}. */
+  public TokenVerifier withAudience(String audience) {
+    return new TokenVerifier(
+        settings, logins, source, names, Set.of(audience), ClaimSettings.AUDIENCE_CLAIM_DEFAULT);
   }
 
   /** Reads the file again, or starts a download if one is due. Call it about once a second. */
@@ -113,7 +151,15 @@ public final class TokenVerifier {
   /** Returns the token's holder. This takes about a millisecond. */
   public Principal verify(String token, Instant now) throws InvalidTokenException {
     SignedJWT jwt = parse(token);
-    if (!settings.algorithms().contains(jwt.getHeader().getAlgorithm().getName())) {
+    try {
+      return verify(jwt, now);
+    } catch (InvalidTokenException e) {
+      throw e.from(claimedIssuer(jwt));
+    }
+  }
+
+  private Principal verify(SignedJWT jwt, Instant now) throws InvalidTokenException {
+    if (!settings.keys().algorithms().contains(jwt.getHeader().getAlgorithm().getName())) {
       throw new InvalidTokenException("is signed with an algorithm that is not accepted");
     }
     SigningKey key = signer(jwt);
@@ -123,10 +169,17 @@ public final class TokenVerifier {
       throw new InvalidTokenException("is for another audience (claim " + audienceClaim + ")");
     }
     if (settings.issuer() != null && !settings.issuer().equals(claims.getIssuer())) {
-      throw new InvalidTokenException("is from another issuer (claim iss)");
+      throw InvalidTokenException.otherIssuer();
     }
+    String name = names.user(claims.getClaims());
+    String issuer = settings.name();
     return new Principal(
-        name(claims), Principal.Kind.TOKEN, expiry.toEpochMilli(), key.fingerprint());
+        name,
+        Principal.Kind.TOKEN,
+        expiry.toEpochMilli(),
+        key.fingerprint(),
+        issuer,
+        names.groups(claims.getClaims()));
   }
 
   /** False if the key that signed this principal's token has been removed from the set. */
@@ -140,12 +193,21 @@ public final class TokenVerifier {
   }
 
   private boolean hasAudience(@Nullable Object claim) {
-    return claim instanceof List<?> values
-        ? values.contains(settings.audience())
-        : settings.audience().equals(claim);
+    return audiences.stream()
+        .anyMatch(
+            each -> claim instanceof List<?> values ? values.contains(each) : each.equals(claim));
   }
 
-  private static SignedJWT parse(String token) throws InvalidTokenException {
+  /** Returns the unverified claim {@code iss}; null if it is absent or the claims are malformed. */
+  static @Nullable String claimedIssuer(SignedJWT jwt) {
+    try {
+      return claims(jwt).getIssuer();
+    } catch (InvalidTokenException e) {
+      return null;
+    }
+  }
+
+  static SignedJWT parse(String token) throws InvalidTokenException {
     if (token.length() > LENGTH_MAX) {
       throw new InvalidTokenException("has more than " + LENGTH_MAX + " characters");
     }
@@ -194,17 +256,5 @@ public final class TokenVerifier {
       }
     }
     return expiry;
-  }
-
-  private String name(JWTClaimsSet claims) throws InvalidTokenException {
-    if (!(claims.getClaim(settings.principalClaim()) instanceof String name)) {
-      throw new InvalidTokenException("has no text in the claim " + settings.principalClaim());
-    }
-    String problem = PrincipalName.problem(name);
-    if (problem != null) {
-      throw new InvalidTokenException(
-          "has an invalid claim " + settings.principalClaim() + ": " + problem);
-    }
-    return name;
   }
 }

@@ -11,7 +11,6 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.funes.security.TokenSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -145,7 +144,7 @@ final class DownloadedKeysTest {
 
   private DownloadedKeys open(String path) {
     JwksUrl url = url(path);
-    var settings = new TokenSettings(url.copyIn(directory), Set.of("ES256"), "funes", "i", "sub");
+    var settings = new KeySettings(url.copyIn(directory, "tokens"), url, Set.of("ES256"));
     return new DownloadedKeys(settings, new JwksClient(url, Duration.ofSeconds(30)), nanos::get);
   }
 

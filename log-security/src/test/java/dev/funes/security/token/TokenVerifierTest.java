@@ -127,7 +127,14 @@ final class TokenVerifierTest {
   @Test
   void onlyTheConfiguredClaimNamesTheAudience() throws Exception {
     TokenVerifier standard = load(set(key));
-    TokenVerifier cognito = standard.withAudienceClaim("client_id");
+    TokenVerifier cognito =
+        load(
+            new IssuerSettings(
+                "cognito",
+                null,
+                standard.settings().keys(),
+                new ClaimSettings(Set.of("funes"), "client_id", ClaimPath.topLevel("email"), null),
+                IssuerNames.SHARED));
     String claims = "{\"email\": \"job\", \"client_id\": \"funes\", \"exp\": 1001}";
 
     assertThat(cognito.verify(sign(JWSAlgorithm.RS256, claims), NOW).name()).isEqualTo("job");
@@ -151,8 +158,13 @@ final class TokenVerifierTest {
   }
 
   private TokenVerifier load() {
-    return TokenVerifier.load(
-        new TokenSettings(file(), Set.of("RS256", "PS256"), "funes", null, "email"));
+    return load(
+        IssuerSettings.of(
+            new TokenSettings(file(), Set.of("RS256", "PS256"), "funes", null, "email")));
+  }
+
+  private static TokenVerifier load(IssuerSettings settings) {
+    return TokenIssuers.load(List.of(settings), Set.of()).all().getFirst();
   }
 
   private Path file() {

@@ -1,12 +1,12 @@
 package dev.funes.server.dev;
 
 import dev.funes.cluster.NodeEndpoint;
-import dev.funes.security.TokenSettings;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.pki.CertifiedKey;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
+import dev.funes.security.token.IssuerSettings;
 import dev.funes.server.EmbeddedNodes;
 import dev.funes.server.SecurityConfig;
 import dev.funes.server.StartException;
@@ -22,7 +22,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates of a secure {@link DevCluster}, kept in one directory. An existing authority is
@@ -38,25 +37,25 @@ public final class DevSecurity {
 
   private final Path directory;
   private final TlsMode mode;
-  private final @Nullable TokenSettings tokens;
+  private final List<IssuerSettings> issuers;
   private final CertificateAuthority authority;
   private final Set<String> issued = new HashSet<>();
 
-  private DevSecurity(Path directory, TlsMode mode, @Nullable TokenSettings tokens) {
+  private DevSecurity(Path directory, TlsMode mode, List<IssuerSettings> issuers) {
     this.directory = directory.toAbsolutePath();
     this.mode = mode;
-    this.tokens = tokens;
+    this.issuers = issuers;
     this.authority = authority(this.directory);
   }
 
   /**
    * Creates the directory and a certificate authority in it, unless they exist.
    *
-   * @param tokens null if the cluster accepts no tokens
+   * @param issuers empty if the cluster accepts no tokens
    * @throws StartException if the directory or its authority cannot be used
    */
-  public static DevSecurity in(Path directory, TlsMode mode, @Nullable TokenSettings tokens) {
-    return new DevSecurity(directory, mode, tokens);
+  public static DevSecurity in(Path directory, TlsMode mode, List<IssuerSettings> issuers) {
+    return new DevSecurity(directory, mode, issuers);
   }
 
   /** Returns the certificate of the authority, which clients must trust. */
@@ -85,8 +84,8 @@ public final class DevSecurity {
     return new SecurityConfig(
         new TlsSettings(cluster, id, caFile(), null, certificate, key, mode, false),
         Set.of(ADMIN),
-        tokens,
-        EmbeddedNodes.defaultAuditLog(data));
+        EmbeddedNodes.defaultAuditLog(data),
+        issuers);
   }
 
   private String issueUser(String user) {

@@ -8,6 +8,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.tls.TlsMode;
+import dev.funes.security.token.IssuerSettings;
 import dev.funes.server.EmbeddedNodes;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
@@ -70,7 +71,7 @@ public final class FunesCluster
   private Map<String, Map<String, List<String>>> listeners = Map.of();
   private long initialRebalanceDelayMillis = NodeConfig.INITIAL_REBALANCE_DELAY_MILLIS;
   private @Nullable TlsMode tlsMode;
-  private @Nullable TokenSettings tokens;
+  private List<IssuerSettings> issuers = List.of();
   private @Nullable StoreSettings objectStore;
   private List<Path> definitions = List.of();
   private @Nullable DevSecurity security;
@@ -97,7 +98,7 @@ public final class FunesCluster
     copy.listeners = listeners;
     copy.initialRebalanceDelayMillis = initialRebalanceDelayMillis;
     copy.tlsMode = tlsMode;
-    copy.tokens = tokens;
+    copy.issuers = issuers;
     copy.objectStore = objectStore;
     copy.definitions = definitions;
     change.accept(copy);
@@ -209,7 +210,25 @@ public final class FunesCluster
    * file with the keys must exist when the cluster starts.
    */
   public FunesCluster withTokens(TokenSettings settings) {
-    return (tlsMode == null ? withSecurity() : this).copy(copy -> copy.tokens = settings);
+    return with(IssuerSettings.of(settings));
+  }
+
+  /**
+   * Like {@link #withTokens}, for an entry of {@code security.issuers}. The names of its users and
+   * groups start with {@code name} and a colon. Call it once for each issuer.
+   *
+   * @param groupsClaim such as {@code realm_access.roles}; null if the tokens give no groups
+   */
+  public FunesCluster withIssuer(
+      String name, TokenSettings settings, @Nullable String groupsClaim) {
+    return with(IssuerSettings.of(name, settings, groupsClaim));
+  }
+
+  private FunesCluster with(IssuerSettings issuer) {
+    List<IssuerSettings> all = new ArrayList<>(issuers);
+    all.removeIf(other -> other.name().equals(issuer.name()));
+    all.add(issuer);
+    return (tlsMode == null ? withSecurity() : this).copy(copy -> copy.issuers = all);
   }
 
   /**
@@ -390,7 +409,7 @@ public final class FunesCluster
       Path directory = Files.createTempDirectory("funes-cluster");
       data = directory;
       security =
-          tlsMode == null ? null : DevSecurity.in(directory.resolve("security"), tlsMode, tokens);
+          tlsMode == null ? null : DevSecurity.in(directory.resolve("security"), tlsMode, issuers);
       cluster =
           DevCluster.start(
               Placement.of("test", endpoints(), replicationFactor),

@@ -20,6 +20,7 @@ import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.security.TokenSettings;
 import dev.funes.security.pki.CertificateAuthority;
 import dev.funes.security.pki.CertifiedKey;
+import dev.funes.security.token.IssuerSettings;
 import dev.funes.server.SecurityConfig;
 import dev.funes.server.StartException;
 import dev.funes.server.grpc.transport.RpcAccess;
@@ -246,7 +247,11 @@ final class AuthenticationTest {
     Path file = Files.writeString(files.resolve("keys.json"), "not JSON");
     var tokens = new TokenSettings(file, TOKENS.algorithms(), "funes", null, "sub");
     var config =
-        new SecurityConfig(running.tls(), running.superUsers(), tokens, running.auditLog());
+        new SecurityConfig(
+            running.tls(),
+            running.superUsers(),
+            running.auditLog(),
+            List.of(IssuerSettings.of(tokens)));
 
     assertThatThrownBy(config::load)
         .isInstanceOf(StartException.class)

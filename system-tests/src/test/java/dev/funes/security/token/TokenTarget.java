@@ -19,21 +19,21 @@ import java.util.Set;
 
 /** Tokens from clients that have no signing key. The input is the header and the claims. */
 public final class TokenTarget implements FuzzTarget {
-  private TokenVerifier verifier;
+  private TokenIssuers issuers;
 
   @Override
   public List<byte[]> seeds(Path node) {
     String token =
         """
         {"alg":"ES256","kid":"k","typ":"JWT","crit":[],"jwk":{"kty":"EC"},"x5c":[],"b64":true}
-        {"sub":"alice","aud":["funes"],"exp":4000000000,"nbf":1}""";
+        {"iss":"https://login.example.net","sub":"alice","aud":["funes"],"exp":4000000000,"nbf":1}""";
     return List.of(token.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override
   public void parse(byte[] input) throws IOException {
-    if (verifier == null) {
-      verifier = newVerifier();
+    if (issuers == null) {
+      issuers = newIssuers();
     }
     StringBuilder token = new StringBuilder();
     for (String part : new String(input, StandardCharsets.ISO_8859_1).split("\n", 2)) {
@@ -42,16 +42,21 @@ public final class TokenTarget implements FuzzTarget {
     }
     token.append("A".repeat(86)); // A signature of the right length, which is all zeros.
 
-    assertThatThrownBy(() -> verifier.verify(token.toString(), Instant.EPOCH.plusSeconds(10)))
+    assertThatThrownBy(
+            () ->
+                issuers
+                    .select(token.toString())
+                    .verify(token.toString(), Instant.EPOCH.plusSeconds(10)))
         .isInstanceOf(InvalidTokenException.class);
   }
 
   /** Writes to the working directory, which belongs to this run. */
-  private static TokenVerifier newVerifier() throws IOException {
+  private static TokenIssuers newIssuers() throws IOException {
     try {
       JWKSet keys = new JWKSet(new ECKeyGenerator(Curve.P_256).keyID("k").generate());
       Path file = Files.writeString(Path.of("keys.json"), keys.toString());
-      return TokenVerifier.load(new TokenSettings(file, Set.of("ES256"), "funes", null, "sub"));
+      var settings = new TokenSettings(file, Set.of("ES256"), "funes", null, "sub");
+      return TokenIssuers.load(List.of(IssuerSettings.of(settings)), Set.of());
     } catch (JOSEException e) {
       throw new IOException(e);
     }

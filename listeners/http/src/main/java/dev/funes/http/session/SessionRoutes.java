@@ -92,7 +92,7 @@ public final class SessionRoutes {
         new Status(
             secure,
             secure && principal != null ? principal.name() : null,
-            secure && broker.nodeSecurity().map(NodeSecurity::tokens).isPresent(),
+            secure && broker.nodeSecurity().filter(NodeSecurity::acceptsTokens).isPresent(),
             sessions.nodeId()));
   }
 

@@ -40,7 +40,7 @@ public abstract class SaslExchange {
 
   /** The names of the mechanisms that a secure node offers. */
   public static List<String> mechanisms(Broker broker) {
-    return broker.nodeSecurity().orElseThrow().tokens() == null
+    return !broker.nodeSecurity().orElseThrow().acceptsTokens()
         ? WITH_PASSWORD
         : Stream.concat(WITH_PASSWORD.stream(), Stream.of(OAUTHBEARER)).toList();
   }

@@ -53,7 +53,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the native gRPC API, and the calls between nodes, on the node's client port. */
 public final class GrpcListener implements Listener {
-  private static final int METADATA_BYTES_MAX = 16 << 10;
+  /** Has room for the groups of the largest token, each with its prefix, in Base64. */
+  private static final int METADATA_BYTES_MAX = 32 << 10;
 
   /**
    * The unread bytes that a connection may hold in direct memory. gRPC raises the window, up to 8

@@ -14,6 +14,9 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,10 @@ public final class NodeHeaders {
   /** UTF-8 text: the kind, expiry, credential version and name, separated by spaces. */
   private static final Metadata.Key<byte[]> PRINCIPAL =
       Metadata.Key.of("funes-principal-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+  /** UTF-8 lines: the issuer of a token, then each of its groups. Older nodes ignore it. */
+  private static final Metadata.Key<byte[]> TOKEN =
+      Metadata.Key.of("funes-token-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
   /** The client's address, on a stream that the sender relays without having authorized it. */
   private static final Metadata.Key<String> RELAYED_FOR =
@@ -74,6 +81,7 @@ public final class NodeHeaders {
   static boolean anyIn(Metadata headers) {
     return headers.containsKey(FROM_NODE)
         || headers.containsKey(PRINCIPAL)
+        || headers.containsKey(TOKEN)
         || headers.containsKey(RELAYED_FOR);
   }
 
@@ -85,11 +93,16 @@ public final class NodeHeaders {
         return null;
       }
       String[] parts = new String(value, StandardCharsets.UTF_8).split(" ", 4);
+      byte[] token = headers.get(TOKEN);
+      List<String> lines =
+          List.of((token == null ? "" : new String(token, StandardCharsets.UTF_8)).split("\n", -1));
       return new Principal(
           parts[3],
           Principal.Kind.valueOf(parts[0]),
           Long.parseLong(parts[1]),
-          Long.parseLong(parts[2]));
+          Long.parseLong(parts[2]),
+          lines.getFirst(),
+          Set.copyOf(lines.subList(1, lines.size())));
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new BrokerException(
           BrokerErrors.invalid(
@@ -102,7 +115,7 @@ public final class NodeHeaders {
     return headers.get(RELAYED_FOR);
   }
 
-  private static Metadata of(Principal principal) {
+  static Metadata of(Principal principal) {
     String text =
         String.join(
             " ",
@@ -112,6 +125,11 @@ public final class NodeHeaders {
             principal.name());
     Metadata headers = new Metadata();
     headers.put(PRINCIPAL, text.getBytes(StandardCharsets.UTF_8));
+    if (!principal.issuer().isEmpty() || !principal.groups().isEmpty()) {
+      StringJoiner lines = new StringJoiner("\n").add(principal.issuer());
+      principal.groups().forEach(lines::add);
+      headers.put(TOKEN, lines.toString().getBytes(StandardCharsets.UTF_8));
+    }
     return headers;
   }
 

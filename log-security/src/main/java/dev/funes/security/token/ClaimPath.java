@@ -1,0 +1,42 @@
+package dev.funes.security.token;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The place of a claim in a token, such as {@code realm_access.roles}. Claim names may themselves
+ * contain dots, so the longest name that leads to a value wins at each level.
+ *
+ * @param mayBeNested false if the whole text is the name of a top-level claim
+ */
+public record ClaimPath(String text, boolean mayBeNested) {
+  public static ClaimPath nested(String text) {
+    return new ClaimPath(text, true);
+  }
+
+  public static ClaimPath topLevel(String name) {
+    return new ClaimPath(name, false);
+  }
+
+  /** Returns null if the claim is absent. */
+  @Nullable Object find(Map<String, Object> claims) {
+    return mayBeNested ? find(claims, text) : claims.get(text);
+  }
+
+  private static @Nullable Object find(Map<?, ?> claims, String path) {
+    Object value = claims.get(path);
+    for (int dot = path.lastIndexOf('.');
+        value == null && dot > 0;
+        dot = path.lastIndexOf('.', dot - 1)) {
+      if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> inner) {
+        value = find(inner, path.substring(dot + 1));
+      }
+    }
+    return value;
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

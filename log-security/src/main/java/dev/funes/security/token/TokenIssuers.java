@@ -1,0 +1,99 @@
+package dev.funes.security.token;
+
+import com.nimbusds.jwt.SignedJWT;
+import dev.funes.security.Principal;
+import dev.funes.security.SecurityView;
+import dev.funes.security.tls.TlsFileException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The issuers whose tokens a node accepts. Each has its own keys and downloads. Thread-safe. */
+public final class TokenIssuers {
+  public static final TokenIssuers NONE = new TokenIssuers(List.of());
+
+  private final List<TokenVerifier> verifiers;
+
+  private TokenIssuers(List<TokenVerifier> verifiers) {
+    this.verifiers = verifiers;
+  }
+
+  /** Reads the key and CA files. Throws {@link TlsFileException} if one cannot be used. */
+  public static TokenIssuers load(List<IssuerSettings> issuers, Set<String> superUsers) {
+    return new TokenIssuers(
+        issuers.stream()
+            .map(each -> TokenVerifier.load(each, new TokenNames(each, issuers, superUsers)))
+            .toList());
+  }
+
+  public List<TokenVerifier> all() {
+    return verifiers;
+  }
+
+  public boolean isEmpty() {
+    return verifiers.isEmpty();
+  }
+
+  public Optional<TokenVerifier> named(String name) {
+    return Optional.ofNullable(find(name));
+  }
+
+  /** Returns the only verifier that may accept the token. The token is not verified yet. */
+  public TokenVerifier select(String token) throws InvalidTokenException {
+    SignedJWT jwt = TokenVerifier.parse(token);
+    String claimed = TokenVerifier.claimedIssuer(jwt);
+    TokenVerifier forAny = null;
+    for (TokenVerifier verifier : verifiers) {
+      String issuer = verifier.settings().issuer();
+      if (issuer == null) {
+        forAny = verifier;
+      } else if (issuer.equals(claimed)) {
+        return verifier;
+      }
+    }
+    if (forAny == null) {
+      throw InvalidTokenException.otherIssuer().from(claimed);
+    }
+    return forAny;
+  }
+
+  /** False if the key that signed this principal's token has been removed from its issuer's set. */
+  public boolean hasKeyOf(Principal principal) {
+    TokenVerifier verifier = find(principal.issuer());
+    // The node that forwarded the principal may be older, or know an issuer that this one does not.
+    return verifier == null
+        ? verifiers.stream().anyMatch(each -> each.hasKeyOf(principal))
+        : verifier.hasKeyOf(principal);
+  }
+
+  /** True if a token names a user who has a password or an access key, and may not do so. */
+  public boolean namesLocalUser(Principal principal, SecurityView view) {
+    TokenVerifier verifier = find(principal.issuer());
+    return verifier != null
+        && !verifier.settings().names().allowsLocalUsers()
+        && view.hasCredential(principal.name());
+  }
+
+  /** Returns why no password, access key or certificate may have this name; null if one may. */
+  public @Nullable String localNameProblem(String name) {
+    for (TokenVerifier verifier : verifiers) {
+      IssuerNames names = verifier.settings().names();
+      if (!names.allowsLocalUsers() && name.startsWith(names.prefix())) {
+        return "names that start with '%s' belong to the tokens of issuer %s, unless it has allow-local-users"
+            .formatted(names.prefix(), verifier.settings().name());
+      }
+    }
+    return null;
+  }
+
+  /** Runs for every request with a token, so it allocates nothing. */
+  private @Nullable TokenVerifier find(String name) {
+    for (int i = 0; i < verifiers.size(); i++) {
+      if (verifiers.get(i).settings().name().equals(name)) {
+        return verifiers.get(i);
+      }
+    }
+    return null;
+  }
+}

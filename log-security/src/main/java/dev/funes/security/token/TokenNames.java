@@ -1,0 +1,98 @@
+package dev.funes.security.token;
+
+import dev.funes.security.Principal;
+import dev.funes.security.PrincipalName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the user and groups of a verified token, and keeps them within the issuer's names. */
+final class TokenNames {
+  private final ClaimSettings settings;
+  private final IssuerNames names;
+  private final Set<String> superUsers;
+  private final List<IssuerSettings> others;
+
+  /** The list has all issuers of the node. */
+  TokenNames(IssuerSettings own, List<IssuerSettings> issuers, Set<String> superUsers) {
+    this.settings = own.claims();
+    this.names = own.names();
+    this.superUsers = superUsers;
+    this.others =
+        issuers.stream()
+            .filter(other -> other.names().prefix().length() > own.names().prefix().length())
+            .toList();
+  }
+
+  String user(Map<String, Object> claims) throws InvalidTokenException {
+    ClaimPath path = settings.principal();
+    if (!(path.find(claims) instanceof String claimed)) {
+      throw new InvalidTokenException("has no text in the claim " + path);
+    }
+    String name = names.prefix() + claimed;
+    String problem = PrincipalName.problem(claimed.isEmpty() ? claimed : name);
+    if (problem != null) {
+      throw new InvalidTokenException("has an invalid claim " + path + ": " + problem);
+    }
+    if (belongsToOther(name)) {
+      throw new InvalidTokenException("names a user with the prefix of another issuer");
+    }
+    if (!names.allowsSuperUsers() && superUsers.contains(name)) {
+      throw new InvalidTokenException("names a super-user, which requires allow-super-users");
+    }
+    return name;
+  }
+
+  /**
+   * A role may deny access, so a token whose groups are incomplete is rejected. Only a group that
+   * no role can have as a member of this issuer is left out.
+   */
+  Set<String> groups(Map<String, Object> claims) throws InvalidTokenException {
+    ClaimPath path = settings.groups();
+    if (path == null) {
+      return Set.of();
+    }
+    Set<String> groups = new HashSet<>();
+    for (Object value : values(path, claims)) {
+      if (!(value instanceof String claimed)) {
+        throw new InvalidTokenException("must have text or a list of texts in the claim " + path);
+      }
+      String group = names.prefix() + claimed;
+      if (!claimed.isEmpty() && PrincipalName.problem(group) == null && !belongsToOther(group)) {
+        groups.add(group);
+      }
+    }
+    if (groups.size() > Principal.GROUPS_MAX) {
+      throw new InvalidTokenException(
+          "has %d groups in the claim %s, and the limit is %d"
+              .formatted(groups.size(), path, Principal.GROUPS_MAX));
+    }
+    return groups;
+  }
+
+  private static List<?> values(ClaimPath path, Map<String, Object> claims)
+      throws InvalidTokenException {
+    @Nullable Object value = path.find(claims);
+    if (value != null) {
+      return value instanceof List<?> list ? list : List.of(value);
+    }
+    if (isKeptByProvider(path, claims)) {
+      throw new InvalidTokenException(
+          "has an overage marker instead of the claim %s; make the provider send only the groups of this application"
+              .formatted(path));
+    }
+    return List.of();
+  }
+
+  /** OpenID Connect's distributed claims, and Entra's marker for tokens that travel in a URL. */
+  private static boolean isKeptByProvider(ClaimPath path, Map<String, Object> claims) {
+    return (claims.get("_claim_names") instanceof Map<?, ?> moved && moved.containsKey(path.text()))
+        || (path.text().equals("groups") && String.valueOf(claims.get("hasgroups")).equals("true"));
+  }
+
+  private boolean belongsToOther(String name) {
+    return others.stream().anyMatch(other -> name.startsWith(other.names().prefix()));
+  }
+}
