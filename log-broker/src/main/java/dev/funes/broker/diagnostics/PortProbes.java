@@ -1,5 +1,6 @@
 package dev.funes.broker.diagnostics;
 
+import java.net.Proxy;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -54,7 +55,7 @@ public final class PortProbes {
   }
 
   private static String connect(String host, int port) {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS_MAX);
       return "";
     } catch (UnknownHostException e) {

@@ -42,6 +42,7 @@ public final class EntrySender implements ClientInterceptor {
             new InternalConfigurator() {
               @Override
               public void configureChannelBuilder(ManagedChannelBuilder<?> builder) {
+                builder.proxyDetector(_ -> null); // The JVM's proxy is for outside services.
                 if (INNER.isBound()) {
                   builder.intercept(INNER.get());
                 }

@@ -1,5 +1,6 @@
 package dev.funes.raft.node;
 
+import java.net.Proxy;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -98,7 +99,7 @@ final class LeaderLoss implements AutoCloseable {
 
   /** True if the node's machine responds and nothing listens on its Raft port. May block. */
   static boolean isGone(NodeEndpoint endpoint) {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
           new InetSocketAddress(endpoint.host(), endpoint.raftPort()), CONNECT_MILLIS_MAX);
       return false;

@@ -1,5 +1,6 @@
 package dev.funes.raft.node;
 
+import java.net.Proxy;
 import dev.funes.cluster.NodeEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -32,7 +33,7 @@ enum TcpHandshake {
   }
 
   private static TcpHandshake connect(NodeEndpoint node, int millisMax) {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(new InetSocketAddress(node.host(), node.raftPort()), millisMax);
       return COMPLETED;
     } catch (SocketTimeoutException | NoRouteToHostException _) {

@@ -1,5 +1,6 @@
 package dev.funes.raft.paths;
 
+import java.net.Proxy;
 import dev.funes.cluster.NodeEndpoint;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -42,7 +43,7 @@ final class PortProbe {
 
   /** Sends nothing, so that a node of any release logs nothing on its gRPC ports. */
   ProbeOutcome handshake(NodeEndpoint node, int port) {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       return connect(socket, node, port);
     } catch (IOException _) {
       return ProbeOutcome.INCONCLUSIVE;
@@ -53,7 +54,7 @@ final class PortProbe {
    * @param reported receives the node's report as soon as it arrives
    */
   ProbeOutcome echo(NodeEndpoint node, int port, boolean alert, Consumer<PathReport> reported) {
-    try (Socket socket = new Socket()) {
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       ProbeOutcome connected = connect(socket, node, port);
       if (connected != ProbeOutcome.CONNECTED) {
         return connected;
@@ -66,7 +67,7 @@ final class PortProbe {
         return ProbeOutcome.ECHOED;
       }
       // Either process may have been paused. The echo then arrives no later than a new greeting.
-      try (Socket second = new Socket()) {
+      try (Socket second = new Socket(Proxy.NO_PROXY)) {
         connected = connect(second, node, port);
         if (connected != ProbeOutcome.CONNECTED) {
           return connected;

@@ -49,6 +49,7 @@ public final class PeerDialer {
   public NettyChannelBuilder channelTo(NodeEndpoint node) {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(ChannelTargets.of(node.host(), node.clientPort()))
+            .proxyDetector(_ -> null) // The JVM's proxy is for outside services.
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
             .intercept(
                 NodeHeaders.fromNodeInterceptor(
