@@ -20,7 +20,9 @@ public enum FormerBehavior {
    * JMS consumers of topics, temporary queues and streams have no delivery limit, and the exception
    * of a listener does not count.
    */
-  UNLIMITED_JMS_REDELIVERIES;
+  UNLIMITED_JMS_REDELIVERIES,
+  /** A reader's filter sees each record with its own version of the schema, not the latest. */
+  FILTER_AS_WRITTEN;
 
   /** Its name in the configuration. */
   public String text() {

@@ -51,7 +51,7 @@ class FormerBehaviorsTest implements MqttCallback {
         new FileCluster(
             directory,
             1,
-            "former-behaviors: [connect-without-permission, skip-imported-limits, ignore-mqtt-ttl-policies]\n")) {
+            "former-behaviors: [connect-without-permission, skip-imported-limits, ignore-mqtt-ttl-policies, filter-as-written]\n")) {
       port = FreePorts.pick(1).getFirst();
       cluster.edit("{id: 1,", "{id: 1, mqtt-port: " + port + ",");
       cluster.home.run("security init --config %s", cluster.config).succeeded();
@@ -79,7 +79,28 @@ class FormerBehaviorsTest implements MqttCallback {
         client.disconnect();
         assertThat(message).isEqualTo("open");
       }
+      assertFiltersReadRecordsAsWritten(cluster);
     }
+  }
+
+  private void assertFiltersReadRecordsAsWritten(FileCluster cluster) throws Exception {
+    String id = "{'name':'id','type':'int'}";
+    register(cluster, id);
+    cluster.run("topic create orders");
+    cluster.run("produce orders {\"id\":1}");
+    register(cluster, id + ",{'name':'region','type':'string','default':'eu'}");
+    cluster.run("produce orders {\"id\":2}");
+
+    assertThat(cluster.run("replay orders --decode --filter !has(json.region)").lines())
+        .containsExactly("{\"id\":1}");
+    assertThat(cluster.run("replay orders --decode --filter json.region=='eu'").lines())
+        .containsExactly("{\"id\":2,\"region\":\"eu\"}");
+  }
+
+  private void register(FileCluster cluster, String fields) throws Exception {
+    String schema = "{'type':'record','name':'R','fields':[" + fields + "]}";
+    Path file = Files.writeString(directory.resolve("order.avsc"), schema.replace('\'', '"'));
+    cluster.run("schema register orders-value --type avro " + file);
   }
 
   private MqttClient connect(String user, String id) throws Exception {

@@ -37,9 +37,14 @@ public final class RecordDecoders {
   private final Routing routing;
   private final TopicValues values;
   private final Authorizer authorizer;
+  private final boolean filtersAsWritten;
   private final Set<Object> awaitedIds = ConcurrentHashMap.newKeySet();
 
-  public RecordDecoders(Routing routing, TopicValues values, Authorizer authorizer) {
+  /**
+   * @param filtersAsWritten see {@link dev.funes.broker.FormerBehavior#FILTER_AS_WRITTEN}
+   */
+  public RecordDecoders(Routing routing, TopicValues values, Authorizer authorizer, boolean filtersAsWritten) {
+    this.filtersAsWritten = filtersAsWritten;
     this.routing = routing;
     this.values = values;
     this.authorizer = authorizer;
@@ -184,7 +189,7 @@ public final class RecordDecoders {
 
     @Override
     public ValueDecoder throughLatest(Predicate<String> mentions) {
-      return new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
+      return filtersAsWritten ? this : new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
     }
 
     private TopicFormat.@Nullable Decoded read(String name, RecordPart which, EncodedPart part) {
