@@ -41,7 +41,10 @@ class JvmProxyTest {
         assertThat(proxy.askedPorts).doesNotContain(node.clientPort(), node.raftPort());
       }
       // A client in this JVM does use the proxy.
-      assertThat(new Cli(nodes.getFirst().clientAddress()).run("topic", "list", "--timeout=1s").exitCode())
+      assertThat(
+              new Cli(nodes.getFirst().clientAddress())
+                  .run("topic", "list", "--timeout=1s")
+                  .exitCode())
           .isNotZero();
       assertThat(proxy.askedPorts).contains(nodes.getFirst().clientPort());
     } finally {
@@ -54,7 +57,9 @@ class JvmProxyTest {
     command.addAll(List.of("--timeout", "2m", "--server", cluster.servers()));
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = process.inputReader().readAllAsString();
-    assertThat(process.waitFor()).as(output).isIn(words[0].equals("doctor") ? List.of(0, 10) : List.of(0));
+    assertThat(process.waitFor())
+        .as(output)
+        .isIn(words[0].equals("doctor") ? List.of(0, 10) : List.of(0));
   }
 
   private static final class RefusingProxy extends ProxySelector implements AutoCloseable {

@@ -40,6 +40,7 @@ final class AwsClients {
             all ->
                 all.apiCallTimeout(timeout)
                     .apiCallAttemptTimeout(timeout.dividedBy(2))
+                    .retryStrategy(new ThrottlingRetries(timeout))
                     .defaultProfileFile(ProfileFile.aggregator().build()));
     return (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();
   }

@@ -31,8 +31,24 @@ final class S3Store implements ObjectStore {
   private final String bucket;
   private final AwsCredentialsProvider credentials;
   private final S3Client client;
+  private final S3Upload.Encryption encryption;
 
   S3Store(StoreSettings.S3 settings, Function<String, @Nullable String> environment) {
+    this(settings, S3Upload.Encryption.UNSPECIFIED, environment);
+  }
+
+  S3Store(StoreSettings.EncryptedS3 settings, Function<String, @Nullable String> environment) {
+    this(
+        settings.bucket(),
+        new S3Upload.Encryption(settings.algorithm(), settings.kmsKeyId()),
+        environment);
+  }
+
+  private S3Store(
+      StoreSettings.S3 settings,
+      S3Upload.Encryption encryption,
+      Function<String, @Nullable String> environment) {
+    this.encryption = encryption;
     this.settings = settings;
     this.bucket = settings.bucket();
     this.credentials =
@@ -64,7 +80,7 @@ final class S3Store implements ObjectStore {
         "write",
         key,
         () -> {
-          new S3Upload(client, bucket, full(key)).send(sizeBytes, source);
+          new S3Upload(client, bucket, full(key), encryption).send(sizeBytes, source);
           return key;
         });
   }

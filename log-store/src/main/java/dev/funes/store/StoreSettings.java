@@ -164,6 +164,54 @@ public sealed interface StoreSettings {
   }
 
   /**
+   * A bucket whose objects are written with the headers of server-side encryption.
+   *
+   * @param algorithm the value of {@code x-amz-server-side-encryption}
+   * @param kmsKeyId null for the store's default key
+   */
+  record EncryptedS3(S3 bucket, String algorithm, @Nullable String kmsKeyId)
+      implements StoreSettings {
+    /**
+     * Checks the name of an algorithm.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static String parseAlgorithm(String text) {
+      if (!List.of("AES256", "aws:kms", "aws:kms:dsse").contains(text)) {
+        throw new IllegalArgumentException("must be AES256, aws:kms or aws:kms:dsse");
+      }
+      return text;
+    }
+
+    /**
+     * Checks the name of a key, and that the algorithm takes one.
+     *
+     * @throws IllegalArgumentException with a message that continues the name of the setting
+     */
+    public static String parseKmsKeyId(String text, @Nullable String algorithm) {
+      if (algorithm == null || !algorithm.startsWith("aws:kms")) {
+        throw new IllegalArgumentException(
+            "needs the server-side encryption aws:kms or aws:kms:dsse");
+      }
+      if (!text.matches("[!-~]{1,2048}")) {
+        throw new IllegalArgumentException(
+            "must be the id, alias or ARN of a key, of up to 2048 characters without spaces");
+      }
+      return text;
+    }
+
+    @Override
+    public ObjectStore open() {
+      return new S3Store(this, System::getenv);
+    }
+
+    @Override
+    public String location() {
+      return bucket.location();
+    }
+  }
+
+  /**
    * A role that the node assumes with a token, as a Kubernetes service account does.
    *
    * @param roleArn null to read {@code AWS_ROLE_ARN}

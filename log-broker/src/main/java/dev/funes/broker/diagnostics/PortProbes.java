@@ -1,6 +1,5 @@
 package dev.funes.broker.diagnostics;
 
-import java.net.Proxy;
 import dev.funes.cluster.HostPort;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -9,6 +8,7 @@ import dev.funes.proto.v1.PortProbe;
 import dev.funes.units.Amounts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;

@@ -43,7 +43,8 @@ public final class RecordDecoders {
   /**
    * @param filtersAsWritten see {@link dev.funes.broker.FormerBehavior#FILTER_AS_WRITTEN}
    */
-  public RecordDecoders(Routing routing, TopicValues values, Authorizer authorizer, boolean filtersAsWritten) {
+  public RecordDecoders(
+      Routing routing, TopicValues values, Authorizer authorizer, boolean filtersAsWritten) {
     this.filtersAsWritten = filtersAsWritten;
     this.routing = routing;
     this.values = values;
@@ -189,7 +190,9 @@ public final class RecordDecoders {
 
     @Override
     public ValueDecoder throughLatest(Predicate<String> mentions) {
-      return filtersAsWritten ? this : new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
+      return filtersAsWritten
+          ? this
+          : new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
     }
 
     private TopicFormat.@Nullable Decoded read(String name, RecordPart which, EncodedPart part) {

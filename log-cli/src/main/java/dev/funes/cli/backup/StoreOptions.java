@@ -9,6 +9,7 @@ import dev.funes.server.StartException;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
 import dev.funes.store.StoreSettings;
+import dev.funes.store.StoreSettings.EncryptedS3;
 import dev.funes.store.StoreSettings.S3;
 import dev.funes.store.backup.BackupLock;
 import dev.funes.store.backup.BackupManifest;
@@ -53,6 +54,18 @@ final class StoreOptions {
       paramLabel = "REGION",
       description = "The region of --store. Default: AWS_REGION, or " + S3.REGION_DEFAULT + ".")
   private @Nullable String region;
+
+  @Option(
+      names = "--server-side-encryption",
+      paramLabel = "ALGORITHM",
+      description = "Request AES256, aws:kms or aws:kms:dsse for what is written to --store.")
+  private @Nullable String encryption;
+
+  @Option(
+      names = "--kms-key-id",
+      paramLabel = "KEY",
+      description = "The key of --server-side-encryption. Default: the store's own.")
+  private @Nullable String kmsKeyId;
 
   /** The work of a command, which returns its exit code. */
   @FunctionalInterface
@@ -105,10 +118,13 @@ final class StoreOptions {
 
   private StoreSettings settings() {
     if (store != null && store.contains("://")) {
-      return s3(store);
+      return encrypted(s3(store));
     }
     if (endpoint != null || region != null) {
       throw usage("--endpoint and --region require --store s3://BUCKET");
+    }
+    if (encryption != null || kmsKeyId != null) {
+      throw usage("--server-side-encryption and --kms-key-id require --store s3://BUCKET");
     }
     if (store != null) {
       if (store.isEmpty() || !Files.isDirectory(Path.of(store))) {
@@ -126,7 +142,19 @@ final class StoreOptions {
     return configured;
   }
 
-  private StoreSettings s3(String url) {
+  private StoreSettings encrypted(S3 bucket) {
+    String algorithm =
+        encryption == null
+            ? null
+            : parse("--server-side-encryption", encryption, EncryptedS3::parseAlgorithm);
+    String key =
+        kmsKeyId == null
+            ? null
+            : parse("--kms-key-id", kmsKeyId, text -> EncryptedS3.parseKmsKeyId(text, algorithm));
+    return algorithm == null ? bucket : new EncryptedS3(bucket, algorithm, key);
+  }
+
+  private S3 s3(String url) {
     StoreSettings.Location location = parse("--store", url, S3::parseUrl);
     URI server = endpoint == null ? null : parse("--endpoint", endpoint, S3::parseEndpoint);
     return new S3(

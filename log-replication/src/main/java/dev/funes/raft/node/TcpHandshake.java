@@ -1,10 +1,10 @@
 package dev.funes.raft.node;
 
-import java.net.Proxy;
 import dev.funes.cluster.NodeEndpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,5 @@
 package dev.funes.raft.paths;
 
-import java.net.Proxy;
 import dev.funes.cluster.NodeEndpoint;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -11,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.NoRouteToHostException;
 import java.net.ProtocolException;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;

@@ -1,6 +1,7 @@
 package dev.funes.server.config;
 
 import dev.funes.store.StoreSettings;
+import dev.funes.store.StoreSettings.EncryptedS3;
 import dev.funes.store.StoreSettings.S3;
 import dev.funes.store.StoreSettings.WebIdentity;
 import java.net.URI;
@@ -29,7 +30,9 @@ public final class StoreSection {
       throw top.problem(KEY, "must have either 'url' or 'directory'");
     }
     StoreSettings settings =
-        section.has("url") ? s3(section, paths, nodeId) : directory(section, paths, nodeId);
+        section.has("url")
+            ? encrypted(section, s3(section, paths, nodeId))
+            : directory(section, paths, nodeId);
     section.rejectUnknownKeys();
     return settings;
   }
@@ -44,7 +47,19 @@ public final class StoreSection {
     return new StoreSettings.Directory(paths.directory(section, "directory", nodeId));
   }
 
-  private static StoreSettings s3(ConfigSection section, ConfigPaths paths, int nodeId) {
+  private static StoreSettings encrypted(ConfigSection section, S3 bucket) {
+    String algorithm =
+        section.has("server-side-encryption")
+            ? section.parsed("server-side-encryption", EncryptedS3::parseAlgorithm)
+            : null;
+    String key =
+        section.has("kms-key-id")
+            ? section.parsed("kms-key-id", text -> EncryptedS3.parseKmsKeyId(text, algorithm))
+            : null;
+    return algorithm == null ? bucket : new EncryptedS3(bucket, algorithm, key);
+  }
+
+  private static S3 s3(ConfigSection section, ConfigPaths paths, int nodeId) {
     StoreSettings.Location location = section.parsed("url", S3::parseUrl);
     URI endpoint = section.has("endpoint") ? section.parsed("endpoint", S3::parseEndpoint) : null;
     String region =

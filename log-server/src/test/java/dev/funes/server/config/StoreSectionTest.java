@@ -51,6 +51,22 @@ class StoreSectionTest {
   }
 
   @Test
+  void readsTheEncryption() throws IOException {
+    String url = "{url: 's3://logs', ";
+    var bucket = (StoreSettings.S3) load(url + "}").objectStore();
+
+    assertThat(load(url + "server-side-encryption: AES256}").objectStore())
+        .isEqualTo(new StoreSettings.EncryptedS3(bucket, "AES256", null));
+    assertThat(load(url + "server-side-encryption: 'aws:kms', kms-key-id: alias/a}").objectStore())
+        .isEqualTo(new StoreSettings.EncryptedS3(bucket, "aws:kms", "alias/a"));
+    assertRejected(url + "server-side-encryption: kms}", "encryption' must be AES256, aws:kms");
+    assertRejected(url + "kms-key-id: a}", "'object-store.kms-key-id' needs");
+    assertRejected(url + "server-side-encryption: AES256, kms-key-id: a}", "kms-key-id' needs");
+    assertRejected(url + "server-side-encryption: 'aws:kms', kms-key-id: a b}", "without spaces");
+    assertRejected("{directory: a, server-side-encryption: AES256}", "server-side-encryption");
+  }
+
+  @Test
   void readsAWebIdentity() throws IOException {
     String keys =
         "role-arn: 'arn:r', web-identity-token-file: t, sts-endpoint: 'http://127.0.0.1:9'";
