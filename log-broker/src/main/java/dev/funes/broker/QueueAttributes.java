@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
+import java.util.regex.Pattern;
 
 /** The attributes that listeners set on a queue, which determine the constraints on its topic. */
 public final class QueueAttributes {
@@ -25,6 +26,9 @@ public final class QueueAttributes {
 
   /** The attribute with the Kafka share group that the queue was created for. */
   public static final String SHARE_GROUP = "kafka.share-group";
+
+  /** See {@link #partitionLeasesMax}. From feature level 18 on. */
+  public static final String RECORD_LOCKS = "kafka.record-locks";
 
   /** An ordered queue whose name ends with this is a FIFO queue in SQS. */
   public static final String FIFO_SUFFIX = ".fifo";
@@ -51,6 +55,8 @@ public final class QueueAttributes {
   public static final String TOPIC_ARGUMENT = "x-jms-topic";
 
   private static final String SELECTOR_START = '"' + SELECTOR_ARGUMENT + "\":\"";
+
+  private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,8}");
 
   private QueueAttributes() {}
 
@@ -118,6 +124,13 @@ public final class QueueAttributes {
   /** Returns the most records per second: 0 for a paused queue, and -1 if there is no limit. */
   public static int deliveryRate(Queue queue) {
     return queue.getSettings().hasDeliveryRate() ? queue.getSettings().getDeliveryRate() : -1;
+  }
+
+  /** How many records of one partition may be leased at a time. */
+  public static int partitionLeasesMax(Queue queue) {
+    String limit = queue.getAttributesOrDefault(RECORD_LOCKS, "");
+    // Any client that may alter the queue can set the attribute.
+    return COUNT.matcher(limit).matches() ? Integer.parseInt(limit) : Integer.MAX_VALUE;
   }
 
   public static boolean isDeclared(Queue queue) {

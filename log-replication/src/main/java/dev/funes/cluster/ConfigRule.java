@@ -1,14 +1,16 @@
 package dev.funes.cluster;
 
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * The values that a {@link TopicConfig} accepts.
+ * The values that a topic config or a group config accepts.
  *
  * @param expected completes the sentence "the value must be ..."
  * @param canonical returns the stored form of a value, or throws IllegalArgumentException
@@ -44,7 +46,7 @@ public record ConfigRule(Type type, String expected, UnaryOperator<String> canon
     return new ConfigRule(Type.STRING, expected, value -> require(value, matches));
   }
 
-  static ConfigRule intFrom(int min) {
+  public static ConfigRule intFrom(int min) {
     return intRange(min, Integer.MAX_VALUE);
   }
 
@@ -52,7 +54,7 @@ public record ConfigRule(Type type, String expected, UnaryOperator<String> canon
     return integer(Type.INT, "an integer from " + min + " to " + max, min, max);
   }
 
-  static ConfigRule longFrom(long min) {
+  public static ConfigRule longFrom(long min) {
     return integer(Type.LONG, "an integer of at least " + min, min, Long.MAX_VALUE);
   }
 
@@ -87,6 +89,14 @@ public record ConfigRule(Type type, String expected, UnaryOperator<String> canon
     return value.isBlank()
         ? List.of()
         : Arrays.stream(value.split(",", -1)).map(String::strip).distinct().toList();
+  }
+
+  /** Returns a list with the items of one list appended and those of another removed. */
+  public static String edit(String list, String append, String subtract) {
+    Set<String> edited = new LinkedHashSet<>(items(list));
+    edited.addAll(items(append));
+    items(subtract).forEach(edited::remove);
+    return String.join(",", edited);
   }
 
   private static ConfigRule integer(Type type, String expected, long min, long max) {

@@ -219,6 +219,9 @@ public final class FeatureLevel {
   /** Adds topics and queues that are protected against deletion. */
   public static final int PROTECTION = 18;
 
+  /** Adds Kafka's group configs for timeouts, intervals and record locks. */
+  public static final int GROUP_TIMEOUTS = 18;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 18;
 

@@ -82,6 +82,7 @@ final class JoinRequests {
             label(settings.clientId()),
             settings.host(),
             settings.sessionTimeoutMillis(),
+            settings.intervalMillis(),
             rebalanceMillis,
             settings.zone(),
             settings.topics() == null ? null : topics(List.copyOf(settings.topics())),

@@ -152,7 +152,7 @@ final class ShareGroupCopy {
               (key, text) -> {
                 GroupConfig config = GroupConfig.named(key);
                 String value = config.canonical(text);
-                if (!value.equals(group.value(config))) {
+                if (!value.equals(group.valueOrNull(config))) {
                   configs.put(key, value);
                 }
               });

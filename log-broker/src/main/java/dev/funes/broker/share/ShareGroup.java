@@ -1,5 +1,8 @@
 package dev.funes.broker.share;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.funes.broker.QueueAttributes;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.HashMap;
 import java.util.Map;
@@ -7,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the catalog stores for a group id.
+ * What the catalog stores for a group id: a share group, and the configs of any Kafka group.
  *
  * @param exists false until the group is first used, and after it is deleted. Its configs can be
  *     set before, and outlive it
@@ -58,8 +61,28 @@ public record ShareGroup(
     return text.toString();
   }
 
+  /** The value of a config that has a default. */
   public String value(GroupConfig config) {
-    return configs.getOrDefault(config.key(), config.defaultValue());
+    return requireNonNull(valueOrNull(config));
+  }
+
+  public @Nullable String valueOrNull(GroupConfig config) {
+    String explicit = configs.get(config.key());
+    return explicit == null ? config.defaultValue() : explicit;
+  }
+
+  public int intValue(GroupConfig config) {
+    return Integer.parseInt(value(config));
+  }
+
+  public boolean sets(GroupConfig config) {
+    return configs.containsKey(config.key());
+  }
+
+  /** The attributes that its configs give the queues that the group creates. */
+  public Map<String, String> queueAttributes() {
+    String locks = valueOrNull(GroupConfig.RECORD_LOCKS);
+    return locks == null ? Map.of() : Map.of(QueueAttributes.RECORD_LOCKS, locks);
   }
 
   /** The settings of the queues that the group creates. */

@@ -58,23 +58,30 @@ public final class ShareGroupStore {
           ? CompletableFuture.completedFuture(null)
           : update(id, group -> group.withExists(true));
     }
-    return broker
-        .groups()
-        .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
-        .handle(
-            (_, failure) -> {
-              if (failure == null) {
+    return isConsumerGroup(context, id)
+        .thenCompose(
+            taken -> {
+              if (taken) {
                 throw new BrokerException(
                     BrokerErrors.of(
                         ErrorCode.UNKNOWN_GROUP,
                         id + " is a consumer group, not a share group; use another group.id"));
               }
-              if (BrokerErrors.from(failure).code() != ErrorCode.UNKNOWN_GROUP) {
+              return update(id, group -> group.withExists(true));
+            });
+  }
+
+  public CompletableFuture<Boolean> isConsumerGroup(RequestContext context, String id) {
+    return broker
+        .groups()
+        .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
+        .handle(
+            (_, failure) -> {
+              if (failure != null && BrokerErrors.from(failure).code() != ErrorCode.UNKNOWN_GROUP) {
                 throw new CompletionException(failure);
               }
-              return null;
-            })
-        .thenCompose(_ -> update(id, group -> group.withExists(true)));
+              return failure == null;
+            });
   }
 
   /** Changes a group atomically. The function may run more than once. */

@@ -89,6 +89,7 @@ public final class ShareQueues {
         .setName(name)
         .setTopic(topic.name())
         .setSettings(group.queueSettings())
+        .putAllAttributes(group.queueAttributes())
         .putAttributes(OWNER, group.id());
   }
 

@@ -7,6 +7,8 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.group.coordinator.HeartbeatResult;
 import dev.funes.broker.group.coordinator.PollingHeartbeat;
+import dev.funes.broker.share.GroupConfig;
+import dev.funes.broker.share.ShareGroup;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.TopicName;
 import dev.funes.group.Assignor;
@@ -34,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles ConsumerGroupHeartbeat. */
 final class ConsumerGroupHeartbeatHandler {
-  /** Kafka's default. In this protocol the client cannot choose it. */
-  private static final int SESSION_TIMEOUT_MILLIS = 45_000;
-
   private static final int UNCHANGED = -1;
 
   private final Broker broker;
@@ -68,6 +67,8 @@ final class ConsumerGroupHeartbeatHandler {
           error(Errors.UNSUPPORTED_ASSIGNOR, "group.remote.assignor must be uniform or range"));
     }
     TopicUuids uuids = new TopicUuids(broker.view().placement().clusterId());
+    ShareGroup stored = shares.cached(data.groupId());
+    GroupConfig interval = GroupConfig.CONSUMER_HEARTBEAT_INTERVAL;
     PollingHeartbeat heartbeat =
         new PollingHeartbeat(
             data.memberId(),
@@ -76,7 +77,8 @@ final class ConsumerGroupHeartbeatHandler {
             new PollingHeartbeat.Settings(
                 request.clientId(),
                 request.context().connection().host(),
-                SESSION_TIMEOUT_MILLIS,
+                stored.intValue(GroupConfig.CONSUMER_SESSION_TIMEOUT),
+                stored.sets(interval) ? stored.intValue(interval) : 0,
                 data.rebalanceTimeoutMs() == UNCHANGED ? null : data.rebalanceTimeoutMs(),
                 data.rackId(),
                 topics(data.subscribedTopicNames()),

@@ -2,10 +2,12 @@ package dev.funes.kafka.share;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.GroupName;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.broker.share.ShareGroup;
 import dev.funes.broker.share.ShareQueues;
+import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
@@ -94,6 +96,11 @@ public final class ShareAdmin {
         .thenApply(ShareGroup::configs);
   }
 
+  /** Returns this node's copy of what is stored for an id, without authorization. */
+  public ShareGroup cached(String id) {
+    return groups.store().cached(id);
+  }
+
   /** Changes the configs of a group, which need not exist, and the settings of its queues. */
   public CompletableFuture<Void> alterConfigs(
       RequestContext context, AlterTopicConfigsRequest request) {
@@ -103,6 +110,7 @@ public final class ShareAdmin {
         .thenCompose(
             before -> {
               ShareGroup after = changed(before, request);
+              requireFeatureLevels(request);
               requireOwnQueues(before, after);
               if (request.getDryRun()) {
                 return CompletableFuture.completedFuture(null);
@@ -125,15 +133,32 @@ public final class ShareAdmin {
     for (ConfigChange change : request.getChangesList()) {
       GroupConfig config = valid(() -> GroupConfig.named(change.getName()));
       if (change.hasAppend() || change.hasSubtract()) {
-        throw Errors.INVALID_CONFIG.exception(config.key() + " is not a list");
-      }
-      if (change.hasSet()) {
+        configs.put(config.key(), valid(() -> config.canonical(edited(group, config, change))));
+      } else if (change.hasSet()) {
         configs.put(config.key(), valid(() -> config.canonical(change.getSet())));
       } else {
         configs.remove(config.key());
       }
     }
     return new ShareGroup(group.id(), group.exists(), configs);
+  }
+
+  private static String edited(ShareGroup group, GroupConfig config, ConfigChange change) {
+    if (config.type() != ConfigRule.Type.LIST) {
+      throw new IllegalArgumentException(config.key() + " is not a list");
+    }
+    return ConfigRule.edit(group.value(config), change.getAppend(), change.getSubtract());
+  }
+
+  private void requireFeatureLevels(AlterTopicConfigsRequest request) {
+    for (ConfigChange change : request.getChangesList()) {
+      int level = GroupConfig.named(change.getName()).featureLevel();
+      if (change.hasSet() && broker.view().featureLevel() < level) {
+        throw Errors.INVALID_CONFIG.exception(
+            "%s requires feature level %d; upgrade every node, then run 'funes cluster upgrade'"
+                .formatted(change.getName(), level));
+      }
+    }
   }
 
   private static <T> T valid(Supplier<T> parser) {
@@ -145,12 +170,16 @@ public final class ShareAdmin {
   }
 
   private void requireOwnQueues(ShareGroup before, ShareGroup after) {
-    if (!before.queueSettings().equals(after.queueSettings())
+    if ((!before.queueSettings().equals(after.queueSettings())
+            || !before.queueAttributes().equals(after.queueAttributes()))
         && queues.all(after.id()).stream()
             .anyMatch(queue -> !ShareQueues.owns(after.id(), queue))) {
       throw Errors.INVALID_CONFIG.exception(
-          "%s and %s cannot be changed, because the group reads a queue that has its own settings"
-              .formatted(GroupConfig.LOCK_DURATION.key(), GroupConfig.DELIVERY_LIMIT.key()));
+          "%s, %s and %s cannot be changed, because the group reads a queue that has its own settings"
+              .formatted(
+                  GroupConfig.LOCK_DURATION.key(),
+                  GroupConfig.DELIVERY_LIMIT.key(),
+                  GroupConfig.RECORD_LOCKS.key()));
     }
   }
 
@@ -164,10 +193,16 @@ public final class ShareAdmin {
     if (!names(request, GroupConfig.DELIVERY_LIMIT)) {
       settings.clearDeliveriesMax();
     }
-    if (!settings.hasLeaseMillis() && !settings.hasDeliveriesMax()) {
+    boolean namesLocks = names(request, GroupConfig.RECORD_LOCKS);
+    if (!settings.hasLeaseMillis() && !settings.hasDeliveriesMax() && !namesLocks) {
       return CompletableFuture.completedFuture(null);
     }
-    AlterQueueRequest alter = AlterQueueRequest.newBuilder().setSettings(settings).build();
+    AlterQueueRequest.Builder alter = AlterQueueRequest.newBuilder().setSettings(settings);
+    if (namesLocks) {
+      alter
+          .addRemovedAttributes(QueueAttributes.RECORD_LOCKS)
+          .putAllAttributes(group.queueAttributes());
+    }
     return forOwnedQueues(
         group.id(),
         queue ->
@@ -175,7 +210,7 @@ public final class ShareAdmin {
                 .queues()
                 .alter(
                     ShareQueues.authorized(context),
-                    alter.toBuilder().setName(queue.getName()).build()));
+                    alter.clone().setName(queue.getName()).build()));
   }
 
   private static boolean names(AlterTopicConfigsRequest request, GroupConfig config) {

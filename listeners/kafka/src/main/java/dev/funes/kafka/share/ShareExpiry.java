@@ -85,7 +85,7 @@ final class ShareExpiry {
               .thenCompose(
                   topology ->
                       topology.self().equals(topology.coordinatorOf(id)) && members.of(id).isEmpty()
-                          ? (group.exists() ? check(own, id) : checkConfigs(id))
+                          ? (group.exists() ? check(own, id) : checkConfigs(own, id))
                           : completedFuture(null))
               .exceptionally(
                   failure -> {
@@ -102,7 +102,7 @@ final class ShareExpiry {
     return idle == null || node.clock().expiryMillis() - idle.sinceMillis() >= retentionMillis;
   }
 
-  private CompletableFuture<Void> checkConfigs(String id) {
+  private CompletableFuture<Void> checkConfigs(RequestContext own, String id) {
     Catalog catalog = broker.catalog().current();
     CatalogEntry entry = catalog.get(CatalogKind.SHARE_GROUP, id);
     ShareGroup group = ShareGroupStore.decode(id, entry);
@@ -115,13 +115,24 @@ final class ShareExpiry {
     if (catalog.scan(CatalogKind.SHARE_GROUP, "").size() <= IDS_KEPT) {
       return completedFuture(null);
     }
+    return groups
+        .store()
+        .isConsumerGroup(own, id)
+        .thenCompose(
+            used ->
+                used
+                    ? mark(catalog, id, new Idle(node.clock().millis(), 0))
+                    : deleteConfigs(entry, group));
+  }
+
+  private CompletableFuture<Void> deleteConfigs(CatalogEntry entry, ShareGroup group) {
     return broker
         .catalog()
         .change(CatalogChange.NONE.delete(entry.key(), entry.version()))
         .thenAccept(
             result -> {
               if (result instanceof CatalogResult.Changed) {
-                LOG.info("deleted the unused configs of share group {}: {}", id, group.configs());
+                LOG.info("deleted the unused configs of group {}: {}", group.id(), group.configs());
               }
             });
   }

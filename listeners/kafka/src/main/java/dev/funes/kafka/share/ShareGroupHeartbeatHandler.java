@@ -4,6 +4,8 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.share.GroupConfig;
+import dev.funes.broker.share.ShareGroup;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.kafka.api.KafkaRequest;
@@ -31,7 +33,6 @@ final class ShareGroupHeartbeatHandler {
   static final int TOPICS_MAX = 1_000;
   private static final int MEMBER_ID_LENGTH_MAX = 100;
   private static final int RACK_LENGTH_MAX = 249;
-  private static final int INTERVAL_MILLIS = 1_000;
   private static final int JOIN = 0;
   private static final int LEAVE = -1;
 
@@ -164,6 +165,7 @@ final class ShareGroupHeartbeatHandler {
     int latest = Math.max(data.memberEpoch(), known == null ? 0 : known.epoch());
     int epoch = changed && latest < Integer.MAX_VALUE ? latest + 1 : latest;
     String rack = known == null ? null : known.rack();
+    ShareGroup stored = groups.store().cached(data.groupId());
     members.put(
         data.groupId(),
         new Member(
@@ -174,13 +176,13 @@ final class ShareGroupHeartbeatHandler {
             request.context().connection().host(),
             names,
             assignment,
-            clock.millis()));
+            clock.millis() + stored.intValue(GroupConfig.SHARE_SESSION_TIMEOUT)));
     // An older epoch also means that the member has missed a response.
     boolean sends = changed || epoch != data.memberEpoch() || data.subscribedTopicNames() != null;
     return new ShareGroupHeartbeatResponseData()
         .setMemberId(data.memberId())
         .setMemberEpoch(epoch)
-        .setHeartbeatIntervalMs(INTERVAL_MILLIS)
+        .setHeartbeatIntervalMs(stored.intValue(GroupConfig.SHARE_HEARTBEAT_INTERVAL))
         .setAssignment(sends ? encode(assignment) : null);
   }
 

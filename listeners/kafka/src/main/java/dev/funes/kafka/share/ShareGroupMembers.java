@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * gets every partition, so a new coordinator learns all that it needs from heartbeats. Thread-safe.
  */
 final class ShareGroupMembers {
-  static final int SESSION_TIMEOUT_MILLIS = 45_000;
   static final int PER_GROUP_MAX = 1_000;
 
   /** Bounds the memory of the node: each member counts once, and once for each topic name. */
@@ -30,6 +29,7 @@ final class ShareGroupMembers {
    * One member, as of its last heartbeat.
    *
    * @param assignment the topics whose partitions it gets, with their counts, by topic id
+   * @param deadlineMillis when its session times out
    */
   record Member(
       String id,
@@ -39,7 +39,7 @@ final class ShareGroupMembers {
       String host,
       List<String> topics,
       Map<Long, Integer> assignment,
-      long seenMillis) {
+      long deadlineMillis) {
     private int weight() {
       return 1 + topics.size();
     }
@@ -108,7 +108,7 @@ final class ShareGroupMembers {
   synchronized void expire(long nowMillis) {
     for (String group : List.copyOf(groups.keySet())) {
       of(group).stream()
-          .filter(member -> nowMillis - member.seenMillis() > SESSION_TIMEOUT_MILLIS)
+          .filter(member -> nowMillis > member.deadlineMillis())
           .forEach(member -> remove(group, member.id()));
     }
   }

@@ -98,7 +98,7 @@ record ReportedConfig(
     return all;
   }
 
-  String value() {
+  @Nullable String value() {
     return synonyms.getFirst().value();
   }
 
@@ -121,7 +121,8 @@ record ReportedConfig(
         List.of(synonym(name, value.toString(), ConfigSource.STATIC_BROKER_CONFIG)));
   }
 
-  private static DescribeConfigsSynonym synonym(String name, String value, ConfigSource source) {
+  private static DescribeConfigsSynonym synonym(
+      String name, @Nullable String value, ConfigSource source) {
     return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source.id());
   }
 }

@@ -12,6 +12,8 @@ import dev.funes.kafka.TestBroker;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,13 +30,21 @@ final class ShareConfigExpiryTest {
               .with(ReplicaLimits.DEFAULTS.withGroups(new GroupLimits(10, 10, 10, 1_000, 1_000))));
 
   @Test
-  void oldConfigsExpireOnlyOnceHalfOfTheLimitIsInUse() throws Exception {
+  void oldConfigsExpireOnlyOnceHalfOfTheLimitIsInUseAndNotWhileAConsumerGroupHasTheirId()
+      throws Exception {
     var metadata = BROKER.cluster().node(1).replica().metadata();
     try (ShareFixture first = new ShareFixture(BROKER, "first", 1)) {
       metadata.changeCatalog(withIdle(CatalogChange.NONE, "ancient", 0)).join();
       ShareFixture.configure(first.admin, "second", "share.auto.offset.reset", "earliest");
       eventually().until(() -> stored("second").idle() != null);
       assertThat(stored("ancient").configs()).isNotEmpty();
+
+      var reader = BROKER.consumer(Map.of("group.id", "readers", "group.protocol", "consumer"));
+      reader.subscribe(List.of("first"));
+      eventually()
+          .until(
+              () -> reader.poll(Duration.ofMillis(50)).isEmpty() && !reader.assignment().isEmpty());
+      metadata.changeCatalog(withIdle(CatalogChange.NONE, "readers", 0)).join();
 
       CatalogChange recent = CatalogChange.NONE;
       for (int i = 0; i < ShareGroupStore.GROUPS_MAX / 2; i++) {
@@ -46,9 +56,11 @@ final class ShareConfigExpiryTest {
           .untilAsserted(
               () ->
                   assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, "").size())
-                      .isEqualTo(ShareGroupStore.GROUPS_MAX / 2));
+                      .isEqualTo(ShareGroupStore.GROUPS_MAX / 2 + 1));
+      eventually().until(() -> stored("readers").idle().sinceMillis() > 0);
+      reader.close();
       assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, ""))
-          .allMatch(entry -> entry.name().startsWith("filler-"));
+          .allMatch(entry -> entry.name().matches("filler-.*|readers"));
     }
   }
 

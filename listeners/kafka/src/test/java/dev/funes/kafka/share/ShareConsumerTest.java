@@ -301,8 +301,8 @@ final class ShareConsumerTest {
               tuple("share.delivery.count.limit", "5", true));
 
       Map.of(
-              "share.isolation.level", "read_uncommitted",
-              "share.session.timeout.ms", "50000",
+              "share.isolation.level", "read_everything",
+              "share.session.timeout", "50000",
               "share.delivery.count.limit", "0",
               "share.auto.offset.reset", "by_duration:-PT1H")
           .forEach(

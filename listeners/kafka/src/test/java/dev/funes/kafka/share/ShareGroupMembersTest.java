@@ -34,7 +34,7 @@ final class ShareGroupMembersTest {
     members.put("g", member("silent", 0));
     members.put("g", member("alive", 1));
 
-    members.expire(ShareGroupMembers.SESSION_TIMEOUT_MILLIS + 1);
+    members.expire(1);
 
     assertThat(members.of("g")).map(Member::id).containsExactly("alive");
   }
@@ -64,7 +64,7 @@ final class ShareGroupMembersTest {
     assertThat(members.of("modest")).hasSize(1);
   }
 
-  private static Member member(String id, long seenMillis) {
-    return new Member(id, 1, null, "client", "host", List.of("t"), Map.of(), seenMillis);
+  private static Member member(String id, long deadlineMillis) {
+    return new Member(id, 1, null, "client", "host", List.of("t"), Map.of(), deadlineMillis);
   }
 }

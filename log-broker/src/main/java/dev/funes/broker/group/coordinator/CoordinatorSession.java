@@ -10,6 +10,7 @@ final class CoordinatorSession {
 
   private @Nullable MemberSink sink;
   private long lastSeenMillis;
+  private int intervalMillis;
   private long revokingSinceMillis = NOT_REVOKING;
 
   /** True if the member's stream has not received its current assignment. */
@@ -64,8 +65,19 @@ final class CoordinatorSession {
     }
   }
 
+  /** The heartbeat interval that a polling member has from its group; 0 if it has none. */
+  int intervalMillis() {
+    return intervalMillis;
+  }
+
+  void setIntervalMillis(int millis) {
+    intervalMillis = millis;
+  }
+
+  /** A polling member learns of a revocation up to one interval after it has begun. */
   boolean isLateToRelease(long nowMillis, int timeoutMillis) {
-    return revokingSinceMillis != NOT_REVOKING && nowMillis - revokingSinceMillis >= timeoutMillis;
+    return revokingSinceMillis != NOT_REVOKING
+        && nowMillis - revokingSinceMillis - intervalMillis >= timeoutMillis;
   }
 
   boolean isAssignmentUnsent() {

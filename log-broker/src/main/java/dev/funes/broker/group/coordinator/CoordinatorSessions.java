@@ -113,6 +113,16 @@ final class CoordinatorSessions {
     session(memberId).keepAlive(now());
   }
 
+  /** See {@link CoordinatorSession#intervalMillis}. */
+  void setIntervalMillis(String memberId, int millis) {
+    session(memberId).setIntervalMillis(millis);
+  }
+
+  int intervalMillis(String memberId) {
+    CoordinatorSession session = byId.get(memberId);
+    return session == null ? 0 : session.intervalMillis();
+  }
+
   /** Called when a member without a stream has made progress towards its assignment. */
   void restartRebalanceTimeout(String memberId) {
     session(memberId).revoking(false, now());

@@ -33,11 +33,16 @@ public record PollingHeartbeat(
   /** The epoch of a static member that stops, and whose successor gets its partitions. */
   public static final int SUSPEND = -2;
 
-  /** The member's settings. Null means unchanged, or the default in a join. */
+  /**
+   * The member's settings. Null means unchanged, or the default in a join.
+   *
+   * @param intervalMillis the heartbeat interval; 0 to let the coordinator choose
+   */
   public record Settings(
       String clientId,
       String host,
       int sessionTimeoutMillis,
+      int intervalMillis,
       @Nullable Integer rebalanceTimeoutMillis,
       @Nullable String zone,
       @Nullable SortedSet<String> topics,
@@ -50,6 +55,7 @@ public record PollingHeartbeat(
         String clientId,
         String host,
         int sessionTimeoutMillis,
+        int intervalMillis,
         @Nullable Integer rebalanceTimeoutMillis,
         @Nullable String zone,
         @Nullable SortedSet<String> topics,
@@ -58,6 +64,7 @@ public record PollingHeartbeat(
       this.clientId = clientId;
       this.host = host;
       this.sessionTimeoutMillis = sessionTimeoutMillis;
+      this.intervalMillis = intervalMillis;
       this.rebalanceTimeoutMillis = rebalanceTimeoutMillis;
       this.zone = zone;
       this.topics = topics;
@@ -79,9 +86,10 @@ public record PollingHeartbeat(
           requireNonNullElse(rebalanceTimeoutMillis, REBALANCE_MILLIS));
     }
 
-    /** Returns the member with these settings; the same object if none was sent. */
+    /** Returns the member with these settings; the same object if none was sent or has changed. */
     Member applyTo(Member member) {
-      if (rebalanceTimeoutMillis == null
+      if (sessionTimeoutMillis == member.sessionTimeoutMillis()
+          && rebalanceTimeoutMillis == null
           && zone == null
           && topics == null
           && topicPattern == null
@@ -97,7 +105,7 @@ public record PollingHeartbeat(
           requireNonNullElse(topics, member.topics()),
           requireNonNullElse(topicPattern, member.topicPattern()),
           requireNonNullElse(assignor, member.assignor()),
-          member.sessionTimeoutMillis(),
+          sessionTimeoutMillis,
           requireNonNullElse(rebalanceTimeoutMillis, member.rebalanceTimeoutMillis()),
           member.joinedMillis(),
           member.held());

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * like any other, and their epoch is its generation. Coordinator's thread only.
  */
 final class PollingMembers {
-  /** The longest time until a member learns of a revocation. */
+  /** The longest time until a member learns of a revocation, unless its group has an interval. */
   static final int INTERVAL_MILLIS = 500;
 
   /** The interval of a member that waits for a partition to be released. */
   static final int WAITING_INTERVAL_MILLIS = 100;
 
-  /** A member counts as connected for this long after a heartbeat. */
+  /** A member counts as connected for this long after a heartbeat, plus its group's interval. */
   private static final int CONNECTED_MILLIS = 10_000;
 
   private final LiveGroup group;
@@ -136,10 +136,14 @@ final class PollingMembers {
     boolean upToDate = heartbeat.epoch() == record.generation() && heartbeat.owned() == null;
     List<PartitionId> assignment =
         upToDate ? null : state.offer(member, record.paused(), record.generation());
+    int fixedMillis = heartbeat.settings().intervalMillis();
+    sessions.setIntervalMillis(member.id(), fixedMillis);
+    int chosenMillis =
+        index().waiting.contains(member.id()) ? WAITING_INTERVAL_MILLIS : INTERVAL_MILLIS;
     return new HeartbeatResult.Accepted(
         member.id(),
         record.generation(),
-        index().waiting.contains(member.id()) ? WAITING_INTERVAL_MILLIS : INTERVAL_MILLIS,
+        fixedMillis > 0 ? fixedMillis : chosenMillis,
         !member.held().isEmpty(),
         assignment);
   }
@@ -172,7 +176,8 @@ final class PollingMembers {
 
   private boolean isConnected(String memberId) {
     PollingMember state = states.get(memberId);
-    return state != null && state.isRunningSince(now() - CONNECTED_MILLIS);
+    return state != null
+        && state.isRunningSince(now() - CONNECTED_MILLIS - sessions.intervalMillis(memberId));
   }
 
   /** Responds once the event is part of the stored record. */

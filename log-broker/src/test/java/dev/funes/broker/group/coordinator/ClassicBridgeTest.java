@@ -235,7 +235,7 @@ class ClassicBridgeTest {
   private Accepted poll(long epoch, Set<PartitionId> owned) {
     var settings =
         new PollingHeartbeat.Settings(
-            "", "", LONG_MILLIS, LONG_MILLIS, null, new TreeSet<>(List.of("t")), null, null);
+            "", "", LONG_MILLIS, 0, LONG_MILLIS, null, new TreeSet<>(List.of("t")), null, null);
     return (Accepted)
         settled(
             coordinator.heartbeat(

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +28,7 @@ class PollingMembersTest {
 
   private final FakeGroupStore store = new FakeGroupStore();
   private GroupCoordinator coordinator;
+  private int intervalMillis;
 
   @BeforeEach
   void start() {
@@ -166,6 +168,31 @@ class PollingMembersTest {
         .hasMessageContaining("has no member a");
   }
 
+  @Test
+  void aChangedSessionTimeoutAppliesFromTheNextHeartbeat() throws InterruptedException {
+    Accepted first = join("a");
+    var renewed = send("a", first.epoch(), null, 1, null);
+    store.apply(store.next());
+    assertThat(renewed.join()).isInstanceOf(Accepted.class);
+
+    applyNext();
+
+    assertThatThrownBy(() -> beat("a", first.epoch(), null))
+        .hasMessageContaining("has no member a");
+  }
+
+  @Test
+  void theIntervalOfTheGroupAppliesAlsoWhileWaitingAndExtendsTheTimeToRelease()
+      throws InterruptedException {
+    intervalMillis = LONG_MILLIS / 2;
+    join("a", LONG_MILLIS, 1);
+
+    assertThat(join("b").intervalMillis()).isEqualTo(intervalMillis);
+
+    assertThat(store.updates.poll(1, TimeUnit.SECONDS)).isNull();
+    assertThat(member("a").held()).hasSize(2);
+  }
+
   /** Grants both partitions to member b, and returns its last response, which had none. */
   private Accepted bothGoToB() throws InterruptedException {
     join("a");
@@ -206,7 +233,7 @@ class PollingMembersTest {
     var topics = epoch == PollingHeartbeat.JOIN ? new TreeSet<>(List.of("t")) : null;
     var settings =
         new PollingHeartbeat.Settings(
-            "", "", sessionMillis, rebalanceMillis, null, topics, null, null);
+            "", "", sessionMillis, intervalMillis, rebalanceMillis, null, topics, null, null);
     return coordinator.heartbeat(GROUP, new PollingHeartbeat(id, "", epoch, settings, owned));
   }
 

@@ -66,7 +66,10 @@ public final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   }
 
   boolean hasMatch(QueueStep step, QueuePartitionState state) {
-    return selector != null && reads(state) && state.cursor().hasMatch(step, selector, holder());
+    return selector != null
+        && reads(state)
+        && state.leasesLeft(step) > 0
+        && state.cursor().hasMatch(step, selector, holder());
   }
 
   /** Continues a search that was too long for the step's leases. */
@@ -82,6 +85,7 @@ public final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   }
 
   void lease(QueueStep step, QueuePartitionState state, LeaseGrant grant) {
+    grant.allowInPartition(state.leasesLeft(step));
     if (selector == null) {
       state.cursor().lease(step, grant);
     } else {

@@ -275,7 +275,8 @@ public final class LeaseWaiters {
             && !call.isSelective()
             && mayLease(step, call)
         ? machine.partitions().stream()
-            .filter(state -> call.reads(state) && state.cursor().hasFollower(step, call.holder()))
+            .filter(state -> call.reads(state) && state.leasesLeft(step) > 0)
+            .filter(state -> state.cursor().hasFollower(step, call.holder()))
             .toList()
         : List.of();
   }
@@ -356,7 +357,7 @@ public final class LeaseWaiters {
     boolean searches =
         calls.stream().anyMatch(call -> !call.isSelective() && withFollowers(step, call).isEmpty());
     for (QueuePartitionState state : machine.partitions()) {
-      if (state.cursor().hasRecord(step, searches)) {
+      if (state.cursor().hasRecord(step, searches) && state.leasesLeft(step) > 0) {
         withRecords.add(state);
       }
     }

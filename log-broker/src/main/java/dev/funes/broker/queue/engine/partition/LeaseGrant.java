@@ -28,6 +28,7 @@ public final class LeaseGrant {
   private final long deadlineMillis;
   private final int recordsMax;
   private int turnRecordsMax;
+  private long partitionRecordsMax = Long.MAX_VALUE;
   private final int bytesMax;
   private final int recordBytesMax;
   private final List<Delivery> deliveries = new ArrayList<>();
@@ -91,6 +92,11 @@ public final class LeaseGrant {
     turnRecordsMax = Math.min(recordsMax, deliveries.size() + records);
   }
 
+  /** Lets the grant take only so many records from the next partition. */
+  public void allowInPartition(long records) {
+    partitionRecordsMax = deliveries.size() + records;
+  }
+
   public String holder() {
     return holder;
   }
@@ -111,7 +117,10 @@ public final class LeaseGrant {
   }
 
   public boolean hasCapacity() {
-    return !full && !isolation.isAlone() && deliveries.size() < turnRecordsMax && bytes < bytesMax;
+    return !full
+        && !isolation.isAlone()
+        && deliveries.size() < Math.min(turnRecordsMax, partitionRecordsMax)
+        && bytes < bytesMax;
   }
 
   /** Returns false, and ends the grant, if the record does not fit. The first may be larger. */
@@ -208,6 +217,7 @@ public final class LeaseGrant {
   void endPartition() {
     closeRange();
     batchedKeys.clear();
+    partitionRecordsMax = Long.MAX_VALUE;
     state = null;
   }
 

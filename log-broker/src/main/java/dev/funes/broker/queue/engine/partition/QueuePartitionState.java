@@ -409,6 +409,13 @@ public final class QueuePartitionState {
     }
   }
 
+  /** How many more records may be leased now; negative after the limit was lowered. */
+  public long leasesLeft(QueueStep step) {
+    return (long) step.rules().partitionLeasesMax()
+        - window().leased()
+        - passed().counts().leased();
+  }
+
   public QueuePartitionFigures figures() {
     return QueuePartitionFigures.of(
         this, progress(), Math.min(stored.next(), priorities.storedLowest()));

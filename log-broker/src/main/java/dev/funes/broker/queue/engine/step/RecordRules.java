@@ -50,6 +50,7 @@ public final class RecordRules {
   private final boolean isRouter;
   private final boolean ordersKeys;
   private final boolean keepsLogOrder;
+  private final int partitionLeasesMax;
   private @Nullable Filter filter;
 
   /** The queue must have every setting of feature level 6. */
@@ -62,6 +63,7 @@ public final class RecordRules {
     this.settings = queue.getSettings();
     this.ordersKeys = QueueAttributes.ordersKeys(queue);
     this.keepsLogOrder = ordersKeys && !QueueAttributes.hasOvertaking(queue);
+    this.partitionLeasesMax = QueueAttributes.partitionLeasesMax(queue);
     this.isRouter = InternalNames.isRouter(queue.getName());
   }
 
@@ -85,6 +87,11 @@ public final class RecordRules {
   /** True if the queue has the rules of RabbitMQ's quorum queues for requeues and consumers. */
   public boolean isQuorum() {
     return queue.containsAttributes(QueueAttributes.QUORUM);
+  }
+
+  /** See {@link QueueAttributes#partitionLeasesMax}. */
+  public int partitionLeasesMax() {
+    return partitionLeasesMax;
   }
 
   boolean hasFilter() {
