@@ -73,7 +73,10 @@ final class RequestReader extends ByteBufferAccessor {
     return value;
   }
 
-  /** A parser calls this only between reading the count of an array and allocating the array. */
+  /**
+   * A parser calls this only just after it has read the count of an array or of tagged fields. The
+   * latter is not stored plus one, so {@link #readUnknownTaggedField} counts the first field.
+   */
   @Override
   public int remaining() {
     count(Math.max(0, lastCount));
@@ -92,7 +95,7 @@ final class RequestReader extends ByteBufferAccessor {
   @Override
   public List<RawTaggedField> readUnknownTaggedField(
       @Nullable List<RawTaggedField> known, int tag, int size) {
-    count(1);
+    count(known == null ? 1 : 0);
     return super.readUnknownTaggedField(known, tag, size);
   }
 

@@ -47,7 +47,9 @@ final class RequestReaderTest {
   @Test
   void unknownTaggedFieldsAreEntries() {
     DeleteGroupsRequestData request = new DeleteGroupsRequestData();
-    IntStream.range(0, MAX)
+    int fields = MessageUtil.MAX_TAGGED_FIELD_COUNT;
+    request.groupsNames().addAll(Collections.nCopies(MAX - fields, ""));
+    IntStream.range(0, fields)
         .forEach(tag -> request.unknownTaggedFields().add(new RawTaggedField(tag, new byte[0])));
     assertAccepted(request, 2);
 
