@@ -222,6 +222,9 @@ public final class FeatureLevel {
   /** Adds Kafka's group configs for timeouts, intervals and record locks. */
   public static final int GROUP_TIMEOUTS = 18;
 
+  /** Adds the topic configs of Kafka 4.4, and the dead-letter topics of share groups. */
+  public static final int KAFKA_4_4 = 18;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 18;
 

@@ -180,6 +180,17 @@ public record Topic(
     return limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
   }
 
+  /** The topic's own limit on the size of a record in a compressed batch, in bytes. */
+  public int decompressedRecordBytesMax() {
+    String limit = configs.get(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key());
+    return limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
+  }
+
+  /** True if share groups may write their dead letters to the topic. */
+  public boolean acceptsDeadLetters() {
+    return Boolean.parseBoolean(configs.get(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.key()));
+  }
+
   /** The codec of the stored batches; null if they keep that of their producer. */
   public @Nullable Compression compression() {
     return switch (configs.get(TopicConfig.COMPRESSION_TYPE.key())) {

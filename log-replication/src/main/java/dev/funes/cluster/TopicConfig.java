@@ -40,6 +40,8 @@ public enum TopicConfig {
       86_400_000,
       "log.cleaner.delete.retention.ms",
       "How long a compacted topic keeps a tombstone after the first compaction that reached it."),
+  ERRORS_DEADLETTERQUEUE_GROUP_ENABLE(
+      bool(), false, null, "Whether share groups may write their dead letters to the topic."),
   LOCAL_RETENTION_BYTES(
       longFrom(-2),
       -2,
@@ -55,6 +57,11 @@ public enum TopicConfig {
       Long.MAX_VALUE,
       "log.cleaner.max.compaction.lag.ms",
       "The age of an uncompacted record at which a partition is compacted, whatever its dirty ratio."),
+  MAX_DECOMPRESSED_MESSAGE_BYTES(
+      intRange(1, Integer.MAX_VALUE - 8),
+      Integer.MAX_VALUE - 8,
+      null,
+      "The maximum size of a record in a compressed batch, after decompression. The node's limits also apply."),
   MAX_MESSAGE_BYTES(
       intFrom(0),
       null,
@@ -145,6 +152,8 @@ public enum TopicConfig {
   LEADER_REPLICATION_THROTTLED_REPLICAS(replicas(), ""),
   MIN_INSYNC_REPLICAS(intFrom(1), 1),
   PREALLOCATE(bool(), false),
+  REMOTE_COPY_LAG_BYTES(longFrom(-1), -1),
+  REMOTE_COPY_LAG_MS(longFrom(-1), 0),
   REMOTE_LOG_COPY_DISABLE(bool(), false),
   REMOTE_LOG_DELETE_ON_DISABLE(bool(), false),
   REMOTE_STORAGE_ENABLE(bool(), false),
@@ -236,6 +245,18 @@ public enum TopicConfig {
   /** The name of Kafka's broker config for the default; null if it has none. */
   public @Nullable String brokerKey() {
     return brokerKey;
+  }
+
+  /** The level from which a cluster knows the config, unless its feature has a check of its own. */
+  public int featureLevel() {
+    return switch (this) {
+      case ERRORS_DEADLETTERQUEUE_GROUP_ENABLE,
+          MAX_DECOMPRESSED_MESSAGE_BYTES,
+          REMOTE_COPY_LAG_BYTES,
+          REMOTE_COPY_LAG_MS ->
+          FeatureLevel.KAFKA_4_4;
+      default -> FeatureLevel.BASE;
+    };
   }
 
   /** True for the configs that need {@link FeatureLevel#DEDUPLICATION}. */

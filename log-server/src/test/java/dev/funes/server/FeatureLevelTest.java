@@ -372,6 +372,9 @@ class FeatureLevelTest {
       assertThatThrownBy(() -> admin.policies().set(policy))
           .hasMessageContaining("deduplicate requires feature level 18");
       assertProtectionWaitsForLevel18(admin);
+      var ofKafka = Map.of("remote.copy.lag.ms", "1000");
+      assertThatThrownBy(() -> admin.alterTopicConfigs("jobs", ofKafka, List.of()))
+          .hasMessageContaining("remote.copy.lag.ms requires feature level 18");
     }
   }
 

@@ -8,6 +8,7 @@ import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.record.BatchValidator;
 import dev.funes.record.BatchValidator.Reason;
 import dev.funes.record.BatchValidator.Rules;
@@ -106,6 +107,22 @@ final class BatchLimits {
             "with the compression.type of topic %s, the batch exceeds the limit of %d bytes"
                 .formatted(topic.name(), limit),
             limit));
+  }
+
+  /** Applies {@code max.decompressed.message.bytes} to a batch that is otherwise valid. */
+  void requireRecordsWithinLimitOf(Topic topic, ByteBuffer batch, Rules rules) {
+    int limit = topic.decompressedRecordBytesMax();
+    if (limit < recordBytesMax
+        && isCompressed(batch)
+        && new BatchValidator(limit, batchBytesMax).validate(batch, rules)
+            instanceof Validation.Invalid) {
+      String key = TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key();
+      String message =
+          "a compressed record expands beyond %d bytes, the limit of topic %s (%s)"
+              .formatted(limit, topic.name(), key);
+      throw new BrokerException(
+          BrokerErrors.overLimit(ErrorCode.RECORD_TOO_LARGE, key, message, limit));
+    }
   }
 
   /**

@@ -232,6 +232,7 @@ final class RoutingAppender implements Appender {
       case null -> throw new SlowBatchException();
       case Validation.Valid valid -> {
         InvalidRecords.requireTimestampsInRange(topic, valid.batch(), log.clock().moment());
+        log.limits().requireRecordsWithinLimitOf(topic, batch, rules);
         yield valid.batch();
       }
       case Validation.Invalid invalid when invalid.reason() == Reason.MISSING_KEY ->

@@ -26,6 +26,7 @@ import dev.funes.proto.v1.LocalRetention;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.node.HeapCost;
 import dev.funes.replication.node.Replica;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -76,6 +77,7 @@ final class TopicProposals {
                     ? completedFuture(null)
                     : features.require(FeatureLevel.KAFKA, "the topic config " + other))
         .thenCompose(_ -> requireSchemas(SchemaMapping.isIn(configs)))
+        .thenCompose(_ -> requireKnown(configs))
         .thenCompose(_ -> requireBounds(configs))
         .thenCompose(_ -> requireProtection(configs))
         .thenCompose(_ -> requireDeduplication(DeduplicationMapping.isIn(configs)))
@@ -242,6 +244,7 @@ final class TopicProposals {
       RequestContext context, Topic topic, AlterTopicConfigsRequest request) {
     ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
     return requireSchemas(SchemaMapping.isIn(changes.set()))
+        .thenCompose(_ -> requireKnown(changes.set()))
         .thenCompose(_ -> requireBounds(changes.set()))
         .thenCompose(_ -> requireProtection(changes.set()))
         .thenCompose(_ -> requireDeduplication(DeduplicationMapping.isIn(changes.set())))
@@ -280,6 +283,15 @@ final class TopicProposals {
             .require(FeatureLevel.GROWTH, "local retention")
             .thenRun(() -> TierMapping.requireStore(replica))
         : completedFuture(null);
+  }
+
+  private CompletableFuture<Void> requireKnown(Map<String, String> configs) {
+    return configs.keySet().stream()
+        .map(TopicConfig::of)
+        .filter(config -> config.featureLevel() > FeatureLevel.BASE)
+        .max(Comparator.comparingInt(TopicConfig::featureLevel))
+        .map(config -> features.require(config.featureLevel(), "the topic config " + config.key()))
+        .orElse(completedFuture(null));
   }
 
   private CompletableFuture<Void> requireBounds(Map<String, String> configs) {

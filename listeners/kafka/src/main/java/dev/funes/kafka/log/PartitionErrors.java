@@ -2,6 +2,7 @@ package dev.funes.kafka.log;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.ErrorCode;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.kafka.api.KafkaErrors;
 import java.util.List;
 import org.apache.kafka.common.message.ProduceResponseData.BatchIndexAndErrorMessage;
@@ -27,6 +28,10 @@ final class PartitionErrors {
             case "record.timestamp" -> Errors.INVALID_TIMESTAMP;
             default -> of(error);
           };
+      case RECORD_TOO_LARGE ->
+          error.field().equals(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key())
+              ? Errors.INVALID_RECORD
+              : of(error);
       // Clients retry CORRUPT_MESSAGE, which helps only if the bytes changed on the way.
       case CORRUPT_BATCH ->
           error.field().equals("batch.crc") || error.field().equals("batch.length")

@@ -77,7 +77,7 @@ final class ConfigDescriptions {
   private List<ReportedConfig> configs(Topology topology, DescribeConfigsResource resource) {
     String name = resource.resourceName();
     if (isTopic(resource)) {
-      return ReportedConfig.ofTopic(topic(topology, name).explicitConfigs(), broker.limits());
+      return ReportedConfig.ofTopic(topic(topology, name).explicitConfigs(), broker);
     }
     if (resource.resourceType() != ConfigResource.Type.BROKER.id()) {
       throw Errors.INVALID_REQUEST.exception("only topics, groups and brokers have configs");

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReportedConfig(
     String name, ConfigRule.Type type, String description, List<DescribeConfigsSynonym> synonyms) {
-  static List<ReportedConfig> ofTopic(Map<String, String> explicit, BrokerLimits limits) {
+  static List<ReportedConfig> ofTopic(Map<String, String> explicit, Broker broker) {
     List<ReportedConfig> all = new ArrayList<>();
     for (TopicConfig config : TopicConfig.values()) {
       List<DescribeConfigsSynonym> values = new ArrayList<>();
@@ -30,7 +30,10 @@ record ReportedConfig(
         values.add(synonym(config.key(), value, ConfigSource.TOPIC_CONFIG));
       }
       // Tools would copy a default to Kafka, which does not know these configs.
-      String fallback = config.isOwnSetting() ? null : defaultOf(config, explicit, limits);
+      // They would also write it back to a cluster that cannot store it yet.
+      boolean hasDefault =
+          !config.isOwnSetting() && config.featureLevel() <= broker.view().featureLevel();
+      String fallback = hasDefault ? defaultOf(config, explicit, broker.limits()) : null;
       if (fallback != null) {
         String name = Objects.requireNonNullElse(config.brokerKey(), config.key());
         values.add(synonym(name, fallback, ConfigSource.DEFAULT_CONFIG));

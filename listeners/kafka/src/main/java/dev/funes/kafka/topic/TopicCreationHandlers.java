@@ -136,7 +136,7 @@ final class TopicCreationHandlers {
         .setNumPartitions(topic.getPartitionCount())
         .setReplicationFactor((short) placement.replicationFactor())
         .setConfigs(
-            ReportedConfig.ofTopic(topic.getConfigsMap(), broker.limits()).stream()
+            ReportedConfig.ofTopic(topic.getConfigsMap(), broker).stream()
                 .map(
                     each ->
                         new CreatableTopicConfigs()

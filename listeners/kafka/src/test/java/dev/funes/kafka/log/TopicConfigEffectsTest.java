@@ -64,8 +64,24 @@ class TopicConfigEffectsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"segment.ms, 100", "segment.bytes, 2147483647"})
-  void anySegmentSizeAndAgeIsAcceptedAndReported(String key, String value) throws Exception {
+  @CsvSource({"100000, zstd, INVALID_RECORD", "100000, none, NONE", "300000, zstd, NONE"})
+  void theDecompressedSizeLimitsEachRecordOfACompressedBatch(
+      String limit, String codec, Errors error) throws Exception {
+    String topic = BROKER.topic(1, Map.of("max.decompressed.message.bytes", limit)).name();
+
+    try (KafkaSocket socket = BROKER.socket()) {
+      assertThat(Errors.forCode(produce(socket, topic, batch(codec)).errorCode())).isEqualTo(error);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "segment.ms, 100",
+    "segment.bytes, 2147483647",
+    "remote.copy.lag.ms, 60000",
+    "remote.copy.lag.bytes, 0"
+  })
+  void aConfigWithLittleOrNoEffectIsAcceptedAndReported(String key, String value) throws Exception {
     String topic = BROKER.topic(1, Map.of(key, value)).name();
     var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
 
