@@ -99,6 +99,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
         new ListenerContext(
                 this, parts.threads.requests(), parts.threads.timer(), parts.clock, components)
             .with(ports)
+            .with(parts.replica.self())
             .with(new GroupRetention(parts.replica.consumerGroups().limits().offsetsMillis()));
     for (NodeService service : NodeService.installed()) {
       services.add(service.start(context, parts.replica.self()));

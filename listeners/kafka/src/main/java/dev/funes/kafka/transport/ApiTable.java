@@ -35,12 +35,20 @@ final class ApiTable {
   /** 4.0-IV3, the release of the transaction protocol above. Tools show it as Kafka's version. */
   private static final short METADATA_VERSION = 25;
 
+  /** Tests whether a client has reached the node that it expects (KIP-1242). */
+  @FunctionalInterface
+  interface Identity {
+    boolean matches(String clusterId, int nodeId);
+  }
+
   private final IntSupplier featureLevel;
+  private final Identity identity;
   private final Map<Short, KafkaApi> byKey = new TreeMap<>();
 
-  ApiTable(List<KafkaApi> apis, IntSupplier featureLevel) {
+  ApiTable(List<KafkaApi> apis, IntSupplier featureLevel, Identity identity) {
+    this.identity = identity;
     this.featureLevel = featureLevel;
-    add(KafkaApi.of(ApiKeys.API_VERSIONS, 0, 4, ApiVersionsRequestData.class, this::apiVersions));
+    add(KafkaApi.of(ApiKeys.API_VERSIONS, 0, 5, ApiVersionsRequestData.class, this::apiVersions));
     add(
         KafkaApi.of(
             ApiKeys.SASL_HANDSHAKE,
@@ -83,6 +91,11 @@ final class ApiTable {
 
   private CompletableFuture<ApiVersionsResponseData> apiVersions(
       KafkaRequest request, ApiVersionsRequestData data) {
+    Errors error = checkIdentity(data.clusterId(), data.nodeId());
+    if (error != Errors.NONE) {
+      return CompletableFuture.completedFuture(
+          new ApiVersionsResponseData().setErrorCode(error.code()));
+    }
     if (!data.clientSoftwareName().isEmpty()) {
       ClientSoftware.markNamed(request);
     }
@@ -98,6 +111,15 @@ final class ApiTable {
       addFeature(response, SHARE_FEATURE, SHARE_VERSION);
     }
     return CompletableFuture.completedFuture(response);
+  }
+
+  private Errors checkIdentity(@Nullable String clusterId, int nodeId) {
+    if ((clusterId == null) != (nodeId == -1)) {
+      return Errors.INVALID_REQUEST;
+    }
+    return clusterId == null || identity.matches(clusterId, nodeId)
+        ? Errors.NONE
+        : Errors.REBOOTSTRAP_REQUIRED;
   }
 
   private static void addFeature(ApiVersionsResponseData response, String name, short version) {

@@ -5,6 +5,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.Listener;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.ListenerContext;
+import dev.funes.cluster.NodeId;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.ConnectionAcceptor;
@@ -36,7 +37,13 @@ public final class KafkaServer implements Listener.Running {
       ListenerContext node, List<ListenerAddress> addresses, List<KafkaApi> apis)
       throws IOException {
     Broker broker = node.broker();
-    ApiTable table = new ApiTable(apis, () -> broker.view().featureLevel());
+    int self = node.component(NodeId.class).value();
+    ApiTable table =
+        new ApiTable(
+            apis,
+            () -> broker.view().featureLevel(),
+            (clusterId, nodeId) ->
+                nodeId == self && clusterId.equals(broker.view().placement().clusterId()));
     KafkaTransport transport = KafkaTransport.of(table, broker.limits(), node.clock().steady());
     KafkaServer server = new KafkaServer();
     try {
