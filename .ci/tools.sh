@@ -74,6 +74,13 @@ conda_tools() {
     micromamba create -y -q -p "$tools/$1" --override-channels -c conda-forge "${@:2}"
 }
 
+# Puts the servers and clients of Kubernetes on the path.
+use_kubernetes() {
+  [[ -d $tools/kubernetes ]] ||
+    conda_tools kubernetes kubernetes-{server,client}=1.34 kubernetes-helm=4.2 etcd docker-compose=2.40
+  PATH=$tools/kubernetes/bin:$PATH
+}
+
 # The clients, servers and linters of CI. Without one, a test says what it skips, or fails if CI is set.
 install_tools() {
   mkdir -p "$tools"

@@ -15,6 +15,7 @@ define spring-boot "$product|testkit/|examples/spring-boot/" spring-boot
 for check in without-java dev compose manifests chart; do
   define "containers-$check" "$product|deploy/(?!.*\.md )|examples/testcontainers/|system-tests/src/test/containers/" containers "$check"
 done
+define placement 'deploy/(helm|kubernetes)/(?!.*\.md )|system-tests/src/test/containers/' placement
 
 # Releases with a lower feature level, as LEVEL:COMMIT.
 for release in 12:a7f564c8 13:8dbc9b5a 14:fdaf2fc9e 17:27f6f9cce; do

@@ -15,6 +15,14 @@ nodeIds: {}
 # The zones of pods, such as {funes-0: eu-west-1a}, if they lack the label topology.kubernetes.io/zone.
 zones: {}
 
+placement:
+  # separate: nodes never share a machine. Use it in production.
+  # auto: they share one only if the cluster has too few, counting cordoned and tainted ones.
+  # shared: they share one whenever no other is available. For tests.
+  machines: auto
+  # Such as 3: a pod waits rather than leave the nodes in fewer zones. With 0, zones are a preference.
+  minZones: 0
+
 storage:
   size: 50Gi
   # Empty for the default class. It must provide ext4 or XFS.

@@ -43,22 +43,10 @@ spec:
     spec:
       {{- include "funes.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: {{ add .Values.stopWaitSeconds 90 }}
-      {{- range $key, $value := pick .Values "affinity" "priorityClassName" }}
-      {{- if $value }}
-      {{ $key }}: {{ toJson $value }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
       {{- end }}
-      {{- end }}
-      # Nodes share a machine only if there are too few machines.
-      topologySpreadConstraints:
-        {{- range $key, $action := dict "kubernetes.io/hostname" "DoNotSchedule" "topology.kubernetes.io/zone" "ScheduleAnyway" }}
-        - topologyKey: {{ $key }}
-          whenUnsatisfiable: {{ $action }}
-          maxSkew: 1
-          nodeTaintsPolicy: Honor
-          labelSelector:
-            matchLabels:
-              {{- include "funes.nodeLabels" $ | nindent 14 }}
-        {{- end }}
+      {{- include "funes.placement" . | nindent 6 }}
       initContainers:
         - name: restore
           command: [bash, /etc/funes/config/node, restore]

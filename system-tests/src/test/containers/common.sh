@@ -17,7 +17,7 @@ fail() {
 not() { ! "$@"; }
 
 eventually() {
-  local deadline=$((SECONDS + 240))
+  local deadline=$((SECONDS + ${WAIT_SECONDS:-240}))
   until "$@" >attempt.log 2>&1; do
     ((SECONDS < deadline)) || fail "timed out: $*: $(<attempt.log)"
     sleep 1
