@@ -103,6 +103,8 @@ restore:
   # How many pods get the data. The others join afterwards. 0 means replicationFactor.
   nodes: 0
 
+# What is checked before an upgrade: full, without-health or none. Lower it only to repair a cluster.
+upgradeCheck: full
 # How long a pod that is to stop waits for the other nodes to be healthy.
 stopWaitSeconds: 600
 

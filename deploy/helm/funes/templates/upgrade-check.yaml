@@ -7,7 +7,10 @@ metadata:
     helm.sh/hook-weight: "-1"
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 {{ include "funes.jobFiles" . }}
-{{- range $action := list "upgrade" "rollback" }}
+{{- $mode := .Values.upgradeCheck | default "full" }}
+{{- range $action := eq $mode "none" | ternary (list "rollback") (list "upgrade" "rollback") }}
+{{- /* Argo CD reverts with an upgrade, which then needs the check of a rollback. */}}
+{{- $check := eq $mode "full" | ternary $action "rollback" }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -20,5 +23,5 @@ metadata:
 spec:
   backoffLimit: 0
   template:
-    {{- include "funes.toolPod" (dict "root" $ "component" "check" "config" "-check" "command" (list "bash" "/etc/funes/config/check" $action)) | nindent 4 }}
+    {{- include "funes.toolPod" (dict "root" $ "component" "check" "config" "-check" "command" (list "bash" "/etc/funes/config/check" $check)) | nindent 4 }}
 {{- end }}
