@@ -112,12 +112,24 @@ stopWaitSeconds: 600
 admin:
   enabled: true
 
-# For the nodes.
+# For the nodes. The restore, the jobs and the admin pod also get its system properties that begin with
+# javax.net, java.net, java.security, jdk.tls, http, https or aws, such as a trust store.
 javaOptions: ""
+# Further options for the restore, the jobs and the admin pod.
+toolJavaOptions: ""
+
+# For the nodes.
 podAnnotations: {}
+podLabels: {}
 priorityClassName: ""
 affinity: {}
+# For the jobs and the admin pod.
+toolPodAnnotations: {}
+toolPodLabels: {}
+
 # For the nodes, the jobs and the admin pod.
+# Names of secrets. Each key becomes the file /etc/funes/secrets/NAME/KEY.
+mountedSecrets: []
 env: []
 envFrom: []
 extraVolumes: []
@@ -132,3 +144,5 @@ podSecurityContext:
   fsGroup: 10001
   fsGroupChangePolicy: OnRootMismatch
   seccompProfile: {type: RuntimeDefault}
+# Leaves the user and group ids of podSecurityContext to the platform.
+openShift: false

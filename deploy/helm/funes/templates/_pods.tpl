@@ -2,7 +2,9 @@
 {{- define "funes.pod" -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-securityContext: {{ toJson .Values.podSecurityContext }}
+{{- $context := .Values.podSecurityContext }}
+{{- if .Values.openShift }}{{ $context = omit ($context | default dict) "runAsUser" "runAsGroup" "fsGroup" }}{{ end }}
+securityContext: {{ toJson $context }}
 {{- range $key, $value := pick .Values "serviceAccountName" "nodeSelector" "tolerations" }}
 {{- if $value }}
 {{ $key }}: {{ toJson $value }}
@@ -32,6 +34,9 @@ volumeMounts:
   - {name: config, mountPath: /etc/funes/config, readOnly: true}
   - {name: tls, mountPath: /etc/funes/tls, readOnly: true}
   - {name: tmp, mountPath: /tmp}
+  {{- range $i, $secret := .Values.mountedSecrets }}
+  - {name: mounted-secret-{{ $i }}, mountPath: /etc/funes/secrets/{{ $secret }}, readOnly: true}
+  {{- end }}
   {{- range .Values.extraVolumeMounts }}
   - {{ toJson . }}
   {{- end }}
@@ -46,9 +51,37 @@ volumeMounts:
   secret: {secretName: {{ include "funes.tlsSecret" (list $root (last .)) | quote }}, defaultMode: 288, optional: {{ eq (index . 1) "-check" }}}
 - name: tmp
   emptyDir: {sizeLimit: 256Mi}
+{{- range $i, $secret := $root.Values.mountedSecrets }}
+- name: mounted-secret-{{ $i }}
+  secret: {secretName: {{ quote $secret }}, defaultMode: 288}
+{{- end }}
 {{- range $root.Values.extraVolumes }}
 - {{ toJson . }}
 {{- end }}
+{{- end -}}
+
+{{/*
+The JVM options of every `funes` but the nodes. Of javaOptions, they get only the properties for reaching an
+object store: a node's heap, collector, agent or JMX port would keep them from starting.
+*/}}
+{{- define "funes.toolJavaOptions" -}}
+{{- $options := list -}}
+{{- range regexFindAll `\S+` (.Values.javaOptions | default "") -1 -}}
+  {{- if regexMatch `^-D(javax?\.net\.|java\.security\.|jdk\.tls\.|https?\.|aws\.)` . }}{{ $options = append $options . }}{{ end -}}
+{{- end -}}
+{{- $text := append $options (.Values.toolJavaOptions | default "") | join " " | trim -}}
+{{- if and (contains ".proxyHost=" $text) (not (contains "http.nonProxyHosts=" $text)) -}}
+  {{- $text = printf "%s -Dhttp.nonProxyHosts=localhost|*.%s" $text (include "funes.nodesHost" .) -}}
+{{- end -}}
+{{- $text -}}
+{{- end -}}
+
+{{/* The labels of a pod. Takes the root, the component, and the name of the value with further labels. */}}
+{{- define "funes.podLabels" -}}
+{{- $own := set (include "funes.labels" (first .) | fromYaml) "app.kubernetes.io/component" (index . 1) -}}
+{{- $given := get (first .).Values (last .) | default dict -}}
+{{- include "funes.rejectKeys" (list (last .) $given $own) -}}
+{{- merge $own $given | toYaml -}}
 {{- end -}}
 
 {{/* The template of a pod in which `funes` runs as admin. Takes root, component, config, command and users. */}}
@@ -60,8 +93,11 @@ volumeMounts:
 {{- end -}}
 metadata:
   labels:
-    {{- include "funes.labels" $root | nindent 4 }}
-    app.kubernetes.io/component: {{ .component }}
+    {{- include "funes.podLabels" (list $root .component "toolPodLabels") | nindent 4 }}
+  {{- with $root.Values.toolPodAnnotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   {{- include "funes.pod" $root | nindent 2 }}
   restartPolicy: {{ eq .component "admin" | ternary "Always" "Never" }}
@@ -76,6 +112,9 @@ spec:
         - {name: FUNES_TLS_CA, value: /etc/funes/tls/ca.crt}
         - {name: FUNES_TLS_CERT, value: /etc/funes/tls/tls.crt}
         - {name: FUNES_TLS_KEY, value: /etc/funes/tls/tls.key}
+        {{- with include "funes.toolJavaOptions" $root }}
+        - {name: FUNES_JAVA_OPTS, value: {{ quote . }}}
+        {{- end }}
         {{- range $root.Values.env }}
         - {{ toJson . }}
         {{- end }}

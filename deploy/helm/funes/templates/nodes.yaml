@@ -33,7 +33,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "funes.nodeLabels" . | nindent 8 }}
+        {{- include "funes.podLabels" (list . "node" "podLabels") | nindent 8 }}
       annotations:
         # A changed setting restarts the nodes, but a changed list of nodes does not.
         funes/config: {{ print (include "funes.config" (list . (list (dict "name" "any" "id" 1)))) .Values.zones | sha256sum | quote }}
@@ -53,6 +53,9 @@ spec:
           resources: {{ toJson .Values.resources }}
           env:
             - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+            {{- with include "funes.toolJavaOptions" . }}
+            - {name: FUNES_JAVA_OPTS, value: {{ quote . }}}
+            {{- end }}
             {{- range .Values.env }}
             - {{ toJson . }}
             {{- end }}
