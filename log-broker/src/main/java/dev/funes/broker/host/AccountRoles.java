@@ -14,6 +14,9 @@ public final class AccountRoles {
   /** RabbitMQ lets this user log in only over loopback, because its password is well known. */
   public static final String LOOPBACK_USER = "guest";
 
+  /** Not all of 127.0.0.0/8: Istio's sidecar forwards remote clients from 127.0.0.6. */
+  private static final Set<String> LOCAL_ADDRESSES = Set.of("127.0.0.1", "0:0:0:0:0:0:0:1");
+
   private AccountRoles() {}
 
   /**
@@ -41,9 +44,8 @@ public final class AccountRoles {
 
   /** False if a login from this IP address would give a password more than it gives in RabbitMQ. */
   public static boolean acceptsPassword(User user, String address, Set<String> superUsers) {
-    boolean isLoopback = address.startsWith("127.") || address.equals("0:0:0:0:0:0:0:1");
     return !user.account().hasSetPassword()
         || (!superUsers.contains(user.name())
-            && (isLoopback || !user.name().equals(LOOPBACK_USER)));
+            && (LOCAL_ADDRESSES.contains(address) || !user.name().equals(LOOPBACK_USER)));
   }
 }

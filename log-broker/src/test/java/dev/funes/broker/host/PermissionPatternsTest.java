@@ -84,7 +84,9 @@ class PermissionPatternsTest {
     var provisioned = new RabbitAccount(true, null, List.of(), Map.of());
     User guest = new User("guest", Map.of(), 1, provisioned);
     assertThat(AccountRoles.acceptsPassword(guest, "127.0.0.1", Set.of())).isTrue();
-    assertThat(AccountRoles.acceptsPassword(guest, "192.0.2.1", Set.of())).isFalse();
+    assertThat(AccountRoles.acceptsPassword(guest, "0:0:0:0:0:0:0:1", Set.of())).isTrue();
+    assertThat(List.of("192.0.2.1", "127.0.0.6", "127.0.0.10", "0:0:0:0:0:0:0:6", ""))
+        .noneMatch(address -> AccountRoles.acceptsPassword(guest, address, Set.of()));
     assertThat(AccountRoles.acceptsPassword(guest, "127.0.0.1", Set.of("guest"))).isFalse();
     assertThat(
             AccountRoles.acceptsPassword(
