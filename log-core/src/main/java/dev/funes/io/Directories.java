@@ -13,8 +13,11 @@ import java.util.stream.Stream;
 public final class Directories {
   private Directories() {}
 
-  /** Fsyncs a directory, which makes its entries durable. */
+  /** Fsyncs a directory, which makes its entries durable. Windows cannot open a directory. */
   public static void sync(Path directory) throws IOException {
+    if (Platform.IS_WINDOWS) {
+      return;
+    }
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }

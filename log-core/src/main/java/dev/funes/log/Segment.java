@@ -83,7 +83,13 @@ final class Segment {
   static Segment create(Path file, int segmentBytes, int bytesNeeded, long nowMillis)
       throws IOException {
     try {
-      Files.createFile(file);
+      // Only Windows must be asked for a sparse file.
+      Files.newByteChannel(
+              file,
+              StandardOpenOption.CREATE_NEW,
+              StandardOpenOption.WRITE,
+              StandardOpenOption.SPARSE)
+          .close();
     } catch (FileAlreadyExistsException _) {
       // A DirectWriter can create it at any moment, so checking first would be a race.
     }

@@ -1,5 +1,6 @@
 package dev.funes.log;
 
+import dev.funes.io.Platform;
 import dev.funes.io.SystemCalls;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -139,7 +140,11 @@ final class SegmentMapping {
           FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
         long length = channel.size();
         MemorySegment memory = channel.map(MapMode.READ_ONLY, 0, capacityBytes, arena);
-        channel.truncate(length); // Mapping made the file as long as the mapping.
+        // Mapping made the file as long as the mapping. Windows cannot truncate a mapped file, and
+        // keeps the zeros, as a crash at this point does.
+        if (!Platform.IS_WINDOWS) {
+          channel.truncate(length);
+        }
         return memory;
       }
     }

@@ -1,5 +1,6 @@
 package dev.funes.server;
 
+import dev.funes.io.Platform;
 import dev.funes.replication.disk.DirectoryOperations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -51,6 +52,9 @@ final class DataDirectory implements AutoCloseable {
    * is taken to be deliberate.
    */
   static void makePrivate(Path directory) {
+    if (Platform.IS_WINDOWS) {
+      return; // It has no POSIX permissions.
+    }
     try {
       Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(directory);
       if (!Collections.disjoint(permissions, PosixFilePermissions.fromString("------rwx"))) {

@@ -19,6 +19,7 @@ final class ServerJava {
   private static final int VERSION_MIN = 25;
   private static final String PROPERTY = "funes.java.home";
   private static final String VARIABLE = "FUNES_JAVA_HOME";
+  private static final String COMMAND = File.separatorChar == '/' ? "java" : "java.exe";
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(?:1\\.)?(\\d{1,4})");
 
   /** Directories of installations. Relative ones are in the user's home. */
@@ -89,7 +90,7 @@ final class ServerJava {
 
   private static Stream<Path> behindPathEntry(String entry) {
     try {
-      return Stream.of(Path.of(entry, "java").toRealPath().resolve("../..").normalize());
+      return Stream.of(Path.of(entry, COMMAND).toRealPath().resolve("../..").normalize());
     } catch (IOException | InvalidPathException e) {
       return Stream.empty();
     }
@@ -117,6 +118,6 @@ final class ServerJava {
   }
 
   private static Path executable(Path home) {
-    return home.resolve(File.separatorChar == '/' ? "bin/java" : "bin/java.exe").toAbsolutePath();
+    return home.resolve("bin").resolve(COMMAND).toAbsolutePath();
   }
 }

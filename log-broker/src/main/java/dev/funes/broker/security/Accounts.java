@@ -117,7 +117,9 @@ record Accounts(
         && name.equals(AccountRoles.LOOPBACK_USER)
         && settings != null
         && !Objects.requireNonNullElse(put.password(), Password.NONE).equals(Password.NONE)) {
-      warn.accept("user %s can log in only from 127.0.0.1 or ::1; delete it if a proxy or sidecar forwards clients from there".formatted(name));
+      warn.accept(
+          "user %s can log in only from 127.0.0.1 or ::1; delete it if a proxy or sidecar forwards clients from there"
+              .formatted(name));
     }
     return change;
   }

@@ -183,8 +183,12 @@ public final class CheckpointStore {
   private static void syncTree(Path directory) throws IOException {
     try (Stream<Path> tree = Files.walk(directory)) {
       for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-          channel.force(true);
+        if (Files.isDirectory(path)) {
+          Directories.sync(path);
+        } else {
+          try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+          }
         }
       }
     }

@@ -1,5 +1,6 @@
 package dev.funes.raft.ratis;
 
+import dev.funes.io.Directories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -118,7 +119,7 @@ public final class AppliedMark implements AutoCloseable {
         // Otherwise a power loss could leave an empty file, which would look corrupt.
         open.write(encode(0));
         open.getFD().sync();
-        fsyncDirectory();
+        Directories.sync(directory);
       }
       opened = true;
       return open;
@@ -126,12 +127,6 @@ public final class AppliedMark implements AutoCloseable {
       if (!opened) {
         open.close();
       }
-    }
-  }
-
-  private void fsyncDirectory() throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
     }
   }
 

@@ -1,11 +1,10 @@
 package dev.funes.raft.storage;
 
+import dev.funes.io.Directories;
 import dev.funes.raft.TermIndexed;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.SortedMap;
 import org.slf4j.Logger;
@@ -55,8 +54,6 @@ final class CoveredRaftLog {
       Files.delete(file);
     }
     covered.clear();
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Directories.sync(directory);
   }
 }

@@ -1,11 +1,10 @@
 package dev.funes.raft.storage;
 
+import dev.funes.io.Directories;
 import dev.funes.raft.RaftSettings;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -68,8 +67,6 @@ final class OldRaftLog {
       Files.delete(oldest.getValue());
       log.remove(oldest.getKey());
     }
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Directories.sync(directory);
   }
 }

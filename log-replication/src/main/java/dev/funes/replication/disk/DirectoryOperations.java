@@ -1,5 +1,6 @@
 package dev.funes.replication.disk;
 
+import dev.funes.io.Platform;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
@@ -45,9 +46,9 @@ public final class DirectoryOperations {
     fsyncDirectory(to.toAbsolutePath().getParent());
   }
 
-  /** Fsyncs a directory's entries, but not the contents of its files. */
+  /** Fsyncs a directory's entries, but not the contents of its files. Windows cannot. */
   public static void fsyncDirectory(@Nullable Path directory) throws IOException {
-    if (directory == null) {
+    if (directory == null || Platform.IS_WINDOWS) {
       return;
     }
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
