@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts nodes on the wrong disks. Those that must exit run as processes. */
@@ -104,6 +106,7 @@ class ClusterIdentityTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs all of 127.0.0.0/8")
   void theClusterMovesToOtherHostsAndAnOlderCopyCannotReturn() throws Exception {
     Path older = FileCluster.copy(cluster.data(3), directory.resolve("older"));
     cluster.edit("127.0.0.1", "127.0.0.2");

@@ -17,10 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients reach a node through HAProxy, which reports them under addresses for documentation. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs all of 127.0.0.0/8")
 class ProxyProtocolTest {
   private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");
   private static final String REQUEST =

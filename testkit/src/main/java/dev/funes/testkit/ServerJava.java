@@ -22,10 +22,11 @@ final class ServerJava {
   private static final String COMMAND = File.separatorChar == '/' ? "java" : "java.exe";
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(?:1\\.)?(\\d{1,4})");
 
-  /** Directories of installations. Relative ones are in the user's home. */
+  /** Directories of installations, as in deploy/find-jdk. Relative ones are in the user's home. */
   private static final List<String> DIRECTORIES =
       List.of(
           "/usr/lib/jvm",
+          "/usr/lib64/jvm",
           "/usr/java",
           "/opt/java",
           "/opt",
@@ -33,6 +34,7 @@ final class ServerJava {
           "Library/Java/JavaVirtualMachines",
           ".sdkman/candidates/java",
           ".jdks",
+          ".asdf/installs/java",
           ".gradle/jdks");
 
   private ServerJava() {}
