@@ -3,6 +3,7 @@ package dev.funes.broker;
 import dev.funes.proto.v1.Author;
 import dev.funes.security.Acl;
 import dev.funes.security.Decision;
+import dev.funes.security.Grantee;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -53,17 +54,17 @@ public interface Authorizer {
       Consumer<BrokerError> end);
 
   /** Returns what the rules on this node allow, whether or not the credential is still valid. */
-  MqttTopicAccess mqttTopics(String principal, String host, String clientId, Operation operation);
+  MqttTopicAccess mqttTopics(Grantee grantee, String host, String clientId, Operation operation);
 
   /** Returns the rules on this node that allow a principal something from some host. */
-  Stream<Acl> allowingRules(String principal);
+  Stream<Acl> allowingRules(Grantee grantee);
 
   /** Returns those of the names on which the operation is denied. */
   CompletableFuture<Set<String>> denied(
       RequestContext context, Operation operation, ResourceType type, Collection<String> names);
 
   /** Returns the decision for a principal that connects from a host, by the rules on this node. */
-  Decision explain(String principal, String host, Operation operation, Resource resource);
+  Decision explain(Grantee grantee, String host, Operation operation, Resource resource);
 
   /**
    * Returns the author to store with a declaration that forwards messages. It is empty if no rule
@@ -73,6 +74,30 @@ public interface Authorizer {
 
   /** Checks the rules on this node, without audit. An empty author may do everything. */
   boolean allowsAuthor(Author author, Operation operation, Resource resource);
+
+  /**
+   * Audits a change, with the role whose rule allows the operation that it needs. The other
+   * parameters are those of {@link AuditLog#adminCall}.
+   */
+  void auditCall(
+      RequestContext context,
+      String call,
+      Operation operation,
+      Resource resource,
+      String detail,
+      String result);
+
+  /** Audits the denial of a request, with the role that has the denying rule. */
+  void auditDenial(RequestContext context, Operation operation, Resource resource);
+
+  /** Like the other method, for a message that was to be forwarded on an author's behalf. */
+  void auditDenial(
+      Author author, BrokerConnection connection, Operation operation, Resource resource);
+
+  /** Returns whose rules apply to an author that is not empty. */
+  static Grantee grantee(Author author) {
+    return Grantee.of(author.getPrincipal(), author.getTokenGroupsList());
+  }
 
   /** True if no rule can deny the request anything, so a list need not check each name. */
   boolean allowsAll(RequestContext context);

@@ -87,6 +87,8 @@ public interface Broker {
 
   SecurityApi security();
 
+  RoleApi roles();
+
   MetricsApi metrics();
 
   ActivityApi activity();

@@ -38,6 +38,9 @@ public enum Capacity {
   PERMISSION_CHARS(
       "characters of permissions on virtual hosts", "Delete unused users and permissions."),
   ACCESS_RULES("access rules", "Delete unused rules, or combine them with prefixes."),
+  ROLES("roles", "Delete unused roles."),
+  ROLE_RULES("access rules in roles", "Delete unused rules, or combine them with prefixes."),
+  ROLE_MEMBERS("members of roles", "Remove former members, or replace users with token groups."),
   QUOTAS("quotas", "Delete unused quotas."),
   SESSION_BYTES(
       "bytes of stored sessions in one Raft group",

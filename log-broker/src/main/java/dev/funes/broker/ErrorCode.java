@@ -50,7 +50,9 @@ public enum ErrorCode {
   INCOMPATIBLE_SCHEMA,
   SCHEMA_SOFT_DELETED,
   SCHEMA_NOT_SOFT_DELETED,
-  SCHEMA_IN_USE;
+  SCHEMA_IN_USE,
+  UNKNOWN_ROLE,
+  ROLE_EXISTS;
 
   /** Classifies errors by whether the request can be retried. */
   public enum Category {
@@ -110,7 +112,9 @@ public enum ErrorCode {
           INCOMPATIBLE_SCHEMA,
           SCHEMA_SOFT_DELETED,
           SCHEMA_NOT_SOFT_DELETED,
-          SCHEMA_IN_USE ->
+          SCHEMA_IN_USE,
+          UNKNOWN_ROLE,
+          ROLE_EXISTS ->
           Category.FINAL;
     };
   }

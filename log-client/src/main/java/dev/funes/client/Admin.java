@@ -49,6 +49,11 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
     return parts.security;
   }
 
+  /** Returns the calls for roles. */
+  public RoleAdmin roles() {
+    return parts.roles;
+  }
+
   /** Moves partitions between Raft groups. */
   public PartitionMoveAdmin partitionMoves() {
     return parts.partitionMoves;

@@ -10,6 +10,7 @@ final class AdminParts {
   final PartitionMoveAdmin partitionMoves;
   final MirrorAdmin mirrors;
   final SecurityAdmin security;
+  final RoleAdmin roles;
   final ActivityAdmin activity;
   final DiagnosticsAdmin diagnostics;
   final UnaryCalls lookups;
@@ -38,6 +39,7 @@ final class AdminParts {
             new StoredBatchReads(config, connections));
     this.offsets = new OffsetCalls(calls);
     this.security = new SecurityAdmin(calls, config.usesTls());
+    this.roles = new RoleAdmin(calls);
     this.activity = new ActivityAdmin(calls, connections);
     this.impact = new ImpactCalls(calls);
     this.diagnostics = new DiagnosticsAdmin(calls);

@@ -162,6 +162,8 @@ record CallFailure(
       case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
       case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;
       case UNKNOWN_USER -> ErrorCode.UNKNOWN_USER;
+      case UNKNOWN_ROLE -> ErrorCode.UNKNOWN_ROLE;
+      case ROLE_EXISTS -> ErrorCode.ROLE_EXISTS;
       case USER_EXISTS -> ErrorCode.USER_EXISTS;
       case UNKNOWN_QUEUE -> ErrorCode.UNKNOWN_QUEUE;
       case QUEUE_EXISTS -> ErrorCode.QUEUE_EXISTS;

@@ -128,5 +128,9 @@ public enum ErrorCode {
   /** A permanent delete requires a soft delete first. */
   SCHEMA_NOT_SOFT_DELETED,
   /** Another schema refers to the version, or a topic needs the subject. */
-  SCHEMA_IN_USE
+  SCHEMA_IN_USE,
+  /** The role does not exist. */
+  UNKNOWN_ROLE,
+  /** A role with this name already exists. */
+  ROLE_EXISTS
 }

@@ -16,8 +16,6 @@ import dev.funes.proto.v1.ListUsersRequest;
 import dev.funes.proto.v1.ListUsersResponse;
 import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.proto.v1.SecurityServiceGrpc;
-import dev.funes.proto.v1.TestAccessRequest;
-import dev.funes.proto.v1.TestAccessResponse;
 import dev.funes.proto.v1.UserCondition;
 import dev.funes.proto.v1.UserInfo;
 import java.security.SecureRandom;
@@ -86,7 +84,7 @@ public final class SecurityAdmin {
   }
 
   /**
-   * Deletes a user's password and access keys. Its access rules and quota remain, because a
+   * Deletes a user's password and access keys. Its access rules, roles and quota remain, because a
    * certificate or token can carry the same name.
    *
    * @throws FunesException UNKNOWN_USER
@@ -211,7 +209,8 @@ public final class SecurityAdmin {
   }
 
   /**
-   * Returns whether a principal may perform an operation, and which rule decides.
+   * Returns whether a principal may perform an operation, and which rule decides. {@link
+   * RoleAdmin#testAccess} also takes token groups, and names the role of the rule.
    *
    * @param host the client's IP address, or {@link AccessRule#ANY} to ignore the rules that name
    *     one
@@ -246,22 +245,10 @@ public final class SecurityAdmin {
       AccessRule.Operation operation,
       AccessRule.ResourceType type,
       String name) {
-    TestAccessResponse response =
+    return SecurityMessages.decision(
         calls.call(
             SecurityServiceGrpc.getTestAccessMethod(),
-            TestAccessRequest.newBuilder()
-                .setPrincipal(principal)
-                .setHost(host)
-                .setClientId(clientId)
-                .setOperation(SecurityMessages.toProto(operation))
-                .setResourceType(SecurityMessages.toProto(type))
-                .setResourceName(name)
-                .build());
-    return new AccessDecision(
-        response.getAllowed(),
-        response.hasRule() ? SecurityMessages.rule(response.getRule()) : null,
-        response.getSuperUser(),
-        response.getEnforced());
+            SecurityMessages.test(principal, host, clientId, operation, type, name)));
   }
 
   /**

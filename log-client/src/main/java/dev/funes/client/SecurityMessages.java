@@ -11,6 +11,8 @@ import dev.funes.proto.v1.AclResourceType;
 import dev.funes.proto.v1.AclRule;
 import dev.funes.proto.v1.CredentialInfo;
 import dev.funes.proto.v1.PrincipalQuota;
+import dev.funes.proto.v1.TestAccessRequest;
+import dev.funes.proto.v1.TestAccessResponse;
 import java.util.Arrays;
 
 /** Converts access rules, credentials and quotas. Enum constants correspond by name. */
@@ -59,6 +61,31 @@ final class SecurityMessages {
         constant(PATTERN, rule.getPattern(), Pattern.UNKNOWN),
         constant(OPERATION, rule.getOperation(), Operation.UNKNOWN),
         constant(EFFECT, rule.getEffect(), Effect.UNKNOWN));
+  }
+
+  static TestAccessRequest test(
+      String principal,
+      String host,
+      String clientId,
+      Operation operation,
+      ResourceType type,
+      String name) {
+    return TestAccessRequest.newBuilder()
+        .setPrincipal(principal)
+        .setHost(host)
+        .setClientId(clientId)
+        .setOperation(toProto(operation))
+        .setResourceType(toProto(type))
+        .setResourceName(name)
+        .build();
+  }
+
+  static AccessDecision decision(TestAccessResponse response) {
+    return new AccessDecision(
+        response.getAllowed(),
+        response.hasRule() ? rule(response.getRule()) : null,
+        response.getSuperUser(),
+        response.getEnforced());
   }
 
   static QuotaLimits limits(PrincipalQuota quota) {

@@ -12,6 +12,7 @@ import dev.funes.broker.host.HostIntent;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.proto.v1.Author;
+import dev.funes.security.Grantee;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
@@ -95,7 +96,7 @@ public record GatewayCaller(
         ? new RoutingKeyAccess(topic, MqttTopicAccess.UNRESTRICTED)
         : RoutingKeyAccess.of(
                 broker.authorizer(),
-                context.principal().name(),
+                Grantee.of(context.principal()),
                 context.connection().host(),
                 clientId,
                 operation,
@@ -159,14 +160,19 @@ public record GatewayCaller(
 
   /** Writes an authorized change to the audit log when it ends. */
   public <T> CompletableFuture<T> audited(
-      String call, Resource resource, String detail, CompletableFuture<T> change) {
+      String call,
+      Operation operation,
+      Resource resource,
+      String detail,
+      CompletableFuture<T> change) {
     return change.whenComplete(
         (_, failure) ->
             broker
-                .audit()
-                .adminCall(
+                .authorizer()
+                .auditCall(
                     context,
                     call,
+                    operation,
                     resource,
                     detail,
                     failure == null ? "ok" : GatewayException.from(failure).kind().name()));

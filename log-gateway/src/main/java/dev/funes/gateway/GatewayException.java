@@ -101,6 +101,7 @@ public final class GatewayException extends RuntimeException {
               UNKNOWN_GROUP,
               UNKNOWN_BOOKMARK,
               UNKNOWN_USER,
+              UNKNOWN_ROLE,
               UNKNOWN_TRANSACTIONAL_ID ->
               Kind.NOT_FOUND;
           case INVALID_RECORD,
@@ -113,6 +114,7 @@ public final class GatewayException extends RuntimeException {
               SCHEMA_NOT_SOFT_DELETED,
               BOOKMARK_EXISTS,
               USER_EXISTS,
+              ROLE_EXISTS,
               NOTHING_TO_UNDO,
               INVALID_TRANSACTION_STATE,
               TRANSACTION_ABORTED ->

@@ -9,6 +9,7 @@ import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.security.Acl;
+import dev.funes.security.Grantee;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,11 @@ public final class HostAdmission {
             Operation.DESCRIBE,
             Resource.topic(caller.exchangeTopic("")),
             () ->
-                admits(caller.broker(), context.principal().name(), caller.virtualHost(), fromHere))
+                admits(
+                    caller.broker(),
+                    Grantee.of(context.principal()),
+                    caller.virtualHost(),
+                    fromHere))
         .exceptionallyCompose(
             failure ->
                 failedFuture(
@@ -48,14 +53,17 @@ public final class HostAdmission {
   }
 
   /** True if the user could connect from some address, by the metadata on this node. */
-  public static boolean admits(Broker broker, String user, String virtualHost) {
+  public static boolean admits(Broker broker, Grantee user, String virtualHost) {
     return admits(broker, user, virtualHost, _ -> true);
   }
 
   private static boolean admits(
-      Broker broker, String user, String virtualHost, Predicate<Acl> applies) {
-    return broker.nodeSecurity().map(security -> security.superUsers().contains(user)).orElse(true)
-        || broker.view().security().account(user).permission(virtualHost, null) != null
+      Broker broker, Grantee user, String virtualHost, Predicate<Acl> applies) {
+    return broker
+            .nodeSecurity()
+            .map(security -> security.superUsers().contains(user.name()))
+            .orElse(true)
+        || broker.view().security().account(user.name()).permission(virtualHost, null) != null
         || broker.authorizer().allowingRules(user).anyMatch(applies.and(reaches(virtualHost)));
   }
 

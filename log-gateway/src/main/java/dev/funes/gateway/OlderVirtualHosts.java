@@ -6,6 +6,7 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.SemanticsBoundary;
+import dev.funes.security.Grantee;
 import dev.funes.security.Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,7 +41,7 @@ public final class OlderVirtualHosts {
 
   public static boolean mayUseDefault(Broker broker, Principal user) {
     return user.isUnrestricted()
-        || HostAdmission.admits(broker, user.name(), ResourceNames.DEFAULT_VIRTUAL_HOST);
+        || HostAdmission.admits(broker, Grantee.of(user), ResourceNames.DEFAULT_VIRTUAL_HOST);
   }
 
   /** In an upgraded cluster, a virtual host is newer only if it was stored and first used since. */

@@ -7,6 +7,7 @@ import dev.funes.broker.host.HostAccess;
 import dev.funes.broker.host.HostIntent;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Grantee;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
@@ -47,7 +48,7 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
         ? new RoutingKeyAccess(exchange, MqttTopicAccess.UNRESTRICTED)
         : of(
                 broker.authorizer(),
-                author.getPrincipal(),
+                Authorizer.grantee(author),
                 author.getHost(),
                 author.getClientId(),
                 operation,
@@ -85,7 +86,7 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
 
   static RoutingKeyAccess of(
       Authorizer rules,
-      String user,
+      Grantee user,
       String host,
       String clientId,
       Operation operation,

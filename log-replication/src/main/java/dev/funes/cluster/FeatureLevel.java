@@ -225,6 +225,9 @@ public final class FeatureLevel {
   /** Adds the topic configs of Kafka 4.4, and the dead-letter topics of share groups. */
   public static final int KAFKA_4_4 = 18;
 
+  /** Adds roles, and the token groups of authors. */
+  public static final int ROLES = 18;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 18;
 

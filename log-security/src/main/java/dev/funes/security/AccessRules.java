@@ -3,7 +3,6 @@ package dev.funes.security;
 import dev.funes.collect.GroupedTree;
 import dev.funes.collect.HashedTree;
 import dev.funes.collect.SortedTree;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -13,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Evaluates access rules as Kafka does. The cost of a check depends on the length of the resource
- * name, not on the number of rules. Immutable; adding or removing a rule takes logarithmic time.
+ * Access rules, indexed for {@link EffectiveRules}. Immutable; adding or removing a rule takes
+ * logarithmic time.
  */
 public final class AccessRules {
   public static final AccessRules NONE =
@@ -134,92 +133,9 @@ public final class AccessRules {
     return rules.sorted(Comparator.comparing(Numbered::number)).map(Numbered::rule).toList();
   }
 
-  /** A rule that denies wins over any rule that allows. Without a rule, access is denied. */
-  public Decision decide(String principal, String host, Operation operation, Resource resource) {
-    return decide(scopesOf(principal, host, resource.type()), operation, resource.name(), true);
-  }
-
-  /** True if the operation is allowed on at least one name, whether or not the resource exists. */
-  public boolean allowsAny(String principal, String host, Operation operation, ResourceType type) {
-    List<ScopeRules> candidates = scopesOf(principal, host, type);
-    return candidates.stream()
-        .flatMap(scope -> scope.named().values().stream())
-        .filter(rule -> rule.effect() == Acl.Effect.ALLOW && covers(rule, operation))
-        .anyMatch(
-            rule -> {
-              // A rule for one name cannot deny all names with a prefix.
-              boolean oneName = rule.pattern() == Acl.Pattern.LITERAL;
-              return decide(candidates, operation, rule.resourceName(), oneName).allowed();
-            });
-  }
-
-  /** The rules that allow a principal something from some host, including those for everyone. */
-  public Stream<Acl> allowing(String principal) {
-    return Stream.of(principal, PrincipalName.ANY)
-        .flatMap(name -> ofPrincipal(name).stream())
-        .filter(rule -> rule.effect() == Acl.Effect.ALLOW);
-  }
-
-  /** The client id is empty for a protocol that has none. */
-  public MqttTopicAccess mqttTopics(
-      String principal, String host, String clientId, Operation operation) {
-    List<MqttRuleFilter> filters = new ArrayList<>();
-    for (ScopeRules scope : scopesOf(principal, host, ResourceType.MQTT_TOPIC)) {
-      scope.filters().values().stream()
-          .filter(each -> covers(each.rule, operation))
-          .forEach(filters::add);
-    }
-    return new MqttTopicAccess(
-        decide(principal, host, operation, MqttTopicAccess.LOG), filters, principal, clientId);
-  }
-
-  private List<ScopeRules> scopesOf(String principal, String host, ResourceType type) {
-    List<ScopeRules> found = new ArrayList<>(4);
-    for (String who : List.of(principal, PrincipalName.ANY)) {
-      for (String where : List.of(host, Acl.ANY)) {
-        ScopeRules scope = scopes.get(new Scope(who, where, type));
-        if (scope != null) {
-          found.add(scope);
-        }
-      }
-    }
-    return found;
-  }
-
-  private static Decision decide(
-      List<ScopeRules> scopes, Operation operation, String name, boolean includeLiteral) {
-    List<Acl> matching = new ArrayList<>();
-    scopes.forEach(scope -> scope.collect(name, includeLiteral, matching));
-    @Nullable Acl allowing = null;
-    for (Acl rule : matching) {
-      if (!covers(rule, operation)) {
-        continue;
-      }
-      if (rule.effect() == Acl.Effect.DENY) {
-        return new Decision(false, rule);
-      }
-      if (allowing == null) {
-        allowing = rule;
-      }
-    }
-    return allowing == null ? Decision.NO_RULE : new Decision(true, allowing);
-  }
-
-  /** Only a rule that allows implies other operations. */
-  private static boolean covers(Acl rule, Operation operation) {
-    if (rule.operation() == operation) {
-      return true;
-    }
-    if (rule.operation() == Operation.ALL) {
-      // The applications that protection guards against often have ALL.
-      return operation != Operation.UNPROTECT || rule.effect() == Acl.Effect.DENY;
-    }
-    return rule.effect() == Acl.Effect.ALLOW
-        && switch (rule.operation()) {
-          case READ, WRITE, DELETE, ALTER -> operation == Operation.DESCRIBE;
-          case ALTER_CONFIGS -> operation == Operation.DESCRIBE_CONFIGS;
-          default -> false;
-        };
+  /** Null if no rule has exactly this principal, host and type. */
+  @Nullable ScopeRules scope(String principal, String host, ResourceType type) {
+    return scopes.get(new Scope(principal, host, type));
   }
 
   @Override

@@ -18,21 +18,24 @@ public final class MqttTopicAccess {
 
   private static final Decision GRANTED = new Decision(true, null);
 
+  /** The role is null for a rule outside roles. */
+  record Entry(MqttRuleFilter filter, @Nullable String role) {}
+
   private final Decision onLog;
-  private final List<MqttRuleFilter> filters;
+  private final List<Entry> filters;
   private final String user;
   private final String clientId;
 
   /** What a topic permission allows beside the rules; null if none applies. */
   private final @Nullable BiPredicate<String, Scope> granted;
 
-  MqttTopicAccess(Decision onLog, List<MqttRuleFilter> filters, String user, String clientId) {
+  MqttTopicAccess(Decision onLog, List<Entry> filters, String user, String clientId) {
     this(onLog, filters, user, clientId, null);
   }
 
   private MqttTopicAccess(
       Decision onLog,
-      List<MqttRuleFilter> filters,
+      List<Entry> filters,
       String user,
       String clientId,
       @Nullable BiPredicate<String, Scope> granted) {
@@ -71,7 +74,7 @@ public final class MqttTopicAccess {
   public boolean hasPermission() {
     return onLog.allowed()
         || granted != null
-        || filters.stream().anyMatch(each -> each.rule.effect() == Acl.Effect.ALLOW);
+        || filters.stream().anyMatch(each -> each.filter.rule.effect() == Acl.Effect.ALLOW);
   }
 
   /** Decides for a topic name or a filter. For {@link Scope#EVERY}, one rule must allow it all. */
@@ -84,13 +87,14 @@ public final class MqttTopicAccess {
           case EVERY -> Scope.SOME;
         };
     Decision decision = onLog;
-    for (MqttRuleFilter filter : filters) {
+    for (Entry entry : filters) {
+      MqttRuleFilter filter = entry.filter;
       if (filter.rule.effect() == Acl.Effect.DENY) {
         if (filter.matches(levels, ofDenial, user, clientId)) {
-          return new Decision(false, filter.rule);
+          return new Decision(false, filter.rule, entry.role);
         }
       } else if (!decision.allowed() && filter.matches(levels, scope, user, clientId)) {
-        decision = new Decision(true, filter.rule);
+        decision = new Decision(true, filter.rule, entry.role);
       }
     }
     return !decision.allowed() && granted != null && granted.test(topic, scope)

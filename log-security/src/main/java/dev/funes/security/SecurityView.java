@@ -9,23 +9,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The users, access rules and quotas of a cluster at one moment. A change creates a new instance,
- * and nothing else does, so a cache can compare instances by identity.
+ * The users, access rules, roles and quotas of a cluster at one moment. A change creates a new
+ * instance, and nothing else does, so a cache can compare instances by identity.
  */
 public final class SecurityView {
   public static final SecurityView EMPTY = new SecurityView(Map.of(), List.of(), Map.of());
 
   private final UserTable users;
   private final AccessRules rules;
+  private final Roles roles;
   private final SortedTree<String, Quota> quotas;
   private final SortedTree<Long, AccessKey> accessKeys;
   private final GroupedTree<String, Long, AccessKey> keysByUser;
 
-  /** A view without access keys. */
+  /** A view without access keys and roles. */
   public SecurityView(Map<String, User> users, List<Acl> acls, Map<String, Quota> quotas) {
     this(
         UserTable.copyOf(users),
         new AccessRules(acls),
+        Roles.NONE,
         SortedTree.copyOf(quotas),
         new SortedTree<>(),
         new GroupedTree<>());
@@ -34,11 +36,13 @@ public final class SecurityView {
   private SecurityView(
       UserTable users,
       AccessRules rules,
+      Roles roles,
       SortedTree<String, Quota> quotas,
       SortedTree<Long, AccessKey> accessKeys,
       GroupedTree<String, Long, AccessKey> keysByUser) {
     this.users = users;
     this.rules = rules;
+    this.roles = roles;
     this.quotas = quotas;
     this.accessKeys = accessKeys;
     this.keysByUser = keysByUser;
@@ -48,8 +52,17 @@ public final class SecurityView {
     return users;
   }
 
+  /** The rules outside roles. */
   public AccessRules rules() {
     return rules;
+  }
+
+  public Roles roles() {
+    return roles;
+  }
+
+  public EffectiveRules rulesOf(Grantee grantee) {
+    return new EffectiveRules(grantee.name(), rules, roles.of(grantee));
   }
 
   public Set<Acl> acls() {
@@ -71,13 +84,18 @@ public final class SecurityView {
   }
 
   public SecurityView withRules(AccessRules changed) {
-    return new SecurityView(users, changed, quotas, accessKeys, keysByUser);
+    return new SecurityView(users, changed, roles, quotas, accessKeys, keysByUser);
+  }
+
+  public SecurityView withRoles(Roles changed) {
+    return new SecurityView(users, rules, changed, quotas, accessKeys, keysByUser);
   }
 
   public SecurityView withQuota(String principal, Quota quota) {
     return new SecurityView(
         users,
         rules,
+        roles,
         quotas.with(principal, quota.equals(Quota.NONE) ? null : quota),
         accessKeys,
         keysByUser);
@@ -90,6 +108,7 @@ public final class SecurityView {
     return new SecurityView(
         users,
         rules,
+        roles,
         quotas,
         accessKeys.with(number, key),
         key == null ? others : others.with(key.user(), number, key));
@@ -106,7 +125,7 @@ public final class SecurityView {
 
   /** Also drops the access keys of the users that are gone. */
   public SecurityView withUsers(UserTable changed) {
-    SecurityView view = new SecurityView(changed, rules, quotas, accessKeys, keysByUser);
+    SecurityView view = new SecurityView(changed, rules, roles, quotas, accessKeys, keysByUser);
     for (String user : changed.removedSince(users)) {
       for (long number : accessKeysOf(user).keySet()) {
         view = view.withAccessKey(number, null);
@@ -156,18 +175,19 @@ public final class SecurityView {
         || (other instanceof SecurityView that
             && users.equals(that.users)
             && rules.equals(that.rules)
+            && roles.equals(that.roles)
             && quotas.equals(that.quotas)
             && accessKeys.equals(that.accessKeys));
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(users, rules, quotas, accessKeys);
+    return Objects.hash(users, rules, roles, quotas, accessKeys);
   }
 
   @Override
   public String toString() {
-    return "SecurityView[users=%s, acls=%s, quotas=%s, accessKeys=%s]"
-        .formatted(users(), acls(), quotas(), accessKeys());
+    return "SecurityView[users=%s, acls=%s, roles=%s, quotas=%s, accessKeys=%s]"
+        .formatted(users(), acls(), roles(), quotas(), accessKeys());
   }
 }

@@ -30,16 +30,23 @@ class AccessRulesTest {
     Acl rule = new Acl("ann", HOST, TOPIC, "pay", LITERAL, READ, ALLOW);
     AccessRules rules = new AccessRules(List.of(rule));
 
-    assertThat(rules.decide("ann", HOST, READ, Resource.topic("pay")))
+    assertThat(
+            new EffectiveRules("ann", rules, List.of()).decide(HOST, READ, Resource.topic("pay")))
         .isEqualTo(new Decision(true, rule));
     assertThat(
             List.of(
-                rules.decide("bob", HOST, READ, Resource.topic("pay")),
-                rules.decide("ann", "127.0.0.2", READ, Resource.topic("pay")),
-                rules.decide("ann", HOST, WRITE, Resource.topic("pay")),
-                rules.decide("ann", HOST, READ, Resource.group("pay")),
-                rules.decide("ann", HOST, READ, Resource.topic("payments")),
-                rules.decide("ann", HOST, READ, Resource.topic("*"))))
+                new EffectiveRules("bob", rules, List.of())
+                    .decide(HOST, READ, Resource.topic("pay")),
+                new EffectiveRules("ann", rules, List.of())
+                    .decide("127.0.0.2", READ, Resource.topic("pay")),
+                new EffectiveRules("ann", rules, List.of())
+                    .decide(HOST, WRITE, Resource.topic("pay")),
+                new EffectiveRules("ann", rules, List.of())
+                    .decide(HOST, READ, Resource.group("pay")),
+                new EffectiveRules("ann", rules, List.of())
+                    .decide(HOST, READ, Resource.topic("payments")),
+                new EffectiveRules("ann", rules, List.of())
+                    .decide(HOST, READ, Resource.topic("*"))))
         .containsOnly(Decision.NO_RULE);
   }
 
@@ -115,7 +122,9 @@ class AccessRulesTest {
         .allMatch(
             rule ->
                 rule.equals(
-                    rules.decide("ann", HOST, READ, Resource.topic(rule.resourceName())).rule()));
+                    new EffectiveRules("ann", rules, List.of())
+                        .decide(HOST, READ, Resource.topic(rule.resourceName()))
+                        .rule()));
   }
 
   private static Stream<Operation> allowedBy(Operation granted) {
@@ -124,11 +133,13 @@ class AccessRulesTest {
   }
 
   private static boolean writesAny(Acl... rules) {
-    return new AccessRules(List.of(rules)).allowsAny("ann", HOST, WRITE, TOPIC);
+    return new EffectiveRules("ann", new AccessRules(List.of(rules)), List.of())
+        .allowsAny(HOST, WRITE, TOPIC);
   }
 
   private static Decision decide(Operation operation, String topic, Acl... rules) {
-    return new AccessRules(List.of(rules)).decide("ann", HOST, operation, Resource.topic(topic));
+    return new EffectiveRules("ann", new AccessRules(List.of(rules)), List.of())
+        .decide(HOST, operation, Resource.topic(topic));
   }
 
   private static Acl rule(

@@ -31,8 +31,9 @@ class MqttTopicAccessTest {
   void aPlaceholderIsExactlyOneLevel(
       String filter, String user, String clientId, String topic, boolean allowed) {
     var access =
-        new AccessRules(List.of(rule(filter, Acl.Effect.ALLOW)))
-            .mqttTopics(user, "::1", clientId, Operation.READ);
+        new EffectiveRules(
+                user, new AccessRules(List.of(rule(filter, Acl.Effect.ALLOW))), List.of())
+            .mqttTopics("::1", clientId, Operation.READ);
 
     assertThat(access.decide(topic, Scope.NAME).allowed()).isEqualTo(allowed);
   }
@@ -93,7 +94,8 @@ class MqttTopicAccessTest {
   }
 
   private static MqttTopicAccess access(Acl... rules) {
-    return new AccessRules(List.of(rules)).mqttTopics("lamp", "::1", "x/y", Operation.READ);
+    return new EffectiveRules("lamp", new AccessRules(List.of(rules)), List.of())
+        .mqttTopics("::1", "x/y", Operation.READ);
   }
 
   private static Acl rule(String filter, Acl.Effect effect) {

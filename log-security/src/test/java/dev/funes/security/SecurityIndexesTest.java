@@ -60,7 +60,10 @@ class SecurityIndexesTest {
                   rule -> !rule.principal().equals("bob") && rule.operation() != Operation.WRITE)
               .map(Acl::effect)
               .collect(Collectors.toSet());
-      assertThat(rules.decide("ann", "::1", Operation.READ, Resource.topic(name)).allowed())
+      assertThat(
+              new EffectiveRules("ann", rules, List.of())
+                  .decide("::1", Operation.READ, Resource.topic(name))
+                  .allowed())
           .isEqualTo(effects.equals(Set.of(Acl.Effect.ALLOW)));
     }
   }

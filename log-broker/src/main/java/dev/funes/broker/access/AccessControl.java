@@ -18,6 +18,7 @@ import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PolicyApi;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.RemovalApi;
+import dev.funes.broker.RoleApi;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
@@ -137,6 +138,10 @@ public final class AccessControl {
 
   public SecurityApi protect(SecurityApi security) {
     return enabled ? new AuthorizedSecurity(security, guard) : security;
+  }
+
+  public RoleApi protect(RoleApi roles) {
+    return enabled ? new AuthorizedRoles(roles, guard) : roles;
   }
 
   public MetricsApi protect(MetricsApi api) {

@@ -86,28 +86,29 @@ final class AccessGuard {
       RequiredPermission need,
       AuditedChange change,
       Supplier<CompletableFuture<T>> operation) {
-    return call(context, need, () -> audited(context, need.resource(), change, operation));
+    return call(context, need, () -> audited(context, need, change, operation));
   }
 
   /** Audits an authorized change on the node that the client is connected to. */
   <T> CompletableFuture<T> audited(
       RequestContext context,
-      Resource resource,
+      RequiredPermission need,
       AuditedChange change,
       Supplier<CompletableFuture<T>> operation) {
-    return audited(context, resource, change, _ -> change.details(), operation);
+    return audited(context, need, change, _ -> change.details(), operation);
   }
 
   /** Audits a change whose details, if it succeeds, come from its response. */
   <T> CompletableFuture<T> audited(
       RequestContext context,
-      Resource resource,
+      RequiredPermission need,
       AuditedChange change,
       Function<T, List<String>> detailsOf,
       Supplier<CompletableFuture<T>> operation) {
     if (change.dryRun() || context.fromNode()) {
       return operation.get();
     }
+    String role = authorizer.allowingRole(context, need.operation(), need.resource());
     return CompletableFuture.completedFuture(operation)
         .thenCompose(Supplier::get)
         .whenComplete(
@@ -120,7 +121,9 @@ final class AccessGuard {
                           : ErrorCode.INTERNAL.name();
               List<String> details = failure == null ? detailsOf.apply(response) : change.details();
               details.forEach(
-                  detail -> audit.adminCall(context, change.call(), resource, detail, result));
+                  detail ->
+                      audit.adminCall(
+                          context, change.call(), need.resource(), detail, result, role));
             });
   }
 

@@ -7,7 +7,6 @@ import dev.funes.proto.v1.CloseConnectionResponse;
 import dev.funes.proto.v1.ListConnectionsRequest;
 import dev.funes.proto.v1.ListConnectionsResponse;
 import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -32,7 +31,7 @@ record AuthorizedConnections(ConnectionApi connections, AccessGuard guard)
         () ->
             guard.audited(
                 context,
-                Resource.CLUSTER,
+                RequiredPermission.onCluster(Operation.ALTER),
                 AuditedChange.of(request),
                 response -> List.of(detail(request, response)),
                 () -> connections.close(context, request)));

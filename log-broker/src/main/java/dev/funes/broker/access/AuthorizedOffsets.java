@@ -35,7 +35,6 @@ import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.proto.v1.StoredOffset;
 import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -140,7 +139,7 @@ final class AuthorizedOffsets implements OffsetApi {
                   .build();
           return guard.audited(
               context,
-              Resource.group(group),
+              RequiredPermission.onGroup(Operation.DELETE, group),
               AuditedChange.of(summary),
               () -> offsets.deleteEach(context, group, allowed));
         });
@@ -178,7 +177,13 @@ final class AuthorizedOffsets implements OffsetApi {
             needs(Operation.DELETE, group, request.getTopicsList().stream()),
             () -> affected.authorize(context, request))
         .thenCompose(
-            checked -> audited(context, group, request, () -> offsets.delete(context, checked)));
+            checked ->
+                audited(
+                    context,
+                    Operation.DELETE,
+                    group,
+                    request,
+                    () -> offsets.delete(context, checked)));
   }
 
   @Override
@@ -195,7 +200,9 @@ final class AuthorizedOffsets implements OffsetApi {
             needs(Operation.READ, group, named),
             () -> affected.authorize(context, request))
         .thenCompose(
-            checked -> audited(context, group, request, () -> offsets.reset(context, checked)))
+            checked ->
+                audited(
+                    context, Operation.READ, group, request, () -> offsets.reset(context, checked)))
         .thenApply(
             done ->
                 done.toBuilder()
@@ -233,7 +240,13 @@ final class AuthorizedOffsets implements OffsetApi {
             RequiredPermission.onGroup(Operation.READ, group),
             () -> affected.authorize(context, request))
         .thenCompose(
-            _ -> audited(context, group, request, () -> offsets.putBookmark(context, request)))
+            _ ->
+                audited(
+                    context,
+                    Operation.READ,
+                    group,
+                    request,
+                    () -> offsets.putBookmark(context, request)))
         .thenApply(put -> put.toBuilder().setBookmark(shown(context, put.getBookmark())).build());
   }
 
@@ -264,7 +277,13 @@ final class AuthorizedOffsets implements OffsetApi {
             RequiredPermission.onGroup(Operation.READ, group),
             () -> affected.authorizeBookmark(context, group, request.getName()))
         .thenCompose(
-            _ -> audited(context, group, request, () -> offsets.deleteBookmark(context, request)));
+            _ ->
+                audited(
+                    context,
+                    Operation.READ,
+                    group,
+                    request,
+                    () -> offsets.deleteBookmark(context, request)));
   }
 
   /** Runs the operation for the items whose topic may be read, and adds errors for the others. */
@@ -304,10 +323,12 @@ final class AuthorizedOffsets implements OffsetApi {
 
   private <T> CompletableFuture<T> audited(
       RequestContext context,
+      Operation operation,
       String group,
       Message request,
       Supplier<CompletableFuture<T>> change) {
-    return guard.audited(context, Resource.group(group), AuditedChange.of(request), change);
+    return guard.audited(
+        context, RequiredPermission.onGroup(operation, group), AuditedChange.of(request), change);
   }
 
   private static List<RequiredPermission> needs(

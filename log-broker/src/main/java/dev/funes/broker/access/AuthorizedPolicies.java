@@ -8,7 +8,6 @@ import dev.funes.proto.v1.ChangePoliciesResponse;
 import dev.funes.proto.v1.ListPoliciesResponse;
 import dev.funes.proto.v1.Policy;
 import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +49,7 @@ final class AuthorizedPolicies implements PolicyApi {
         checked ->
             guard.audited(
                 context,
-                Resource.CLUSTER,
+                RequiredPermission.onCluster(Operation.ALTER_CONFIGS),
                 new AuditedChange("ChangePolicies", details(checked), false),
                 () -> policies.change(context, checked)));
   }

@@ -45,7 +45,6 @@ import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.StageSettlementsRequest;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
-import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -284,7 +283,11 @@ final class AuthorizedQueues implements QueueApi {
         .thenCompose(
             _ ->
                 audited
-                    ? guard.audited(context, Resource.group(queue), AuditedChange.of(request), run)
+                    ? guard.audited(
+                        context,
+                        RequiredPermission.onGroup(operation, queue),
+                        AuditedChange.of(request),
+                        run)
                     : run.get());
   }
 

@@ -32,7 +32,7 @@ record AuthorizedRemovals(Function<QueueAccess, RemovalApi> removals, AccessGuar
         () ->
             guard.audited(
                 context,
-                needs.getFirst().resource(),
+                needs.getFirst(),
                 change,
                 response ->
                     List.of("removed: " + removed(response) + " " + change.details().getFirst()),

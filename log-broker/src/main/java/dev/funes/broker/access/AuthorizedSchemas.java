@@ -65,9 +65,7 @@ final class AuthorizedSchemas implements SchemaApi {
     return guard.call(
         context,
         need.and(references(request.getSchema())),
-        () ->
-            guard.audited(
-                context, need.resource(), change, () -> schemas.register(context, request)));
+        () -> guard.audited(context, need, change, () -> schemas.register(context, request)));
   }
 
   @Override
@@ -97,9 +95,7 @@ final class AuthorizedSchemas implements SchemaApi {
     return guard.call(
         context,
         need.and(references(request.getSchema())),
-        () ->
-            guard.audited(
-                context, need.resource(), change, () -> schemas.importSchema(context, request)));
+        () -> guard.audited(context, need, change, () -> schemas.importSchema(context, request)));
   }
 
   @Override
@@ -125,10 +121,7 @@ final class AuthorizedSchemas implements SchemaApi {
         need.and(imports ? List.of(cluster) : List.of()),
         () ->
             guard.audited(
-                context,
-                need.resource(),
-                AuditedChange.of(request),
-                () -> schemas.setMode(context, request)));
+                context, need, AuditedChange.of(request), () -> schemas.setMode(context, request)));
   }
 
   @Override

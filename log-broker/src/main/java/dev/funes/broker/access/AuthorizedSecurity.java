@@ -33,11 +33,9 @@ import dev.funes.proto.v1.RemoveAclsResponse;
 import dev.funes.proto.v1.TestAccessRequest;
 import dev.funes.proto.v1.TestAccessResponse;
 import dev.funes.security.Operation;
-import dev.funes.security.Resource;
 import dev.funes.security.SecurityView;
 import dev.funes.security.UserTag;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -94,14 +92,14 @@ final class AuthorizedSecurity implements SecurityApi {
             _ ->
                 guard.audited(
                     context,
-                    Resource.CLUSTER,
+                    ALTER,
                     change,
                     response ->
                         accountLines(response.getChangedList().stream().map(updates::get).toList()),
                     () -> security.alterAccounts(context, request)));
   }
 
-  /** The password of a name that has rules of its own would give an administrator those rules. */
+  /** The password of a name that has rules or roles would give an administrator those rules. */
   private @Nullable RequiredPermission missingAsAdministrator(
       RequestContext context, List<AccountUpdate> updates) {
     RuleAuthorizer authorizer = guard.authorizer();
@@ -110,7 +108,6 @@ final class AuthorizedSecurity implements SecurityApi {
         || !AccountRoles.has(view, context.principal(), UserTag.ADMINISTRATOR)) {
       return ALTER;
     }
-    Set<String> withRules = AccountRoles.namesWithRules(view);
     for (AccountUpdate update : updates) {
       String user = update.getUser();
       // The operation never sets the password of a super-user.
@@ -118,7 +115,7 @@ final class AuthorizedSecurity implements SecurityApi {
           update.hasPut() && !update.getPut().getHashingAlgorithm().equals(PasswordHashes.HIDDEN);
       if (authorizer.isSuperUser(user)
           ? update.hasDelete()
-          : withRules.contains(user) && (setsPassword || update.hasDelete())) {
+          : AccountRoles.hasRules(view, user) && (setsPassword || update.hasDelete())) {
         return ALTER.shownAs("the cluster, which it needs to change user " + user);
       }
     }

@@ -58,7 +58,7 @@ final class AuthorizedTopics implements TopicApi {
             _ ->
                 guard.audited(
                     context,
-                    need.resource(),
+                    need,
                     AuditedChange.of(request),
                     () -> topics.create(context, request)))
         .thenApply(

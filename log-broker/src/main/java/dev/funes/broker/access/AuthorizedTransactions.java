@@ -137,10 +137,7 @@ final class AuthorizedTransactions implements TransactionApi {
         .thenCompose(
             _ ->
                 guard.audited(
-                    context,
-                    write.resource(),
-                    AuditedChange.of(request),
-                    () -> api.abort(context, request)));
+                    context, write, AuditedChange.of(request), () -> api.abort(context, request)));
   }
 
   /**

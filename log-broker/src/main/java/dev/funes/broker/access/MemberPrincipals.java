@@ -2,6 +2,7 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.group.coordinator.TopicVisibility;
+import dev.funes.security.Grantee;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
@@ -38,13 +39,11 @@ final class MemberPrincipals implements TopicVisibility {
       Runnable remove) {}
 
   /** Equal for equal rights, so that the coordinator can share the matches of a pattern. */
-  private record Viewer(RuleAuthorizer authorizer, String principal, String host)
+  private record Viewer(RuleAuthorizer authorizer, Grantee grantee, String host)
       implements Predicate<String> {
     @Override
     public boolean test(String topic) {
-      return authorizer
-          .explain(principal, host, Operation.DESCRIBE, Resource.topic(topic))
-          .allowed();
+      return authorizer.explain(grantee, host, Operation.DESCRIBE, Resource.topic(topic)).allowed();
     }
   }
 
@@ -66,7 +65,8 @@ final class MemberPrincipals implements TopicVisibility {
       RequestContext context = membership.context();
       return RuleAuthorizer.isTrusted(context)
           ? EVERY_TOPIC
-          : new Viewer(guard.authorizer(), context.principal().name(), context.connection().host());
+          : new Viewer(
+              guard.authorizer(), RuleAuthorizer.grantee(context), context.connection().host());
     }
   }
 

@@ -19,7 +19,7 @@ final class OpenStreams {
   private final RuleAuthorizer authorizer;
 
   // Guarded by this.
-  private final Map<Credential, SequencedSet<Watched>> open = new HashMap<>();
+  private final Map<Credential, Streams> open = new HashMap<>();
   private Set<Watched> unchecked = new HashSet<>();
 
   private @Nullable SecurityView checkedRules; // Only the sweeping thread uses it.
@@ -33,6 +33,12 @@ final class OpenStreams {
       return new Credential(
           principal, principal.kind() == Principal.Kind.TOKEN ? context.connection() : null);
     }
+  }
+
+  /** The streams of one credential. */
+  private static final class Streams {
+    final SequencedSet<Watched> all = LinkedHashSet.newLinkedHashSet(1);
+    @Nullable Principal checkedAs;
   }
 
   private static final class Watched {
@@ -57,7 +63,7 @@ final class OpenStreams {
   synchronized Runnable watch(
       RequestContext context, AccessRequirement requirement, Consumer<BrokerError> end) {
     var stream = new Watched(context, new RevocablePermit(authorizer, context, requirement), end);
-    open.computeIfAbsent(stream.credential, _ -> LinkedHashSet.newLinkedHashSet(1)).add(stream);
+    open.computeIfAbsent(stream.credential, _ -> new Streams()).all.add(stream);
     unchecked.add(stream);
     return () -> remove(stream);
   }
@@ -73,15 +79,19 @@ final class OpenStreams {
     checkedRules = rules;
   }
 
-  /** While the rules stay the same, only a credential can become invalid. */
-  @SuppressWarnings("ReferenceEquality") // Only a change creates a new view.
+  /** While the rules stay the same, a credential can only become invalid or be renewed. */
+  @SuppressWarnings("ReferenceEquality") // Only a change creates a new view or principal.
   private synchronized Set<Watched> takeSuspects(SecurityView rules) {
     Set<Watched> suspects = unchecked;
     unchecked = new HashSet<>();
-    for (SequencedSet<Watched> streams : open.values()) {
-      if (rules != checkedRules || authorizer.isRevoked(streams.getFirst().context.principal())) {
-        suspects.addAll(streams);
+    for (Streams streams : open.values()) {
+      Principal principal = streams.all.getFirst().context.principal();
+      if (rules != checkedRules
+          || principal != streams.checkedAs
+          || authorizer.isRevoked(principal)) {
+        suspects.addAll(streams.all);
       }
+      streams.checkedAs = principal;
     }
     checkedRules = null; // If this sweep fails, the next one checks every stream.
     return suspects;
@@ -89,11 +99,11 @@ final class OpenStreams {
 
   private synchronized boolean remove(Watched stream) {
     unchecked.remove(stream);
-    Set<Watched> streams = open.get(stream.credential);
-    if (streams == null || !streams.remove(stream)) {
+    Streams streams = open.get(stream.credential);
+    if (streams == null || !streams.all.remove(stream)) {
       return false;
     }
-    if (streams.isEmpty()) {
+    if (streams.all.isEmpty()) {
       open.remove(stream.credential);
     }
     return true;

@@ -2,6 +2,7 @@ package dev.funes.broker.access;
 
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.RequestContext;
+import dev.funes.security.Principal;
 import dev.funes.security.SecurityView;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,9 @@ final class RevocablePermit {
   private final RequestContext context;
   private final AccessRequirement requirement;
 
-  /** The rules that last met the requirement. Only the sweeping thread uses it. */
+  // The rules and the token that last met the requirement. Only the sweeping thread uses them.
   private @Nullable SecurityView metBy;
+  private @Nullable Principal metAs;
 
   RevocablePermit(
       RuleAuthorizer authorizer, RequestContext context, AccessRequirement requirement) {
@@ -21,15 +23,17 @@ final class RevocablePermit {
     this.requirement = requirement;
   }
 
-  /** Cheap while the rules do not change. */
-  @SuppressWarnings("ReferenceEquality") // Only a change creates a new view.
+  /** Cheap until the rules change, or the client renews its token, which may have other groups. */
+  @SuppressWarnings("ReferenceEquality") // Only a change creates a new view or principal.
   boolean isValid() {
     SecurityView current = authorizer.view().security();
-    if (authorizer.isRevoked(context.principal())
-        || (current != metBy && requirement.missing() != null)) {
+    Principal principal = context.principal();
+    if (authorizer.isRevoked(principal)
+        || ((current != metBy || principal != metAs) && requirement.missing() != null)) {
       return false;
     }
     metBy = current;
+    metAs = principal;
     return true;
   }
 

@@ -3,6 +3,7 @@ package dev.funes.broker.access;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -15,9 +16,11 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Author;
-import dev.funes.security.AccessRules;
 import dev.funes.security.Acl;
 import dev.funes.security.Decision;
+import dev.funes.security.EffectiveRules;
+import dev.funes.security.Grantee;
+import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.MqttTopicAccess;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
@@ -34,7 +37,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides by the access rules in the metadata. It allows everything to an anonymous client. */
+/**
+ * Decides by the access rules and roles in the metadata. It allows everything to an anonymous
+ * client.
+ */
 final class RuleAuthorizer implements Authorizer {
 
   private final Routing routing;
@@ -62,15 +68,19 @@ final class RuleAuthorizer implements Authorizer {
 
   @Override
   public boolean allows(RequestContext context, Operation operation, Resource resource) {
-    String name = context.principal().name();
     return isTrusted(context)
         || (isValid(context)
-            && allows(name, context.connection().host(), context.grant(), operation, resource));
+            && allows(
+                grantee(context),
+                context.connection().host(),
+                context.grant(),
+                operation,
+                resource));
   }
 
   private boolean allows(
-      String name, String host, Grant grant, Operation operation, Resource resource) {
-    Decision decision = explain(name, host, operation, resource);
+      Grantee grantee, String host, Grant grant, Operation operation, Resource resource) {
+    Decision decision = explain(grantee, host, operation, resource);
     return decision.allowed()
         || (decision.rule() == null
             && !InternalNames.contains(resource)
@@ -155,7 +165,7 @@ final class RuleAuthorizer implements Authorizer {
     if (missing == null) {
       return null;
     }
-    audit.denied(context, missing.operation(), missing.resource());
+    auditDenial(context, missing.operation(), missing.resource());
     return missing.denial(context.principal());
   }
 
@@ -165,7 +175,8 @@ final class RuleAuthorizer implements Authorizer {
     return isTrusted(context)
         || (isValid(context)
             && (superUsers.contains(name)
-                || rules().allowsAny(name, context.connection().host(), operation, type)));
+                || rules(grantee(context))
+                    .allowsAny(context.connection().host(), operation, type)));
   }
 
   @Override
@@ -180,31 +191,89 @@ final class RuleAuthorizer implements Authorizer {
             _ -> {
               Set<String> denied = new LinkedHashSet<>(names);
               denied.removeIf(name -> allows(context, operation, new Resource(type, name)));
-              denied.forEach(name -> audit.denied(context, operation, new Resource(type, name)));
+              denied.forEach(name -> auditDenial(context, operation, new Resource(type, name)));
               return denied;
             });
   }
 
   @Override
-  public Decision explain(String principal, String host, Operation operation, Resource resource) {
-    if (superUsers.contains(principal)) {
+  public Decision explain(Grantee grantee, String host, Operation operation, Resource resource) {
+    if (superUsers.contains(grantee.name())) {
       return Decision.SUPER_USER;
     }
-    AccessRules rules = InternalNames.contains(resource) ? AccessRules.NONE : rules();
-    return rules.decide(principal, host, operation, resource);
+    return InternalNames.contains(resource)
+        ? Decision.NO_RULE
+        : rules(grantee).decide(host, operation, resource);
   }
 
   @Override
   public MqttTopicAccess mqttTopics(
-      String principal, String host, String clientId, Operation operation) {
-    return superUsers.contains(principal)
+      Grantee grantee, String host, String clientId, Operation operation) {
+    return superUsers.contains(grantee.name())
         ? MqttTopicAccess.UNRESTRICTED
-        : rules().mqttTopics(principal, host, clientId, operation);
+        : rules(grantee).mqttTopics(host, clientId, operation);
   }
 
   @Override
-  public Stream<Acl> allowingRules(String principal) {
-    return rules().allowing(principal);
+  public Stream<Acl> allowingRules(Grantee grantee) {
+    return rules(grantee).allowing();
+  }
+
+  @Override
+  public void auditCall(
+      RequestContext context,
+      String call,
+      Operation operation,
+      Resource resource,
+      String detail,
+      String result) {
+    audit.adminCall(
+        context, call, resource, detail, result, allowingRole(context, operation, resource));
+  }
+
+  /** Returns the role whose rule allows the operation; empty if no role decides that. */
+  String allowingRole(RequestContext context, Operation operation, Resource resource) {
+    if (isTrusted(context)) {
+      return "";
+    }
+    Decision decision = explain(grantee(context), context.connection().host(), operation, resource);
+    return decision.allowed() ? Objects.requireNonNullElse(decision.role(), "") : "";
+  }
+
+  @Override
+  public void auditDenial(RequestContext context, Operation operation, Resource resource) {
+    BrokerConnection from = context.connection();
+    String clientId = from.listener().equals("mqtt") ? from.identity().name() : "";
+    String role = denyingRole(grantee(context), from.host(), clientId, operation, resource);
+    audit.denied(context, operation, resource, role);
+  }
+
+  @Override
+  public void auditDenial(
+      Author author, BrokerConnection connection, Operation operation, Resource resource) {
+    // Only the name reaches the audit log.
+    var principal =
+        new Principal(author.getPrincipal(), Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+    String host = author.getHost();
+    audit.denied(
+        RequestContext.ofClient(principal, connection.withHost(host)),
+        operation,
+        resource,
+        denyingRole(Authorizer.grantee(author), host, author.getClientId(), operation, resource));
+  }
+
+  private String denyingRole(
+      Grantee grantee, String host, String clientId, Operation operation, Resource resource) {
+    Decision decision;
+    if (resource.type() == ResourceType.MQTT_TOPIC) {
+      // A filter of which some topic is allowed was denied because the request needs them all.
+      MqttTopicAccess topics = mqttTopics(grantee, host, clientId, operation);
+      Decision some = topics.decide(resource.name(), Scope.SOME);
+      decision = some.allowed() ? topics.decide(resource.name(), Scope.EVERY) : some;
+    } else {
+      decision = explain(grantee, host, operation, resource);
+    }
+    return decision.allowed() ? "" : Objects.requireNonNullElse(decision.role(), "");
   }
 
   @Override
@@ -216,7 +285,9 @@ final class RuleAuthorizer implements Authorizer {
     Author.Builder author =
         Author.newBuilder()
             .setPrincipal(context.principal().name())
-            .setHost(context.connection().host());
+            .setHost(context.connection().host())
+            .addAllTokenGroups(
+                view().security().roles().memberGroups(grantee(context).tokenGroups()));
     if (view().featureLevel() >= FeatureLevel.RABBIT_ACCOUNTS) {
       context.grant().describe(author);
     }
@@ -230,7 +301,7 @@ final class RuleAuthorizer implements Authorizer {
     }
     Grant grant = HostAccess.ofAuthor(this::view, routing.replica().metadata()::catalog, author);
     return allows(
-        author.getPrincipal(),
+        Authorizer.grantee(author),
         author.getHost(),
         Objects.requireNonNullElse(grant, Grant.NONE),
         operation,
@@ -292,7 +363,11 @@ final class RuleAuthorizer implements Authorizer {
         });
   }
 
-  private AccessRules rules() {
-    return view().security().rules();
+  static Grantee grantee(RequestContext context) {
+    return Grantee.of(context.principal());
+  }
+
+  private EffectiveRules rules(Grantee grantee) {
+    return view().security().rulesOf(grantee);
   }
 }

@@ -7,6 +7,7 @@ package dev.funes.broker.audit;
  *
  * @param client the client's IP address
  * @param action the mechanism of an authentication, the denied operation, or the admin call
+ * @param role the role whose rule decided
  */
 record AuditEvent(
     Kind kind,
@@ -16,7 +17,8 @@ record AuditEvent(
     String action,
     String resource,
     String result,
-    String detail) {
+    String detail,
+    String role) {
   static final int TEXT_LENGTH_MAX = 300;
   static final int DETAIL_LENGTH_MAX = 1_000;
 

@@ -43,6 +43,9 @@ record AuditLine(Instant time, AuditEvent.Kind kind, @Nullable AuditEvent event,
         json.writeStringField("resource", event.resource());
         json.writeStringField("result", event.result());
         json.writeStringField("detail", event.detail());
+        if (!event.role().isEmpty()) {
+          json.writeStringField("role", event.role());
+        }
       }
       json.writeNumberField("count", count);
       json.writeEndObject();

@@ -63,23 +63,43 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
 
   @Override
   public void authenticated(BrokerConnection connection, String mechanism, Principal principal) {
-    add(Kind.AUTHENTICATED, principal.name(), connection, mechanism, "", "ok", "");
+    add(Kind.AUTHENTICATED, principal.name(), connection, mechanism, "", "ok", "", "");
   }
 
   @Override
   public void rejected(BrokerConnection connection, String mechanism, String user, String reason) {
-    add(Kind.REJECTED, user, connection, mechanism, "", ErrorCode.UNAUTHENTICATED.name(), reason);
+    add(
+        Kind.REJECTED,
+        user,
+        connection,
+        mechanism,
+        "",
+        ErrorCode.UNAUTHENTICATED.name(),
+        reason,
+        "");
   }
 
   @Override
-  public void denied(RequestContext context, Operation operation, Resource resource) {
-    add(Kind.DENIED, context, operation.name(), resource, ErrorCode.PERMISSION_DENIED.name(), "");
+  public void denied(RequestContext context, Operation operation, Resource resource, String role) {
+    add(
+        Kind.DENIED,
+        context,
+        operation.name(),
+        resource,
+        ErrorCode.PERMISSION_DENIED.name(),
+        "",
+        role);
   }
 
   @Override
   public void adminCall(
-      RequestContext context, String call, Resource resource, String detail, String result) {
-    add(Kind.ADMIN, context, call, resource, result, detail);
+      RequestContext context,
+      String call,
+      Resource resource,
+      String detail,
+      String result,
+      String role) {
+    add(Kind.ADMIN, context, call, resource, result, detail, role);
   }
 
   /** Writes and fsyncs the waiting events, including the counts of repeats. */
@@ -101,10 +121,11 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
       String action,
       Resource resource,
       String result,
-      String detail) {
+      String detail,
+      String role) {
     String type = resource.type().name().toLowerCase(Locale.ROOT);
     String name = resource.type() == ResourceType.CLUSTER ? type : type + ":" + resource.name();
-    add(kind, context.principal().name(), context.connection(), action, name, result, detail);
+    add(kind, context.principal().name(), context.connection(), action, name, result, detail, role);
   }
 
   private void add(
@@ -114,10 +135,11 @@ public final class FileAuditLog implements AuditLog, AutoCloseable {
       String action,
       String resource,
       String result,
-      String detail) {
+      String detail,
+      String role) {
     queue.add(
         new AuditEvent(
-            kind, principal, from.host(), from.listener(), action, resource, result, detail));
+            kind, principal, from.host(), from.listener(), action, resource, result, detail, role));
   }
 
   private void run() {

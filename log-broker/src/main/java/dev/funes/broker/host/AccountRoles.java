@@ -1,8 +1,9 @@
 package dev.funes.broker.host;
 
 import dev.funes.broker.Broker;
-import dev.funes.security.Acl;
+import dev.funes.security.Grantee;
 import dev.funes.security.Principal;
+import dev.funes.security.RoleMember;
 import dev.funes.security.SecurityView;
 import dev.funes.security.User;
 import dev.funes.security.UserTag;
@@ -26,9 +27,7 @@ public final class AccountRoles {
   public static boolean has(SecurityView view, Principal principal, UserTag tag) {
     String name = principal.name();
     return view.account(name).has(tag)
-        && (tag != UserTag.ADMINISTRATOR
-            || view.rules().ofPrincipal(name).stream()
-                .noneMatch(rule -> rule.effect() == Acl.Effect.DENY));
+        && (tag != UserTag.ADMINISTRATOR || !view.rulesOf(Grantee.of(principal)).hasOwnDenial());
   }
 
   /** Returns the values that a user may give the property {@code user-id}, by its current tags. */
@@ -37,9 +36,10 @@ public final class AccountRoles {
         id.equals(user) || broker.view().security().account(user).has(UserTag.IMPERSONATOR);
   }
 
-  /** The names that an administrator must not log in as. */
-  public static Set<String> namesWithRules(SecurityView view) {
-    return view.rules().principals();
+  /** True for a name that has rules or roles, which an administrator must not log in as. */
+  public static boolean hasRules(SecurityView view, String name) {
+    return view.rules().principals().contains(name)
+        || !view.roles().namesOf(RoleMember.user(name)).isEmpty();
   }
 
   /** False if a login from this IP address would give a password more than it gives in RabbitMQ. */

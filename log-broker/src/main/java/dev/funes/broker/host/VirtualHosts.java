@@ -17,6 +17,7 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.VirtualHost;
+import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
 import java.util.Objects;
@@ -146,7 +147,10 @@ public final class VirtualHosts {
         .thenCompose(_ -> broker.catalog().change(change))
         .thenRun(
             () ->
-                broker.audit().adminCall(context, "PutVirtualHost", Resource.CLUSTER, name, "ok"));
+                broker
+                    .authorizer()
+                    .auditCall(
+                        context, "PutVirtualHost", Operation.ALTER, Resource.CLUSTER, name, "ok"));
   }
 
   /** Returns why a name is invalid, or null. */

@@ -203,6 +203,8 @@ final class ShareGroupCopy {
 
   /** Moves are not audited, like offset commits. */
   private void audit(String detail) {
-    broker.audit().adminCall(context, "CopyShareGroup", Resource.group(id), detail, "ok");
+    broker
+        .authorizer()
+        .auditCall(context, "CopyShareGroup", Operation.READ, Resource.group(id), detail, "ok");
   }
 }

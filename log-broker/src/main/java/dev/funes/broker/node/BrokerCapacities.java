@@ -3,10 +3,13 @@ package dev.funes.broker.node;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.schema.SchemaOperations;
+import dev.funes.broker.security.RoleOperations;
 import dev.funes.broker.security.SecurityOperations;
 import dev.funes.cluster.Catalog;
 import dev.funes.replication.node.Replica;
+import dev.funes.security.Roles;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.function.Supplier;
 
 /** Registers the capacities that are read from the metadata and from the node's load. */
 final class BrokerCapacities {
@@ -36,6 +39,11 @@ final class BrokerCapacities {
         () -> replica.view().security().users().permissionChars());
     Capacity.ACCESS_RULES.register(
         registry, SecurityOperations.ACLS_MAX, () -> replica.view().security().acls().size());
+    var limits = RoleOperations.LIMITS;
+    Supplier<Roles> roles = () -> replica.view().security().roles();
+    Capacity.ROLES.register(registry, limits.rolesMax(), () -> roles.get().size());
+    Capacity.ROLE_RULES.register(registry, limits.rulesMax(), () -> roles.get().ruleCount());
+    Capacity.ROLE_MEMBERS.register(registry, limits.membersMax(), () -> roles.get().memberCount());
     Capacity.QUOTAS.register(
         registry, SecurityOperations.QUOTAS_MAX, () -> replica.view().security().quotas().size());
     var heap = replica.heapBudget();

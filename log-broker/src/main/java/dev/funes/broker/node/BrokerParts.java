@@ -13,6 +13,7 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.PolicyApi;
 import dev.funes.broker.ProtectedNames;
 import dev.funes.broker.RemovalApi;
+import dev.funes.broker.RoleApi;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.SecurityApi;
 import dev.funes.broker.TopicApi;
@@ -61,6 +62,7 @@ import dev.funes.broker.rows.RowOperations;
 import dev.funes.broker.schema.RecordDecoders;
 import dev.funes.broker.schema.SchemaOperations;
 import dev.funes.broker.schema.TopicValues;
+import dev.funes.broker.security.RoleOperations;
 import dev.funes.broker.security.SecurityOperations;
 import dev.funes.broker.select.BlockFilters;
 import dev.funes.broker.topic.TopicAdmin;
@@ -126,6 +128,7 @@ public final class BrokerParts {
   final PartitionMover mover;
   final NodeReports reports;
   final SecurityApi securityAdmin;
+  final RoleApi roles;
   final NodeMetrics metrics;
   final ClusterActivity activity;
   final MonitoredNode monitored;
@@ -321,6 +324,7 @@ public final class BrokerParts {
             queueEngine::retentionFloor,
             clock,
             registry);
+    this.roles = access.protect(new RoleOperations(routing, peers, threads.requests()));
     this.securityAdmin =
         access.protect(
             new SecurityOperations(

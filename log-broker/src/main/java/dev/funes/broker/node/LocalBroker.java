@@ -39,6 +39,7 @@ import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.broker.QueueRetention;
 import dev.funes.broker.RemovalApi;
+import dev.funes.broker.RoleApi;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.SchemaApi;
@@ -248,7 +249,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public SessionApi sessions() {
-    return new SessionOperations(rows(), holders(), authorizer(), audit());
+    return new SessionOperations(rows(), holders(), authorizer());
   }
 
   @Override
@@ -289,6 +290,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public SecurityApi security() {
     return parts.securityAdmin;
+  }
+
+  @Override
+  public RoleApi roles() {
+    return parts.roles;
   }
 
   @Override

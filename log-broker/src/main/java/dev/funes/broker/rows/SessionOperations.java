@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -40,13 +39,11 @@ public final class SessionOperations implements SessionApi {
   private final RowApi rows;
   private final HolderApi holders;
   private final Authorizer authorizer;
-  private final AuditLog audit;
 
-  public SessionOperations(RowApi rows, HolderApi holders, Authorizer authorizer, AuditLog audit) {
+  public SessionOperations(RowApi rows, HolderApi holders, Authorizer authorizer) {
     this.rows = rows;
     this.holders = holders;
     this.authorizer = authorizer;
-    this.audit = audit;
   }
 
   @Override
@@ -83,9 +80,10 @@ public final class SessionOperations implements SessionApi {
                 delete(name, DELETE_ATTEMPTS_MAX)
                     .whenComplete(
                         (_, failure) ->
-                            audit.adminCall(
+                            authorizer.auditCall(
                                 context,
                                 "DeleteSession",
+                                Operation.ALTER,
                                 Resource.CLUSTER,
                                 host.isEmpty() ? clientId : clientId + " in vhost " + host,
                                 failure == null ? "ok" : BrokerErrors.from(failure).code().name())))

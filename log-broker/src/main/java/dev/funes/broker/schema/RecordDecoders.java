@@ -8,6 +8,7 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.record.EncodedPart;
 import dev.funes.record.SchemaFrame;
 import dev.funes.schema.Resolution;
+import dev.funes.security.Grantee;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
@@ -106,7 +107,7 @@ public final class RecordDecoders {
     return principal.isUnrestricted()
         || (!host.isEmpty()
             && authorizer
-                .explain(principal.name(), host, Operation.DESCRIBE, Resource.subject(subject))
+                .explain(Grantee.of(principal), host, Operation.DESCRIBE, Resource.subject(subject))
                 .allowed());
   }
 

@@ -79,8 +79,7 @@ final class SecurityChanges {
       Function<SecurityOutcome, R> respond,
       Message forwarded,
       Class<R> responseType) {
-    return features
-        .require(FeatureLevel.SECURITY, OPERATION)
+    return requireLevel(command)
         .thenCompose(_ -> requireResourceTypes(command))
         .thenCompose(_ -> requireOperations(command))
         .thenRun(() -> requireHeap(command))
@@ -110,11 +109,17 @@ final class SecurityChanges {
 
   /** Returns the outcome that the command would have now, and changes nothing. */
   CompletableFuture<SecurityOutcome> predict(SecurityMetadataCommand command) {
-    return features
-        .require(FeatureLevel.SECURITY, OPERATION)
+    return requireLevel(command)
         .thenCompose(_ -> barriers.view())
         .thenApply(view -> SecurityApplier.apply(view.security(), command, 0).outcome())
         .thenApply(this::requireDone);
+  }
+
+  private CompletableFuture<Void> requireLevel(SecurityMetadataCommand command) {
+    return command instanceof SecurityMetadataCommand.AlterRole
+            || command instanceof SecurityMetadataCommand.DeleteRole
+        ? features.require(FeatureLevel.ROLES, "changing roles")
+        : features.require(FeatureLevel.SECURITY, OPERATION);
   }
 
   /** One command adds little, so its effect is computed only once the budget is used up. */
@@ -170,13 +175,23 @@ final class SecurityChanges {
         propagation.awaitAll(MetadataPropagation.barrier(peers, BARRIER, ListAclsResponse.class)));
   }
 
+  static BrokerError unknownRole(String name) {
+    return BrokerErrors.of(ErrorCode.UNKNOWN_ROLE, "role " + name + " does not exist")
+        .withField("name");
+  }
+
   SecurityOutcome requireDone(SecurityOutcome outcome) {
     BrokerError error =
         switch (outcome) {
           case SecurityOutcome.UserChanged _,
               SecurityOutcome.AclsChanged _,
+              SecurityOutcome.RoleChanged _,
               SecurityOutcome.QuotaChanged _ ->
               null;
+          case SecurityOutcome.RoleExists(String name) ->
+              BrokerErrors.of(ErrorCode.ROLE_EXISTS, "role " + name + " already exists")
+                  .withField("name");
+          case SecurityOutcome.UnknownRole(String name) -> unknownRole(name);
           case SecurityOutcome.UserExists(String name) ->
               BrokerErrors.of(ErrorCode.USER_EXISTS, "user " + name + " already exists")
                   .withField("name");

@@ -3,9 +3,12 @@ package dev.funes.broker.security;
 import dev.funes.proto.v1.AclFilter;
 import dev.funes.proto.v1.ListAclsResponse;
 import dev.funes.proto.v1.ListPage;
+import dev.funes.proto.v1.ListRolesResponse;
 import dev.funes.proto.v1.ListUsersResponse;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
+import dev.funes.security.Role;
+import dev.funes.security.RoleMember;
 import dev.funes.security.SecurityView;
 import dev.funes.security.User;
 import java.util.Collection;
@@ -13,8 +16,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Lists users and access rules. It builds messages only for the requested page. */
+/** Lists users, access rules and roles. It builds messages only for the requested page. */
 record SecurityLists(SecurityView view, ListPage page) {
   ListUsersResponse.Builder users() {
     Collection<User> found = matching(view.users().values(), user -> Stream.of(user.name()));
@@ -39,6 +43,34 @@ record SecurityLists(SecurityView view, ListPage page) {
     return ListAclsResponse.newBuilder()
         .setTotal(found.size())
         .addAllRules(paged(found).map(AclMessages::toProto).toList())
+        .build();
+  }
+
+  ListRolesResponse roles(
+      @Nullable RoleMember member, @Nullable AclSelector selector, boolean isSummary) {
+    Function<Role, Collection<Acl>> rules =
+        role -> selector == null ? role.rules().all() : role.rules().select(List.of(selector));
+    List<Role> selected =
+        view.roles().all().stream()
+            .filter(role -> member == null || role.members().contains(member))
+            .filter(role -> selector == null || !rules.apply(role).isEmpty())
+            .toList();
+    Collection<Role> found =
+        matching(
+            selected,
+            role ->
+                Stream.concat(
+                    Stream.of(role.name()), role.members().stream().map(RoleMember::name)));
+    return ListRolesResponse.newBuilder()
+        .setTotal(found.size())
+        .addAllRoles(
+            paged(found)
+                .map(
+                    role ->
+                        isSummary
+                            ? RoleMessages.summary(role)
+                            : RoleMessages.toInfo(role, rules.apply(role)))
+                .toList())
         .build();
   }
 

@@ -46,6 +46,7 @@ import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Decision;
+import dev.funes.security.Grantee;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -68,6 +69,8 @@ public final class SecurityOperations implements SecurityApi {
 
   /** Keeps a command well below the size limit of a Raft entry. */
   static final int ACLS_PER_REQUEST_MAX = 1_000;
+
+  private static final int TESTED_GROUPS_MAX = 1_000;
 
   private final Replica replica;
   private final ReadBarriers barriers;
@@ -237,6 +240,10 @@ public final class SecurityOperations implements SecurityApi {
   public CompletableFuture<TestAccessResponse> testAccess(
       RequestContext context, TestAccessRequest request) {
     String principal = SecurityRequestChecks.name("principal", request.getPrincipal());
+    SecurityRequestChecks.requireAtMost(
+        "token_groups", request.getTokenGroupsCount(), TESTED_GROUPS_MAX);
+    request.getTokenGroupsList().forEach(group -> RoleMessages.tokenGroup("token_groups", group));
+    Grantee grantee = Grantee.of(principal, request.getTokenGroupsList());
     String host = AclMessages.host(request.getHost());
     Resource resource =
         AclMessages.toResource(request.getResourceType(), request.getResourceName());
@@ -251,17 +258,23 @@ public final class SecurityOperations implements SecurityApi {
               Decision decision =
                   resource.type() == ResourceType.MQTT_TOPIC
                       ? authorizer
-                          .mqttTopics(principal, host, request.getClientId(), operation)
+                          .mqttTopics(grantee, host, request.getClientId(), operation)
                           .decide(resource.name(), Scope.EVERY)
-                      : authorizer.explain(principal, host, operation, resource);
+                      : authorizer.explain(grantee, host, operation, resource);
               Acl rule = decision.rule();
               TestAccessResponse.Builder response =
                   TestAccessResponse.newBuilder()
                       .setAllowed(decision.allowed())
                       .setSuperUser(decision.equals(Decision.SUPER_USER))
                       .setEnforced(settings != null && settings.tls().mode() == TlsMode.REQUIRED);
-              return (rule == null ? response : response.setRule(AclMessages.toProto(rule)))
-                  .build();
+              if (rule != null) {
+                response.setRule(AclMessages.toProto(rule));
+              }
+              if (decision.role() != null) {
+                // To a client that knows no roles, "*" would mean that the rule is for everyone.
+                response.setRole(decision.role()).getRuleBuilder().setPrincipal(principal);
+              }
+              return response.build();
             });
   }
 

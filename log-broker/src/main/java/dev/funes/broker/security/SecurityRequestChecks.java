@@ -2,6 +2,7 @@ package dev.funes.broker.security;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.ErrorCode;
 import dev.funes.security.PrincipalName;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,17 @@ final class SecurityRequestChecks {
   static void requireNoProblem(String field, @Nullable String problem) {
     if (problem != null) {
       throw invalid(field, problem);
+    }
+  }
+
+  static void requireAtMost(String field, int count, int countMax) {
+    if (count > countMax) {
+      throw new BrokerException(
+          BrokerErrors.overLimit(
+              ErrorCode.INVALID_ARGUMENT,
+              field,
+              "a request must have at most %d %s, has %d".formatted(countMax, field, count),
+              countMax));
     }
   }
 

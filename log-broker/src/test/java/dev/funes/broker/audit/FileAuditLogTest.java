@@ -62,7 +62,7 @@ class FileAuditLogTest {
     log.authenticated(CONNECTION, "PLAIN", ALICE);
     log.rejected(CONNECTION, "PLAIN", "bob", "wrong password");
     log.denied(CONTEXT, Operation.READ, Resource.group("billing"));
-    log.adminCall(CONTEXT, "CreateTopic", Resource.topic("orders"), "partitions=3", "ok");
+    log.adminCall(CONTEXT, "CreateTopic", Resource.topic("orders"), "partitions=3", "ok", "");
 
     await().until(() -> Files.readAllLines(path).size() == 4);
 
@@ -143,7 +143,7 @@ class FileAuditLogTest {
   void countsAdminCallsThatExceedTheQueue() {
     AuditQueue queue = new AuditQueue(() -> now);
     for (int i = 0; i < AuditQueue.WAITING_MAX + 7; i++) {
-      queue.add(new AuditEvent(AuditEvent.Kind.ADMIN, "alice", "", "", "", "", "ok", ""));
+      queue.add(new AuditEvent(AuditEvent.Kind.ADMIN, "alice", "", "", "", "", "ok", "", ""));
     }
 
     assertThat(queue.take(true))
@@ -227,7 +227,7 @@ class FileAuditLogTest {
 
   private void adminCalls(int count) {
     for (int i = 0; i < count; i++) {
-      log.adminCall(CONTEXT, "CreateUser", Resource.CLUSTER, "" + i, "ok");
+      log.adminCall(CONTEXT, "CreateUser", Resource.CLUSTER, "" + i, "ok", "");
     }
   }
 

@@ -68,6 +68,7 @@ public final class CommandFailures {
               UNKNOWN_SCHEMA_VERSION,
               UNKNOWN_SCHEMA,
               UNKNOWN_USER,
+              UNKNOWN_ROLE,
               UNKNOWN_TRANSACTIONAL_ID,
               OFFSET_OUT_OF_RANGE ->
               ExitCode.NOT_FOUND;
@@ -83,6 +84,7 @@ public final class CommandFailures {
               QUEUE_EXISTS,
               BOOKMARK_EXISTS,
               USER_EXISTS,
+              ROLE_EXISTS,
               INVALID_TRANSACTION_STATE,
               TRANSACTION_ABORTED,
               NOTHING_TO_UNDO ->

@@ -216,7 +216,11 @@ public final class ClientBindings {
   private CompletableFuture<Void> audited(
       String call, StoredBinding binding, CompletableFuture<Void> change) {
     return caller.audited(
-        call, Resource.topic(binding.getSourceTopic()), binding.getBinding().getResource(), change);
+        call,
+        Operation.READ,
+        Resource.topic(binding.getSourceTopic()),
+        binding.getBinding().getResource(),
+        change);
   }
 
   private StoredBinding stored(BindingSpec spec, Destination destination) {

@@ -106,7 +106,11 @@ public final class ClientExchanges {
         .thenCompose(
             _ ->
                 caller.audited(
-                    "DeleteExchange", Resource.topic(topic), "", remove(name, ifUnused)));
+                    "DeleteExchange",
+                    Operation.DELETE,
+                    Resource.topic(topic),
+                    "",
+                    remove(name, ifUnused)));
   }
 
   static void requireNotDefault(String name) {
@@ -167,6 +171,7 @@ public final class ClientExchanges {
         _ ->
             caller.audited(
                 "DeclareExchange",
+                Operation.CREATE,
                 topic,
                 "",
                 BrokerCalls.retryIdempotent(() -> definitions.createIfAbsent(wanted))));

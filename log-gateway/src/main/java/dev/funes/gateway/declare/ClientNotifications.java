@@ -117,6 +117,7 @@ public final class ClientNotifications implements NotificationApi {
                               .toByteArray();
                       return audited(
                           "AlterExchange",
+                          Operation.ALTER,
                           name,
                           "",
                           definitions.change(
@@ -138,8 +139,9 @@ public final class ClientNotifications implements NotificationApi {
   }
 
   <T> CompletableFuture<T> audited(
-      String call, String name, String detail, CompletableFuture<T> change) {
-    return caller.audited(call, Resource.topic(caller.exchangeTopic(name)), detail, change);
+      String call, Operation operation, String name, String detail, CompletableFuture<T> change) {
+    return caller.audited(
+        call, operation, Resource.topic(caller.exchangeTopic(name)), detail, change);
   }
 
   private static boolean isUsable(Exchange exchange) {

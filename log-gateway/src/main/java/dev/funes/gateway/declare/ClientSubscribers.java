@@ -70,7 +70,11 @@ public final class ClientSubscribers implements SubscriberApi {
         .thenCompose(
             confirmed ->
                 exchanges.audited(
-                    "ConfirmSubscription", name, confirmed.getId(), completedFuture(confirmed)));
+                    "ConfirmSubscription",
+                    Operation.READ,
+                    name,
+                    confirmed.getId(),
+                    completedFuture(confirmed)));
   }
 
   @Override
@@ -114,6 +118,7 @@ public final class ClientSubscribers implements SubscriberApi {
                               after ->
                                   exchanges.audited(
                                       "AlterSubscription",
+                                      Operation.READ,
                                       name,
                                       id,
                                       subscribers.replace(current, after)));
@@ -127,13 +132,15 @@ public final class ClientSubscribers implements SubscriberApi {
             authorizeChange(name, id)
                 .thenCompose(
                     current ->
-                        exchanges.audited("Unsubscribe", name, id, subscribers.remove(current))));
+                        exchanges.audited(
+                            "Unsubscribe", Operation.READ, name, id, subscribers.remove(current))));
   }
 
   private CompletableFuture<Subscriber> add(Exchange exchange, Subscriber subscriber) {
     return subscriber.hasUrl()
         ? exchanges.audited(
             "Subscribe",
+            Operation.READ,
             exchange.getName(),
             "URL",
             Futures.call(() -> subscribers.addUrl(exchange, subscriber, caller.author())))
@@ -142,6 +149,7 @@ public final class ClientSubscribers implements SubscriberApi {
                 queueId ->
                     exchanges.audited(
                         "Subscribe",
+                        Operation.READ,
                         exchange.getName(),
                         caller.queueResource(subscriber.getQueue()),
                         subscribers.addQueue(exchange, subscriber, queueId, caller.author())));

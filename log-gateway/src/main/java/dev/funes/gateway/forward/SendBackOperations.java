@@ -115,10 +115,11 @@ public final class SendBackOperations implements SendBackApi {
             (_, failure) -> {
               slots.release();
               broker
-                  .audit()
-                  .adminCall(
+                  .authorizer()
+                  .auditCall(
                       context,
                       "SendBack",
+                      Operation.READ,
                       Resource.group(queue.getName()),
                       "source=" + request.getSource(),
                       failure == null ? "ok" : BrokerErrors.from(failure).code().name());

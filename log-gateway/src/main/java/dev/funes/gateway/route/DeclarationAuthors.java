@@ -2,7 +2,6 @@ package dev.funes.gateway.route;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
-import dev.funes.broker.RequestContext;
 import dev.funes.broker.host.HostResource;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -15,7 +14,6 @@ import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.MqttRuleFilter.Scope;
 import dev.funes.security.Operation;
-import dev.funes.security.Principal;
 import dev.funes.security.Resource;
 import java.util.List;
 import java.util.function.Supplier;
@@ -141,15 +139,7 @@ public record DeclarationAuthors(Broker broker, Supplier<BrokerConnection> conne
 
   private GatewayException denial(
       Author author, Operation operation, Resource resource, String shownAs) {
-    // Only the name reaches the audit log.
-    var principal =
-        new Principal(author.getPrincipal(), Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
-    broker
-        .audit()
-        .denied(
-            RequestContext.ofClient(principal, connection.get().withHost(author.getHost())),
-            operation,
-            resource);
+    broker.authorizer().auditDenial(author, connection.get(), operation, resource);
     return new GatewayException(
         GatewayException.Kind.ACCESS_DENIED,
         "user %s has no %s permission on %s".formatted(author.getPrincipal(), operation, shownAs));

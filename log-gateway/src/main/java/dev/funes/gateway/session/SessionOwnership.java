@@ -8,6 +8,7 @@ import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.HostAdmission;
 import dev.funes.proto.v1.StoredSession;
+import dev.funes.security.Grantee;
 import dev.funes.security.Principal;
 import java.util.concurrent.CompletableFuture;
 
@@ -22,6 +23,7 @@ record SessionOwnership(GatewayCaller caller) {
     Principal principal = caller.context().principal();
     return StoredSession.newBuilder()
         .setPrincipal(principal.name())
+        .addAllTokenGroups(caller.author().getTokenGroupsList())
         .setHasPassword(
             principal.kind() == Principal.Kind.PASSWORD
                 && caller.broker().view().featureLevel() >= FeatureLevel.SESSION_HOSTS);
@@ -54,6 +56,8 @@ record SessionOwnership(GatewayCaller caller) {
     String owner = head.getPrincipal();
     boolean isDeleted =
         head.getHasPassword() && !caller.broker().view().security().users().containsKey(owner);
-    return !isDeleted && HostAdmission.admits(caller.broker(), owner, caller.virtualHost());
+    return !isDeleted
+        && HostAdmission.admits(
+            caller.broker(), Grantee.of(owner, head.getTokenGroupsList()), caller.virtualHost());
   }
 }

@@ -32,10 +32,13 @@ import java.util.stream.Collectors;
 record ShareAuthors(ForwardContext node, ShareMembers members) {
   private static final int AUTHORS_MAX = 100;
 
-  /** Clients with one user and address nearly always have the same rules. */
-  private record Origin(String user, String host) {
+  /** Authors with many token groups must not make the binding too large to store. */
+  private static final int AUTHORS_BYTES_MAX = CatalogChange.VALUE_BYTES_MAX / 2;
+
+  /** Clients with one user, address and set of groups nearly always have the same rules. */
+  private record Origin(String user, String host, List<String> tokenGroups) {
     static Origin of(Author author) {
-      return new Origin(author.getPrincipal(), author.getHost());
+      return new Origin(author.getPrincipal(), author.getHost(), author.getTokenGroupsList());
     }
   }
 
@@ -129,7 +132,14 @@ record ShareAuthors(ForwardContext node, ShareMembers members) {
       }
     }
     chosen.addAll(further);
-    return chosen.subList(0, Math.min(chosen.size(), AUTHORS_MAX));
+    int count = 0;
+    for (int bytes = 0; count < Math.min(chosen.size(), AUTHORS_MAX); count++) {
+      bytes += chosen.get(count).getSerializedSize();
+      if (bytes > AUTHORS_BYTES_MAX) {
+        break;
+      }
+    }
+    return chosen.subList(0, count);
   }
 
   private static Set<Origin> origins(List<Author> authors) {

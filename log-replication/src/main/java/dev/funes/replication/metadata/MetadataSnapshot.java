@@ -13,6 +13,7 @@ import dev.funes.replication.command.WireFormat;
 import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.security.AccountCodec;
 import dev.funes.replication.security.ProducerOwners;
+import dev.funes.replication.security.RoleCodec;
 import dev.funes.replication.security.SecurityCodec;
 import dev.funes.security.SecurityView;
 import java.io.IOException;
@@ -97,6 +98,9 @@ record MetadataSnapshot(
   /** The flag {@link Topic#mayHaveGrown} of every topic, in their order. */
   private static final byte SECTION_GROWN_TOPICS = 11;
 
+  /** The section of {@link RoleCodec}. It follows the security section. */
+  private static final byte SECTION_ROLES = 12;
+
   private static final int HEADER_BYTES = Byte.BYTES + Integer.BYTES;
   private static final int TOPIC_BYTES_MIN =
       Short.BYTES + WireFormat.PARTITION_BYTES + WireFormat.SETTINGS_BYTES;
@@ -179,6 +183,9 @@ record MetadataSnapshot(
     ByteBuffer accounts = AccountCodec.encodeAccounts(security);
     if (accounts != null) {
       sections.put(SECTION_ACCOUNTS, accounts);
+    }
+    if (security.roles().size() > 0) {
+      sections.put(SECTION_ROLES, RoleCodec.encode(security.roles()));
     }
     if (!producerOwners.isEmpty()) {
       sections.put(SECTION_PRODUCER_OWNERS, producerOwners.encode());
@@ -299,6 +306,8 @@ record MetadataSnapshot(
         security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
       } else if (tag == SECTION_ACCOUNTS) {
         security = AccountCodec.readAccounts(in, security);
+      } else if (tag == SECTION_ROLES) {
+        security = security.withRoles(RoleCodec.readRoles(in));
       } else if (tag == SECTION_CATALOG) {
         catalog = CatalogCodec.readCatalog(in);
       } else if (tag == SECTION_UUID) {
@@ -313,7 +322,7 @@ record MetadataSnapshot(
                 : placement.withPartitions(
                     placement.partitions().withMoves(MoveWire.readMoves(in)));
       } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_GROWN_TOPICS);
+        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ROLES);
       }
     }
     WireFormat.readEnd(in);

@@ -5,6 +5,7 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
+import dev.funes.security.Roles;
 import dev.funes.security.SecurityView;
 
 /**
@@ -27,7 +28,7 @@ public record HeapCost(long everywhereBytes, long replicaBytes) {
   /** An entry is also kept parsed and indexed. */
   public static final HeapCost CATALOG_BYTE = new HeapCost(4, 0);
 
-  /** A user, access rule, access key or quota. */
+  /** A user, access rule, access key, quota, role or member of a role. */
   public static final HeapCost SECURITY_ENTRY = new HeapCost(768, 0);
 
   static HeapCost of(ClusterView view, Catalog catalog, long queuePartitions) {
@@ -42,7 +43,9 @@ public record HeapCost(long everywhereBytes, long replicaBytes) {
   public static HeapCost of(SecurityView view) {
     int entries =
         view.users().size() + view.acls().size() + view.accessKeys().size() + view.quotas().size();
-    return NONE.plus(SECURITY_ENTRY, entries);
+    Roles roles = view.roles();
+    return NONE.plus(
+        SECURITY_ENTRY, (long) entries + roles.size() + roles.ruleCount() + roles.memberCount());
   }
 
   public HeapCost plus(HeapCost each, long count) {

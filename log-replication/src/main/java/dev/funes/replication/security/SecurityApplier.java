@@ -56,6 +56,8 @@ public final class SecurityApplier {
       case AddAcls add -> addAcls(view, add);
       case RemoveAcls(List<AclSelector> selectors) -> removeAcls(view, selectors);
       case AlterQuota alter -> alterQuota(view, alter);
+      case SecurityMetadataCommand.AlterRole alter -> RoleApplier.alter(view, alter);
+      case SecurityMetadataCommand.DeleteRole(String name) -> RoleApplier.delete(view, name);
       case SecurityMetadataCommand.AlterAccounts alter -> {
         AccountApplier accounts = new AccountApplier(view, index);
         alter.changes().forEach(accounts::apply);

@@ -13,15 +13,20 @@ import dev.funes.replication.security.SecurityMetadataCommand.AddAccessKey;
 import dev.funes.replication.security.SecurityMetadataCommand.AddAcls;
 import dev.funes.replication.security.SecurityMetadataCommand.AlterAccounts;
 import dev.funes.replication.security.SecurityMetadataCommand.AlterQuota;
+import dev.funes.replication.security.SecurityMetadataCommand.AlterRole;
 import dev.funes.replication.security.SecurityMetadataCommand.AlterUser;
 import dev.funes.replication.security.SecurityMetadataCommand.DeleteAccessKey;
+import dev.funes.replication.security.SecurityMetadataCommand.DeleteRole;
 import dev.funes.replication.security.SecurityMetadataCommand.DeleteUser;
 import dev.funes.replication.security.SecurityMetadataCommand.RemoveAcls;
 import dev.funes.replication.security.SecurityOutcome.AclsChanged;
 import dev.funes.replication.security.SecurityOutcome.LimitExceeded;
 import dev.funes.replication.security.SecurityOutcome.QuotaChanged;
+import dev.funes.replication.security.SecurityOutcome.RoleChanged;
+import dev.funes.replication.security.SecurityOutcome.RoleExists;
 import dev.funes.replication.security.SecurityOutcome.UnknownAccessKey;
 import dev.funes.replication.security.SecurityOutcome.UnknownCredential;
+import dev.funes.replication.security.SecurityOutcome.UnknownRole;
 import dev.funes.replication.security.SecurityOutcome.UnknownUser;
 import dev.funes.replication.security.SecurityOutcome.UserChanged;
 import dev.funes.replication.security.SecurityOutcome.UserExists;
@@ -56,6 +61,8 @@ public final class SecurityCodec {
   private static final byte ADD_ACCESS_KEY = 6;
   private static final byte DELETE_ACCESS_KEY = 7;
   private static final byte ALTER_ACCOUNTS = 8;
+  private static final byte ALTER_ROLE = 9;
+  private static final byte DELETE_ROLE = 10;
 
   private static final byte USER_CHANGED = 1;
   private static final byte ACLS_CHANGED = 2;
@@ -65,6 +72,9 @@ public final class SecurityCodec {
   private static final byte UNKNOWN_CREDENTIAL = 6;
   private static final byte LIMIT_EXCEEDED = 7;
   private static final byte UNKNOWN_ACCESS_KEY = 8;
+  private static final byte ROLE_CHANGED = 9;
+  private static final byte ROLE_EXISTS = 10;
+  private static final byte UNKNOWN_ROLE = 11;
 
   private SecurityCodec() {}
 
@@ -90,6 +100,8 @@ public final class SecurityCodec {
               .putInt(permissionCharsMax);
       case AddAcls(List<Acl> acls, int aclsMax) ->
           out.putByte(ADD_ACLS).putAll(acls, ValueCodec::putAcl).putInt(aclsMax);
+      case AlterRole alter -> RoleCodec.putAlter(out.putByte(ALTER_ROLE), alter);
+      case DeleteRole(String name) -> out.putByte(DELETE_ROLE).putString(name);
       case RemoveAcls(var selectors) ->
           out.putByte(REMOVE_ACLS).putAll(selectors, ValueCodec::putSelector);
       case AlterQuota(String principal, Quota values, int quotasMax) -> {
@@ -119,13 +131,14 @@ public final class SecurityCodec {
               readAll(in, AccountCodec::readChange),
               WireFormat.readInt(in),
               WireFormat.readInt(in));
+      case ALTER_ROLE -> RoleCodec.readAlter(in);
+      case DELETE_ROLE -> new DeleteRole(WireFormat.readString(in));
       case ADD_ACLS -> new AddAcls(readAll(in, ValueCodec::readAcl), WireFormat.readInt(in));
       case REMOVE_ACLS -> new RemoveAcls(readAll(in, ValueCodec::readSelector));
       case ALTER_QUOTA ->
           new AlterQuota(WireFormat.readString(in), readQuota(in), WireFormat.readInt(in));
       default ->
-          throw new UnknownCommandException(
-              "security command", type, "types 1 to " + ALTER_ACCOUNTS);
+          throw new UnknownCommandException("security command", type, "types 1 to " + DELETE_ROLE);
     };
   }
 
@@ -139,6 +152,9 @@ public final class SecurityCodec {
         ValueCodec.putQuota(out.putByte(QUOTA_CHANGED), previous);
         ValueCodec.putQuota(out, current);
       }
+      case RoleChanged change -> RoleCodec.putChange(out.putByte(ROLE_CHANGED), change);
+      case RoleExists(String name) -> out.putByte(ROLE_EXISTS).putString(name);
+      case UnknownRole(String name) -> out.putByte(UNKNOWN_ROLE).putString(name);
       case UserExists(String name) -> out.putByte(USER_EXISTS).putString(name);
       case UnknownAccessKey(String user, long number) ->
           out.putByte(UNKNOWN_ACCESS_KEY).putString(user).putLong(number);
@@ -157,6 +173,9 @@ public final class SecurityCodec {
       case USER_CHANGED -> new UserChanged();
       case ACLS_CHANGED -> new AclsChanged(readAll(in, ValueCodec::readAcl));
       case QUOTA_CHANGED -> new QuotaChanged(readQuota(in), readQuota(in));
+      case ROLE_CHANGED -> RoleCodec.readChange(in);
+      case ROLE_EXISTS -> new RoleExists(WireFormat.readString(in));
+      case UNKNOWN_ROLE -> new UnknownRole(WireFormat.readString(in));
       case USER_EXISTS -> new UserExists(WireFormat.readString(in));
       case UNKNOWN_ACCESS_KEY ->
           new UnknownAccessKey(WireFormat.readString(in), WireFormat.readLong(in));

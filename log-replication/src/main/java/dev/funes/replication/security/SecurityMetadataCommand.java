@@ -4,19 +4,20 @@ import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.AclSelector;
 import dev.funes.security.Quota;
+import dev.funes.security.RoleMember;
 import dev.funes.security.ScramCredential;
 import dev.funes.security.ScramMechanism;
 import java.util.List;
 
 /**
- * A change to the users, access rules or quotas. Requires {@link
+ * A change to the users, access rules, roles or quotas. Requires {@link
  * dev.funes.cluster.FeatureLevel#SECURITY}.
  *
  * <p>The proposer validates names, because the rules for them depend on the JDK's Unicode tables. A
  * command carries its limit, so that a build with other limits applies it the same way.
  */
 public sealed interface SecurityMetadataCommand {
-  /** Whether the user must exist before a change. */
+  /** Whether the user or role must exist before a change. */
   enum Condition {
     NONE,
     ABSENT,
@@ -61,4 +62,32 @@ public sealed interface SecurityMetadataCommand {
    */
   record AlterAccounts(List<AccountChange> changes, int usersMax, int permissionCharsMax)
       implements SecurityMetadataCommand {}
+
+  /** Creates or changes a role. Requires {@link dev.funes.cluster.FeatureLevel#ROLES}. */
+  record AlterRole(
+      String name,
+      Condition condition,
+      Edit<Acl> rules,
+      Edit<RoleMember> members,
+      RoleLimits limits)
+      implements SecurityMetadataCommand {}
+
+  /** Requires {@link dev.funes.cluster.FeatureLevel#ROLES}. */
+  record DeleteRole(String name) implements SecurityMetadataCommand {}
+
+  /**
+   * A change of a set. An element in both lists is kept.
+   *
+   * @param replaces true to remove every element that is not added
+   */
+  record Edit<T>(List<T> add, List<T> remove, boolean replaces) {}
+
+  /** A change may not raise a count above its limit. The first three count across all roles. */
+  record RoleLimits(
+      int rolesMax,
+      int rulesMax,
+      int membersMax,
+      int rulesPerRoleMax,
+      int membersPerRoleMax,
+      int rolesPerMemberMax) {}
 }

@@ -3,6 +3,7 @@ package dev.funes.replication.security;
 import dev.funes.cluster.NodeId;
 import dev.funes.security.Acl;
 import dev.funes.security.Quota;
+import dev.funes.security.RoleMember;
 import dev.funes.security.ScramMechanism;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,19 @@ public sealed interface SecurityOutcome {
   record AclsChanged(List<Acl> acls) implements Applied {}
 
   record QuotaChanged(Quota previous, Quota current) implements Applied {}
+
+  /** What was added to a role and removed from it. Deleting a role removes everything. */
+  record RoleChanged(
+      boolean created,
+      List<Acl> addedRules,
+      List<Acl> removedRules,
+      List<RoleMember> addedMembers,
+      List<RoleMember> removedMembers)
+      implements Applied {}
+
+  record RoleExists(String name) implements Applied {}
+
+  record UnknownRole(String name) implements Applied {}
 
   record UserExists(String name) implements Applied {}
 

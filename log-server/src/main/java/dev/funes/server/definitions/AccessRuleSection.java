@@ -13,6 +13,8 @@ import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.security.AccessRules;
 import dev.funes.security.Acl;
+import dev.funes.security.EffectiveRules;
+import dev.funes.security.Grantee;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.server.config.ConfigSection;
@@ -131,11 +133,16 @@ record AccessRuleSection(ClusterAccess cluster, Plan plan) {
   }
 
   private void requireNoLockout(Set<Acl> after) {
-    AccessRules rules = new AccessRules(after);
+    EffectiveRules rules =
+        cluster
+            .view()
+            .security()
+            .withRules(new AccessRules(after))
+            .rulesOf(Grantee.of(cluster.context().principal()));
     for (Operation needed : List.of(Operation.ALTER, Operation.DESCRIBE)) {
       if (isRestricted()
           && !rules
-              .decide(caller(), cluster.context().connection().host(), needed, Resource.CLUSTER)
+              .decide(cluster.context().connection().host(), needed, Resource.CLUSTER)
               .allowed()) {
         throw Plan.invalid(
             "%s would lose %s on the cluster, and could not undo that; keep the permission, or apply the file as a super-user"

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -45,13 +44,12 @@ final class CertificateUsers {
   List<AccountEntry> rename(List<AccountEntry> entries) {
     entries.stream().filter(AccountEntry::isUser).forEach(each -> listed.put(each.user(), each));
     if (RabbitHosts.obstacle(cluster) == null) { // A collision reveals that a name is in use.
-      Set<String> withRules = AccountRoles.namesWithRules(view);
-      listed.values().forEach(each -> plan.at(each.source(), () -> chooseName(each, withRules)));
+      listed.values().forEach(each -> plan.at(each.source(), () -> chooseName(each)));
     }
     return entries.stream().flatMap(this::translated).toList();
   }
 
-  private void chooseName(AccountEntry entry, Set<String> withRules) {
+  private void chooseName(AccountEntry entry) {
     String name = entry.user();
     String common = DistinguishedNames.user(name).orElse(null);
     if (name.equals(common) || entry.hasAlgorithm(PasswordHashes.HIDDEN)) {
@@ -74,7 +72,7 @@ final class CertificateUsers {
     }
     boolean isTaken =
         view.users().containsKey(common)
-            || withRules.contains(common)
+            || AccountRoles.hasRules(view, common)
             || cluster.isSuperUser(common);
     if (namesake != null
         || renamed.put(common, name) != null

@@ -17,16 +17,14 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.proto.v1.StoredBinding;
-import dev.funes.security.Acl;
+import dev.funes.security.Grantee;
 import dev.funes.security.Operation;
-import dev.funes.security.PrincipalName;
 import dev.funes.security.Resource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -89,13 +87,10 @@ record ClusterAccess(
   /** Rejects a principal that no rule allows anything, whatever its file contains. */
   static void requireAnyPermission(Broker broker, RequestContext context) {
     Authorizer authorizer = broker.authorizer();
-    List<String> names = List.of(context.principal().name(), PrincipalName.ANY);
-    Predicate<Acl> grants =
-        rule -> rule.effect() == Acl.Effect.ALLOW && names.contains(rule.principal());
     BooleanSupplier allowed =
         () ->
             authorizer.allows(context, Operation.DESCRIBE, Resource.CLUSTER)
-                || broker.view().security().acls().stream().anyMatch(grants);
+                || authorizer.allowingRules(Grantee.of(context.principal())).findAny().isPresent();
     await(() -> authorizer.require(context, Operation.DESCRIBE, Resource.CLUSTER, allowed));
   }
 

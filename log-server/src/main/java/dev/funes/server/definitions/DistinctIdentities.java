@@ -6,6 +6,7 @@ import dev.funes.proto.v1.AccountSettings;
 import dev.funes.security.AccessKey;
 import dev.funes.security.Acl;
 import dev.funes.security.RabbitAccount;
+import dev.funes.security.RoleMember;
 import dev.funes.security.SecurityView;
 import dev.funes.security.User;
 import java.util.List;
@@ -19,7 +20,7 @@ final class DistinctIdentities {
   private final Plan plan;
   private final SecurityView view;
 
-  /** The names that an access rule allows something, or that have an access key. */
+  /** The names that an access rule allows something, or that have a role or an access key. */
   private final Set<String> privileged;
 
   /** The users whose tags or permissions the file changes. */
@@ -30,11 +31,16 @@ final class DistinctIdentities {
     this.plan = plan;
     this.view = cluster.view().security();
     this.privileged =
-        Stream.concat(
+        Stream.of(
+                view.roles().all().stream()
+                    .flatMap(role -> role.members().stream())
+                    .filter(member -> member.kind() == RoleMember.Kind.USER)
+                    .map(RoleMember::name),
                 view.acls().stream()
                     .filter(rule -> rule.effect() == Acl.Effect.ALLOW)
                     .map(Acl::principal),
                 view.accessKeys().values().stream().map(AccessKey::user))
+            .flatMap(names -> names)
             .collect(Collectors.toSet());
     this.changed =
         entries.stream()

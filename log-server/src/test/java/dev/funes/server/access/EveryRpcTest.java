@@ -213,6 +213,10 @@ final class EveryRpcTest {
               rpc("AddAcls", "", "ALTER cluster *"),
               rpc("RemoveAcls", "filters {} dry_run: true", "ALTER cluster *"),
               rpc("ListAcls", "", "DESCRIBE cluster *"),
+              rpc("AlterRole", "name: 'none' dry_run: true", "ALTER cluster *"),
+              rpc("DeleteRole", "name: 'none'", "ALTER cluster *"),
+              rpc("ListRoles", "", "DESCRIBE cluster *"),
+              rpc("DescribeRole", "name: 'none'", "DESCRIBE cluster *"),
               rpc("TestAccess", "", "DESCRIBE cluster *"),
               rpc("AlterQuota", "principal: 'nobody' dry_run: true", "ALTER_CONFIGS cluster *"),
               rpc("ListQuotas", "", "DESCRIBE_CONFIGS cluster *"))

@@ -54,6 +54,7 @@ final class MoveActions {
                         figures ->
                             caller.audited(
                                 "StartMessageMoveTask",
+                                Operation.READ,
                                 Resource.group(source.resource()),
                                 "destination=" + task.getDestination(),
                                 tasks.start(
@@ -78,6 +79,7 @@ final class MoveActions {
                 call.caller()
                     .audited(
                         "CancelMessageMoveTask",
+                        Operation.READ,
                         Resource.group(source.resource()),
                         "",
                         tasks.cancel(source.definition(), handle[0])))

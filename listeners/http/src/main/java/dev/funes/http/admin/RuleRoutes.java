@@ -14,6 +14,7 @@ import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.proto.v1.TestAccessRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -30,14 +31,21 @@ record RuleRoutes(Broker broker) {
 
   record Changed(List<RuleJson> rules) {}
 
-  record Decision(boolean allowed, @Nullable RuleJson rule, boolean superUser, boolean enforced) {}
+  record Decision(
+      boolean allowed,
+      @Nullable RuleJson rule,
+      boolean superUser,
+      boolean enforced,
+      @Nullable String role) {}
 
   List<HttpRoute> routes() {
     return List.of(
         HttpRoute.get(RULES, this::list),
         HttpRoute.post(RULES, ErrorFieldNames.renamed(this::add)),
         HttpRoute.post(RULES + "/remove", ErrorFieldNames.renamed(this::remove)),
-        HttpRoute.get(RULES + "/test", ErrorFieldNames.renamed(this::test)));
+        HttpRoute.get(
+            RULES + "/test",
+            ErrorFieldNames.renamed(Map.of("token_groups", "tokenGroup"), this::test)));
   }
 
   private WebResponse list(WebRequest request) {
@@ -65,7 +73,7 @@ record RuleRoutes(Broker broker) {
 
   private WebResponse test(WebRequest request) {
     request.allowQuery(
-        "principal", "operation", "resourceType", "resourceName", "host", "clientId");
+        "principal", "operation", "resourceType", "resourceName", "host", "clientId", "tokenGroup");
     AclResourceType type =
         EnumWords.parse(
             "resourceType", request.query("resourceType").orElse(null), AclResourceType.class);
@@ -81,11 +89,17 @@ record RuleRoutes(Broker broker) {
                 RuleJson.resourceName(type, request.query("resourceName").orElse(null)))
             .setHost(request.query("host").orElse(""))
             .setClientId(request.query("clientId").orElse(""))
+            .addAllTokenGroups(request.queryAll("tokenGroup"))
             .build();
     var result = request.call(() -> broker.security().testAccess(request.context(), test));
     RuleJson rule = result.hasRule() ? RuleJson.of(result.getRule()) : null;
     return WebResponse.json(
-        new Decision(result.getAllowed(), rule, result.getSuperUser(), result.getEnforced()));
+        new Decision(
+            result.getAllowed(),
+            rule,
+            result.getSuperUser(),
+            result.getEnforced(),
+            result.getRole().isEmpty() ? null : result.getRole()));
   }
 
   private static <T> List<T> rules(WebRequest request, Function<RuleJson, T> convert) {

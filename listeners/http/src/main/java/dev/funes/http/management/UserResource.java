@@ -17,12 +17,12 @@ import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.AlterAccountsRequest;
 import dev.funes.security.HostPermission;
 import dev.funes.security.Operation;
+import dev.funes.security.SecurityView;
 import dev.funes.security.User;
 import dev.funes.security.UserTable;
 import dev.funes.security.UserTag;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Lists, creates and deletes users. */
@@ -101,11 +101,10 @@ final class UserResource {
     if (call.request().context().principal().isUnrestricted() || !call.user().isAdministrator()) {
       return _ -> false;
     }
-    Set<String> hidden =
-        call.user().mayOnCluster(Operation.ALTER)
-            ? Set.of()
-            : AccountRoles.namesWithRules(broker.view().security());
-    return name -> !hidden.contains(name) && !security.superUsers().contains(name);
+    boolean mayAlter = call.user().mayOnCluster(Operation.ALTER);
+    SecurityView view = broker.view().security();
+    return name ->
+        (mayAlter || !AccountRoles.hasRules(view, name)) && !security.superUsers().contains(name);
   }
 
   private static WebResponse put(ManagementCall call) {

@@ -66,7 +66,10 @@ final class VirtualHostRemoval {
       }
     }
     change(settings);
-    broker.audit().adminCall(context, "DeleteVirtualHost", Resource.CLUSTER, call.host(), "ok");
+    broker
+        .authorizer()
+        .auditCall(
+            context, "DeleteVirtualHost", Operation.ALTER, Resource.CLUSTER, call.host(), "ok");
   }
 
   private void requireDeletable() {

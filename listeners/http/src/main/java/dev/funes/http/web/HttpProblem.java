@@ -144,7 +144,8 @@ public final class HttpProblem extends RuntimeException {
           UNKNOWN_QUEUE,
           UNKNOWN_EXCHANGE,
           UNKNOWN_TRANSACTIONAL_ID,
-          UNKNOWN_USER ->
+          UNKNOWN_USER,
+          UNKNOWN_ROLE ->
           404;
       case TOPIC_EXISTS,
           OUT_OF_ORDER_SEQUENCE,
@@ -161,6 +162,7 @@ public final class HttpProblem extends RuntimeException {
           BOOKMARK_EXISTS,
           NOTHING_TO_UNDO,
           USER_EXISTS,
+          ROLE_EXISTS,
           INVALID_TRANSACTION_STATE,
           TRANSACTION_ABORTED,
           TRANSACTION_ENDING ->

@@ -111,6 +111,7 @@ paths:
         - {name: resourceName, in: query, schema: {type: string}, description: "Required, except for the cluster."}
         - {name: host, in: query, schema: {type: string}, description: "The client's IP address. Without it, only the rules for any host apply."}
         - {name: clientId, in: query, schema: {type: string}, description: "The value of %c in rules for MQTT topics."}
+        - {name: tokenGroup, in: query, schema: {type: array, items: {type: string}}, description: "A group of the user's token, with the issuer's prefix. Repeat it for each group."}
       responses:
         "200":
           description: The decision.
@@ -200,9 +201,10 @@ components:
         rules: {type: array, items: {$ref: "#/components/schemas/AccessRule"}}
     AccessDecision:
       type: object
-      required: [allowed, rule, superUser, enforced]
+      required: [allowed, rule, superUser, enforced, role]
       properties:
         allowed: {type: boolean}
         rule: {oneOf: [{$ref: "#/components/schemas/AccessRule"}, {type: "null"}], description: The rule that decides.}
         superUser: {type: boolean}
         enforced: {type: boolean, description: "False if the node also serves plaintext clients, to which no rule applies."}
+        role: {type: [string, "null"], description: The role that has the deciding rule.}

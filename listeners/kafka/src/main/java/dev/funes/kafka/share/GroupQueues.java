@@ -114,7 +114,12 @@ final class GroupQueues {
               CompletableFuture<CreateQueueResponse> created =
                   broker.queues().create(ShareQueues.authorized(context), request.build());
               return groups.audited(
-                  context, "CreateQueue", group.id(), "queue " + request.getName(), created);
+                  context,
+                  "CreateQueue",
+                  Operation.READ,
+                  group.id(),
+                  "queue " + request.getName(),
+                  created);
             })
         .thenCompose(created -> requireSameTopic(context, created.getQueue(), topic));
   }

@@ -141,6 +141,7 @@ final class OffsetChanges {
     return groups.audited(
         context,
         "AlterShareGroupOffsets",
+        Operation.READ,
         group,
         "topic %s, partition %d, offset %d".formatted(topic.name(), partition, to.startOffset()),
         queues
@@ -166,6 +167,7 @@ final class OffsetChanges {
                             groups.audited(
                                 context,
                                 "DeleteShareGroupOffsets",
+                                Operation.DELETE,
                                 group,
                                 "topic " + name,
                                 queues.delete(context, requireOwned(group, queue))))

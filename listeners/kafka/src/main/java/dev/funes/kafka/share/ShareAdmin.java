@@ -80,6 +80,7 @@ public final class ShareAdmin {
                 groups.audited(
                     context,
                     "DeleteGroup",
+                    Operation.DELETE,
                     id,
                     "",
                     forOwnedQueues(id, queue -> queues.delete(context, queue))
@@ -118,6 +119,7 @@ public final class ShareAdmin {
               return groups.audited(
                   context,
                   "AlterGroupConfigs",
+                  Operation.ALTER_CONFIGS,
                   id,
                   new TreeMap<>(after.configs()).toString(),
                   groups

@@ -58,14 +58,20 @@ final class ShareGroups {
 
   /** Records an authorized change of a group in the audit log. */
   <T> CompletableFuture<T> audited(
-      RequestContext context, String call, String id, String detail, CompletableFuture<T> change) {
+      RequestContext context,
+      String call,
+      Operation operation,
+      String id,
+      String detail,
+      CompletableFuture<T> change) {
     return change.whenComplete(
         (_, failure) ->
             broker
-                .audit()
-                .adminCall(
+                .authorizer()
+                .auditCall(
                     context,
                     call,
+                    operation,
                     Resource.group(id),
                     detail,
                     failure == null ? "ok" : ShareErrors.ofGroup(failure).error().name()));

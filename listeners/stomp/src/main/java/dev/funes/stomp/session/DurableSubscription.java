@@ -12,6 +12,7 @@ import dev.funes.gateway.HostAdmission;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.StoredBinding;
+import dev.funes.security.Grantee;
 import dev.funes.security.Operation;
 import dev.funes.security.Principal;
 import dev.funes.security.Resource;
@@ -44,7 +45,7 @@ final class DurableSubscription {
   private final String id;
   private final StompDestination from;
 
-  private record Owned(String owner, Binding binding) {
+  private record Owned(String owner, List<String> tokenGroups, Binding binding) {
     String queue() {
       return binding.getDestination();
     }
@@ -118,7 +119,15 @@ final class DurableSubscription {
         .map(ExchangeEntries::binding)
         .filter(stored -> stored.getBinding().getRoutingKey().equals(from.key()))
         .flatMap(
-            stored -> owner(stored).map(owner -> new Owned(owner, stored.getBinding())).stream())
+            stored ->
+                owner(stored)
+                    .map(
+                        owner ->
+                            new Owned(
+                                owner,
+                                stored.getAuthor().getTokenGroupsList(),
+                                stored.getBinding()))
+                    .stream())
         .toList();
   }
 
@@ -142,7 +151,9 @@ final class DurableSubscription {
     boolean isDeleted =
         subscription.binding().containsArguments(LOGIN)
             && !broker.view().security().users().containsKey(owner);
-    return !isDeleted && HostAdmission.admits(broker, owner, caller.virtualHost());
+    return !isDeleted
+        && HostAdmission.admits(
+            broker, Grantee.of(owner, subscription.tokenGroups()), caller.virtualHost());
   }
 
   private boolean mayRead(String queue) {

@@ -36,6 +36,7 @@ import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
+import dev.funes.proto.v1.RoleServiceGrpc;
 import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
@@ -79,6 +80,7 @@ public final class GrpcPeerClient implements PeerClient {
               ClusterServiceGrpc.getServiceDescriptor(),
               ScrubServiceGrpc.getServiceDescriptor(),
               SecurityServiceGrpc.getServiceDescriptor(),
+              RoleServiceGrpc.getServiceDescriptor(),
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
               DeduplicationPeerServiceGrpc.getServiceDescriptor(),

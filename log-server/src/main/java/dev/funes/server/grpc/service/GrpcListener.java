@@ -124,6 +124,7 @@ public final class GrpcListener implements Listener {
             new MirrorService(broker.mirrors(), unary),
             new TopicService(broker.topics(), unary),
             new SecurityService(broker.security(), unary),
+            new RoleService(broker.roles(), unary),
             new OffsetService(broker.offsets(), unary),
             new GroupService(broker.groups(), unary, context.executor()),
             new TransactionService(broker.transactions(), unary),

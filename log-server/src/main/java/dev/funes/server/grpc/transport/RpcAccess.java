@@ -25,6 +25,7 @@ import dev.funes.proto.v1.QueuePeerServiceGrpc;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.RemovalServiceGrpc;
+import dev.funes.proto.v1.RoleServiceGrpc;
 import dev.funes.proto.v1.RowPeerServiceGrpc;
 import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.ScrubServiceGrpc;
@@ -124,6 +125,12 @@ public enum RpcAccess {
                   "TestAccess",
                   "AlterQuota",
                   "ListQuotas"),
+              CLIENTS.to(
+                  RoleServiceGrpc.SERVICE_NAME,
+                  "AlterRole",
+                  "DeleteRole",
+                  "ListRoles",
+                  "DescribeRole"),
               CLIENTS.to(
                   TransactionServiceGrpc.SERVICE_NAME,
                   "InitTransactions",
