@@ -2,6 +2,7 @@ package dev.funes.cli;
 
 import dev.funes.cli.access.AclCommand;
 import dev.funes.cli.access.QuotaCommand;
+import dev.funes.cli.access.RoleCommand;
 import dev.funes.cli.access.UserCommand;
 import dev.funes.cli.backup.BackupCommand;
 import dev.funes.cli.backup.RecoverCommand;
@@ -178,6 +179,7 @@ public final class FunesCommandLine {
     commands.put("doctor", DoctorCommand::new);
     commands.put("user", () -> UserCommand.create(streams));
     commands.put("acl", AclCommand::new);
+    commands.put("role", RoleCommand::new);
     commands.put("quota", QuotaCommand::new);
     commands.put("profile", ProfileCommand::new);
     commands.put("security", SecurityCommand::new);

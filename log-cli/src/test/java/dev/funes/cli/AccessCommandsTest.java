@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code funes user}, {@code funes acl} and {@code funes quota}. */
+/** {@code funes user}, {@code funes acl}, {@code funes role} and {@code funes quota}. */
 @Tag("slow")
 class AccessCommandsTest {
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withSecurity();
@@ -109,7 +109,7 @@ class AccessCommandsTest {
   }
 
   @Test
-  void aRoleMayDescribeItsSubjects() {
+  void producersAndConsumersMayDescribeTheirSubjects() {
     admin("acl add sue --producer --topic pay.in --subject-prefix pay-").succeeded();
 
     assertThat(admin("acl list sue --subject pay-1").succeeded().text())
@@ -171,7 +171,7 @@ class AccessCommandsTest {
   }
 
   @Test
-  void rolesBecomeRulesAndTestNamesTheOneThatDecides() {
+  void shortcutsBecomeRulesAndTestNamesTheOneThatDecides() {
     String consumer = "cy --consumer --topic-prefix pay. --group billing";
     assertThat(admin("acl add " + consumer).succeeded().text())
         .isEqualTo(
@@ -192,7 +192,7 @@ class AccessCommandsTest {
             """
             {"allowed":false,"superUser":false,"enforced":true,"rule":{"principal":"*",\
             "effect":"deny","operation":"read","resourceType":"topic","resourceName":"pay.cards",\
-            "pattern":"literal","host":"0:0:0:0:0:0:0:1"}}
+            "pattern":"literal","host":"0:0:0:0:0:0:0:1"},"role":null}
             """);
     assertThat(admin("acl test cy read --topic payments").text()).contains("no rule allows it");
     assertThat(admin("acl test admin alter --cluster").succeeded().text()).contains("super-user");
@@ -204,6 +204,71 @@ class AccessCommandsTest {
     assertThat(admin("acl remove cy --all --dry-run").err()).contains("would remove 2");
     assertThat(admin("acl remove " + consumer).err()).contains("removed 2");
     assertThat(admin("acl remove --all --topic pay.cards").err()).contains("removed 1");
+  }
+
+  @Test
+  void aRoleGetsRulesAndMembersAndTestNamesIt() {
+    assertThat(admin("role create clerks --user rita --token-group finance").succeeded().text())
+        .isEqualTo("created role clerks\n");
+    admin("role create clerks").failedWith(ExitCode.CONFLICT, "role clerks already exists");
+    admin("role create a/b").failedWith(ExitCode.USAGE, "a role name must have");
+    admin("role add-member absent --user rita").failedWith(ExitCode.NOT_FOUND, "role absent");
+    admin("role add-member clerks").failedWith(ExitCode.USAGE, "missing --user");
+    String rules = "clerks --consumer --topic-prefix bills.";
+    admin("role add-rule " + rules).succeeded();
+    assertThat(admin("role add-member clerks --user rita --user sam").succeeded().err())
+        .contains("added 1 member; 1 already existed");
+
+    assertThat(admin("role describe clerks").succeeded().text())
+        .isEqualTo(
+            """
+            ROLE    KIND         MEMBER
+            clerks  user         rita
+            clerks  user         sam
+            clerks  token-group  finance
+
+            ROLE    EFFECT  OPERATION  TYPE   NAME    PATTERN  HOST
+            clerks  allow   read       topic  bills.  prefix   *
+            """);
+    assertThat(admin("role list --token-group finance -f json").succeeded().text())
+        .isEqualTo(
+            """
+            {"name":"clerks","users":["rita","sam"],"tokenGroups":["finance"],"rules":[\
+            {"effect":"allow","operation":"read","resourceType":"topic","resourceName":"bills.",\
+            "pattern":"prefix","host":"*"}]}
+            """);
+    assertThat(admin("role list --user finance -f json").succeeded().text()).isEmpty();
+    assertThat(admin("acl list --topic bills.eu -f json").text()).doesNotContain("bills.");
+    assertThat(admin("acl test sam read --topic bills.eu").succeeded().text())
+        .startsWith("allowed by this rule of role clerks:");
+    assertThat(admin("acl test tim read --topic bills.eu --token-group finance -f json").text())
+        .contains("\"allowed\":true", "\"principal\":\"tim\"", "\"role\":\"clerks\"");
+    assertThat(admin("acl test finance read --topic bills.eu").exitCode())
+        .isEqualTo(ExitCode.NOT_ALLOWED);
+
+    admin("user create sam --generate").succeeded();
+    assertThat(admin("user delete sam --yes").succeeded().err())
+        .contains("funes role remove-member clerks --user sam");
+    admin("role remove-member clerks --user sam").succeeded();
+    admin("role remove-member clerks --user sam").failedWith(ExitCode.NOT_FOUND, "no such member");
+    assertThat(admin("role remove-rule " + rules).succeeded().err()).contains("removed 1");
+    admin("role remove-rule " + rules).failedWith(ExitCode.NOT_FOUND, "no such access rule");
+    admin("role delete clerks --yes").succeeded();
+    admin("role describe clerks").failedWith(ExitCode.NOT_FOUND, "role clerks does not exist");
+  }
+
+  @Test
+  void aCopyKeepsTheDenialOfARole() {
+    admin("topic create wages").succeeded();
+    admin("topic create wages-open").succeeded();
+    admin("role create temps --token-group agency").succeeded();
+    admin("role add-rule temps --deny --consumer --topic wages").succeeded();
+    admin("role add-rule temps --consumer --topic-prefix wages").succeeded();
+
+    admin("replay wages --into wages-open").failedWith(ExitCode.CONFLICT, "denied to role temps");
+    admin("topic fork wages wages-fork").succeeded();
+    assertThat(admin("acl test tim read --topic wages-fork --token-group agency").text())
+        .startsWith("denied by this rule of role temps:");
   }
 
   @Test

@@ -54,12 +54,8 @@ final class AclAddCommand implements Callable<Integer> {
     if (!added.isEmpty()) {
       RuleOutput.print(spec, format.value(), added);
     }
-    int existing = Set.copyOf(rules).size() - added.size();
-    NotePrinter.print(
-        spec,
-        "added "
-            + NotePrinter.rules(added.size())
-            + (existing > 0 ? "; %d already existed".formatted(existing) : ""));
+    NotePrinter.added(
+        spec, NotePrinter.rules(added.size()), Set.copyOf(rules).size() - added.size());
     return ExitCode.OK;
   }
 }

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
     name = "remove",
     description = {
       "Remove access rules, and print them. Exits with code 3 if none matches.",
-      "The command removes the rules that 'acl add' adds with the same arguments. With --all, it removes every rule that names the principal, the resources, or both."
+      "The command removes the rules that 'acl add' adds with the same arguments. With --all, it removes every rule that names the principal, the resources, or both. The rules of roles stay."
     },
     footer = {
       "%nExamples:",
@@ -80,7 +80,8 @@ final class AclRemoveCommand implements Callable<Integer> {
   private List<AccessRuleFilter> everyRule() {
     if (!options.isEmpty()) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--all cannot be used with a role, --operation, --deny or --host");
+          ExitCode.USAGE,
+          "--all cannot be used with --producer, --consumer, --operation, --deny or --host");
     }
     List<ResourceOptions.Resource> named = resources.resources();
     if (principal == null && named.isEmpty()) {

@@ -12,8 +12,11 @@ import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
+import dev.funes.client.RoleAdmin;
+import dev.funes.client.RoleDecision;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -29,13 +32,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "test",
     description = {
-      "Show whether a principal may perform an operation, and which rule decides.",
+      "Show whether a principal may perform an operation, and which rule and role decide.",
       "Exits with code 0 if it may, and with code 11 if it may not."
     },
     footer = {
       "%nExamples:",
       "  funes acl test alice write --topic orders",
       "  funes acl test billing read --group billing --host 10.0.0.7",
+      "  funes acl test bob read --topic orders --token-group finance",
       "  funes acl test ops alter --cluster -f json"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -102,6 +106,13 @@ final class AclTestCommand implements Callable<Integer> {
       description = "The client's IP address. Without it, rules that name a host are ignored.")
   private String host = AccessRule.ANY;
 
+  @Option(
+      names = "--token-group",
+      paramLabel = "NAME",
+      description =
+          "A group that the principal's token lists, with its issuer's prefix. Can be repeated.")
+  private List<String> tokenGroups = new ArrayList<>();
+
   @Override
   public Integer call() {
     Map<ResourceType, String> given = new EnumMap<>(ResourceType.class);
@@ -120,26 +131,21 @@ final class AclTestCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCode.USAGE, "--mqtt-client-id requires --mqtt-topic");
     }
     Map.Entry<ResourceType, String> resource = given.entrySet().iterator().next();
-    AccessDecision decision;
+    String name = AccessSyntax.principal(principal);
+    RoleDecision result;
     try (Admin admin = connection.admin()) {
-      decision =
+      RoleAdmin roles = admin.roles();
+      result =
           mqttTopic != null
-              ? admin
-                  .security()
-                  .testMqttAccess(
-                      AccessSyntax.principal(principal), host, clientId, operation, mqttTopic)
-              : admin
-                  .security()
-                  .testAccess(
-                      AccessSyntax.principal(principal),
-                      host,
-                      operation,
-                      resource.getKey(),
-                      resource.getValue());
+              ? roles.testMqttAccess(name, tokenGroups, host, clientId, operation, mqttTopic)
+              : roles.testAccess(
+                  name, tokenGroups, host, operation, resource.getKey(), resource.getValue());
     }
+    AccessDecision decision = result.decision();
     switch (format.value()) {
-      case JSON -> JsonOut.print(spec.commandLine().getOut(), json -> write(decision, json));
-      case TABLE -> explain(decision);
+      case JSON ->
+          JsonOut.print(spec.commandLine().getOut(), json -> write(decision, result.role(), json));
+      case TABLE -> explain(decision, result.role());
     }
     if (!decision.enforced()) {
       NotePrinter.print(
@@ -148,11 +154,15 @@ final class AclTestCommand implements Callable<Integer> {
     return decision.allowed() ? ExitCode.OK : ExitCode.NOT_ALLOWED;
   }
 
-  private void explain(AccessDecision decision) {
+  private void explain(AccessDecision decision, @Nullable String role) {
     PrintWriter out = spec.commandLine().getOut();
     AccessRule rule = decision.rule();
-    if (rule != null) {
-      out.println((decision.allowed() ? "allowed" : "denied") + " by this rule:");
+    String verdict = decision.allowed() ? "allowed" : "denied";
+    if (rule != null && role != null) {
+      out.println(verdict + " by this rule of role " + role + ":");
+      RuleOutput.printOfRole(spec, OutputFormat.TABLE, role, List.of(rule));
+    } else if (rule != null) {
+      out.println(verdict + " by this rule:");
       RuleOutput.print(spec, OutputFormat.TABLE, List.of(rule));
     } else if (decision.superUser()) {
       out.println("allowed: " + principal + " is a super-user");
@@ -161,7 +171,8 @@ final class AclTestCommand implements Callable<Integer> {
     }
   }
 
-  private static void write(AccessDecision decision, JsonGenerator json) throws IOException {
+  private static void write(AccessDecision decision, @Nullable String role, JsonGenerator json)
+      throws IOException {
     json.writeBooleanField("allowed", decision.allowed());
     json.writeBooleanField("superUser", decision.superUser());
     json.writeBooleanField("enforced", decision.enforced());
@@ -173,5 +184,6 @@ final class AclTestCommand implements Callable<Integer> {
       RuleOutput.write(rule, json);
       json.writeEndObject();
     }
+    json.writeStringField("role", role);
   }
 }

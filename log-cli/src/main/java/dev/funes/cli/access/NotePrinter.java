@@ -13,6 +13,16 @@ final class NotePrinter {
     err.flush();
   }
 
+  /** Reports an addition of which some items existed. */
+  static void added(CommandSpec spec, String added, int existing) {
+    print(
+        spec, "added " + added + (existing > 0 ? "; %d already existed".formatted(existing) : ""));
+  }
+
+  static String members(int count) {
+    return count + (count == 1 ? " member" : " members");
+  }
+
   static String rules(int count) {
     return count + (count == 1 ? " access rule" : " access rules");
   }

@@ -66,13 +66,13 @@ final class RuleOptions {
   @Option(
       names = "--producer",
       description =
-          "The role of a producer: write on the topics and transactional ids, and describe on the subjects.")
+          "What a producer needs: write on the topics and transactional ids, and describe on the subjects.")
   private boolean producer;
 
   @Option(
       names = "--consumer",
       description =
-          "The role of a consumer: read on the topics and groups, and describe on the subjects.")
+          "What a consumer needs: read on the topics and groups, and describe on the subjects.")
   private boolean consumer;
 
   @Option(
@@ -163,7 +163,8 @@ final class RuleOptions {
     }
     if (found.isEmpty()) {
       throw usage(
-          "this role has no operation on a %s; use --operation".formatted(AccessSyntax.of(type)));
+          "%s has no operation on a %s; use --operation"
+              .formatted(producer ? "--producer" : "--consumer", AccessSyntax.of(type)));
     }
     return found;
   }

@@ -8,6 +8,8 @@ import dev.funes.client.AccessRule;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints access rules. */
@@ -15,15 +17,46 @@ final class RuleOutput {
   private RuleOutput() {}
 
   static void print(CommandSpec spec, OutputFormat format, List<AccessRule> rules) {
+    print(spec, format, "principal", AccessRule::principal, rules);
+  }
+
+  /** Shows the role in place of the principal. */
+  static void printOfRole(
+      CommandSpec spec, OutputFormat format, String role, List<AccessRule> rules) {
+    print(spec, format, "role", _ -> role, rules);
+  }
+
+  private static void print(
+      CommandSpec spec,
+      OutputFormat format,
+      String ownerField,
+      Function<AccessRule, String> owner,
+      List<AccessRule> rules) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format) {
-      case JSON -> rules.forEach(rule -> JsonOut.print(out, json -> write(rule, json)));
+      case JSON -> {
+        for (AccessRule rule : rules) {
+          JsonOut.print(
+              out,
+              json -> {
+                json.writeStringField(ownerField, owner.apply(rule));
+                writeWithoutPrincipal(rule, json);
+              });
+        }
+      }
       case TABLE -> {
         TextTable table =
-            new TextTable("PRINCIPAL", "EFFECT", "OPERATION", "TYPE", "NAME", "PATTERN", "HOST");
+            new TextTable(
+                ownerField.toUpperCase(Locale.ROOT),
+                "EFFECT",
+                "OPERATION",
+                "TYPE",
+                "NAME",
+                "PATTERN",
+                "HOST");
         for (AccessRule rule : rules) {
           table.row(
-              rule.principal(),
+              owner.apply(rule),
               AccessSyntax.of(rule.effect()),
               AccessSyntax.of(rule.operation()),
               AccessSyntax.of(rule.resourceType()),
@@ -38,6 +71,10 @@ final class RuleOutput {
 
   static void write(AccessRule rule, JsonGenerator json) throws IOException {
     json.writeStringField("principal", rule.principal());
+    writeWithoutPrincipal(rule, json);
+  }
+
+  static void writeWithoutPrincipal(AccessRule rule, JsonGenerator json) throws IOException {
     json.writeStringField("effect", AccessSyntax.of(rule.effect()));
     json.writeStringField("operation", AccessSyntax.of(rule.operation()));
     json.writeStringField("resourceType", AccessSyntax.of(rule.resourceType()));

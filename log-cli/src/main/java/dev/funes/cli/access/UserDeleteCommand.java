@@ -8,8 +8,11 @@ import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
+import dev.funes.client.Role;
+import dev.funes.client.RoleMember;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Spec;
     name = "delete",
     description = {
       "Delete a user's password and access keys. Clients that use them lose their access.",
-      "The user's access rules and quota remain. They apply to a certificate or token with the same name, and to a new user of that name.",
+      "The user's access rules, roles and quota remain. They apply to a certificate or token with the same name, and to a new user of that name.",
       "Without --yes, the command asks you to type the name."
     },
     footer = {"%nExamples:", "  funes user delete alice --yes", "  funes acl remove alice --all"})
@@ -46,9 +49,11 @@ final class UserDeleteCommand implements Callable<Integer> {
       DeletionPrompt.confirm(spec, "a user", name, "This deletes user '%s'.".formatted(name));
     }
     int rules;
+    List<String> roles;
     try (Admin admin = connection.admin()) {
       // Counted first, because a user that deletes itself can no longer ask afterwards.
       rules = admin.security().listRules(AccessRuleFilter.ALL.withPrincipal(name)).size();
+      roles = admin.roles().listOf(RoleMember.user(name)).stream().map(Role::name).toList();
       admin.security().deleteUser(name);
     }
     PrintWriter out = spec.commandLine().getOut();
@@ -59,6 +64,7 @@ final class UserDeleteCommand implements Callable<Integer> {
               json -> {
                 json.writeStringField("name", name);
                 json.writeNumberField("remainingRules", rules);
+                json.writeNumberField("remainingRoles", roles.size());
               });
       case TABLE -> out.println("deleted user " + name);
     }
@@ -67,6 +73,12 @@ final class UserDeleteCommand implements Callable<Integer> {
           spec,
           "kept %s for this name; to remove them, run: funes acl remove %s --all"
               .formatted(NotePrinter.rules(rules), Hints.quoted(name)));
+    }
+    for (String role : roles) {
+      NotePrinter.print(
+          spec,
+          "kept this name in role %s; to remove it, run: funes role remove-member %s --user %s"
+              .formatted(role, role, Hints.quoted(name)));
     }
     return ExitCode.OK;
   }

@@ -235,9 +235,7 @@ public final class TopicRestoreCommand implements Callable<Integer> {
     }
     configs.putAll(overrides);
     Runnable deny =
-        target().equals(name)
-            ? () -> {}
-            : denials.prepareTransfer(admin.security(), name, target());
+        target().equals(name) ? () -> {} : denials.prepareTransfer(admin, name, target());
 
     print(
         "plan: restore topic %s from backup %s of %s"

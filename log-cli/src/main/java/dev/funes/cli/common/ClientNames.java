@@ -39,7 +39,7 @@ public final class ClientNames {
   private static final Set<String> WITHOUT_OPTION = Set.of("exchange", "mirror", "perf");
 
   /** These would store a mistyped name, or cannot tell it from a mistyped partition. */
-  private static final Set<String> ONLY_WITH_OPTION = Set.of("create", "acl", "offsets");
+  private static final Set<String> ONLY_WITH_OPTION = Set.of("create", "acl", "role", "offsets");
 
   @Option(
       names = "--vhost",

@@ -4,13 +4,12 @@ import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Effect;
 import dev.funes.client.AccessRule.Operation;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
  * Compares who may read a topic and who may read its copy, given the rules that match each name.
  */
-record CopyReaders(List<AccessRule> source, List<AccessRule> copy) {
+record CopyReaders(List<AccessRule> source, List<AccessRule> copy, RuleOwners owners) {
   /** The denials of reading the source that do not apply to the copy. */
   List<AccessRule> missingDenials() {
     return reads(source, Effect.DENY)
@@ -21,11 +20,7 @@ record CopyReaders(List<AccessRule> source, List<AccessRule> copy) {
   /** The missing denials whose users a rule allows to read the copy. */
   List<AccessRule> bypassedDenials() {
     return missingDenials().stream()
-        .filter(
-            denial ->
-                grants()
-                    .anyMatch(
-                        grant -> both(grant, denial, (a, b) -> includes(a, b) || includes(b, a))))
+        .filter(denial -> grants().anyMatch(grant -> overlap(grant, denial)))
         .toList();
   }
 
@@ -43,8 +38,12 @@ record CopyReaders(List<AccessRule> source, List<AccessRule> copy) {
     return reads(copy, Effect.ALLOW).filter(grant -> !covered(grant, copy, Effect.DENY));
   }
 
-  private static boolean covered(AccessRule rule, List<AccessRule> rules, Effect effect) {
-    return reads(rules, effect).anyMatch(each -> both(each, rule, CopyReaders::includes));
+  private boolean covered(AccessRule rule, List<AccessRule> rules, Effect effect) {
+    return reads(rules, effect)
+        .anyMatch(
+            each ->
+                owners.includes(each.principal(), rule.principal())
+                    && includes(each.host(), rule.host()));
   }
 
   private static Stream<AccessRule> reads(List<AccessRule> rules, Effect effect) {
@@ -53,10 +52,9 @@ record CopyReaders(List<AccessRule> source, List<AccessRule> copy) {
         .filter(each -> each.operation() == Operation.READ || each.operation() == Operation.ALL);
   }
 
-  private static boolean both(
-      AccessRule first, AccessRule second, BiPredicate<String, String> relation) {
-    return relation.test(first.principal(), second.principal())
-        && relation.test(first.host(), second.host());
+  private boolean overlap(AccessRule first, AccessRule second) {
+    return owners.overlap(first.principal(), second.principal())
+        && (includes(first.host(), second.host()) || includes(second.host(), first.host()));
   }
 
   private static boolean includes(String wider, String narrower) {

@@ -3,10 +3,15 @@ package dev.funes.cli.common;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
+import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.SecurityAdmin;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -31,8 +36,8 @@ public final class DenialOption {
   }
 
   /** Throws {@link CommandFailure} if a user who is denied the source may read the other topic. */
-  public void requireKept(SecurityAdmin security, String source, String copy) {
-    CopyReaders readers = compare(security, source, copy);
+  public void requireKept(Admin admin, String source, String copy) {
+    CopyReaders readers = compare(admin, source, copy);
     requireNoBypass(readers, source, copy);
     warnOfNewReaders(readers, source, copy);
   }
@@ -41,36 +46,50 @@ public final class DenialOption {
    * Returns the step that gives a new topic the denials of its source, which must run before the
    * first record is copied. For a user who may not add rules, this acts like {@link #requireKept}.
    */
-  public Runnable prepareTransfer(SecurityAdmin security, String source, String copy) {
-    CopyReaders readers = compare(security, source, copy);
-    List<AccessRule> denials =
-        readers.missingDenials().stream()
-            .map(
-                each ->
-                    AccessRule.deny(each.principal(), each.operation(), ResourceType.TOPIC, copy)
-                        .withHost(each.host()))
-            .distinct()
-            .toList();
-    boolean transfers = !denials.isEmpty() && mayChangeRules(security, source);
+  public Runnable prepareTransfer(Admin admin, String source, String copy) {
+    CopyReaders readers = compare(admin, source, copy);
+    List<AccessRule> denials = readers.missingDenials();
+    boolean transfers = !denials.isEmpty() && mayChangeRules(admin.security(), source);
     if (!transfers) {
       requireNoBypass(readers, source, copy);
     }
     return () -> {
       if (transfers) {
-        denials.stream()
-            .gather(Gatherers.windowFixed(RULES_PER_REQUEST))
-            .forEach(security::addRules);
+        deny(admin, denials, copy);
         print("denied topic %s to %s, like topic %s".formatted(copy, principals(denials), source));
       }
       warnOfNewReaders(readers, source, copy);
     };
   }
 
-  private CopyReaders compare(SecurityAdmin security, String source, String copy) {
+  /** A role's denial goes to the same role, so that it also applies to later members. */
+  private static void deny(Admin admin, List<AccessRule> denials, String topic) {
+    Set<AccessRule> direct = new LinkedHashSet<>();
+    Map<String, Set<AccessRule>> byRole = new TreeMap<>();
+    for (AccessRule each : denials) {
+      String role = RuleOwners.role(each.principal());
+      String principal = role == null ? each.principal() : AccessRule.ANY;
+      (role == null ? direct : byRole.computeIfAbsent(role, _ -> new LinkedHashSet<>()))
+          .add(
+              AccessRule.deny(principal, each.operation(), ResourceType.TOPIC, topic)
+                  .withHost(each.host()));
+    }
+    direct.stream()
+        .gather(Gatherers.windowFixed(RULES_PER_REQUEST))
+        .forEach(admin.security()::addRules);
+    byRole.forEach(admin.roles()::addRules);
+  }
+
+  private static List<AccessRule> rules(Admin admin, RuleOwners owners, String topic) {
+    return owners.combine(
+        admin.security().listRules(rulesOf(topic)), admin.roles().listWithRules(rulesOf(topic)));
+  }
+
+  private CopyReaders compare(Admin admin, String source, String copy) {
+    RuleOwners owners = new RuleOwners();
     try {
       if (!ignore) {
-        return new CopyReaders(
-            security.listRules(rulesOf(source)), security.listRules(rulesOf(copy)));
+        return new CopyReaders(rules(admin, owners, source), rules(admin, owners, copy), owners);
       }
     } catch (FunesException e) {
       requireDenied(e);
@@ -78,7 +97,7 @@ public final class DenialOption {
           "warning: users who are denied topic %s may be able to read %s; checking that needs DESCRIBE on the cluster"
               .formatted(source, copy));
     }
-    return new CopyReaders(List.of(), List.of());
+    return new CopyReaders(List.of(), List.of(), owners);
   }
 
   /** A dry run needs the same permission as a change. */
@@ -98,8 +117,14 @@ public final class DenialOption {
       throw new CommandFailure(
           ExitCode.CONFLICT,
           Terminal.printable(
-              "topic %s is denied to %s, who could read its records in %s; deny that topic too with 'funes acl add --deny', or give --ignore-denials"
-                  .formatted(source, principals(bypassed), copy)));
+              "topic %s is denied to %s, who could read its records in %s; deny that topic too with 'funes %s --deny', or give --ignore-denials"
+                  .formatted(
+                      source,
+                      principals(bypassed),
+                      copy,
+                      RuleOwners.role(bypassed.getFirst().principal()) == null
+                          ? "acl add"
+                          : "role add-rule")));
     }
   }
 
@@ -128,7 +153,7 @@ public final class DenialOption {
 
   private static String list(List<String> names) {
     int shown = Math.min(names.size(), NAMES_SHOWN_MAX);
-    return String.join(", ", names.subList(0, shown))
+    return String.join(", ", names.subList(0, shown).stream().map(RuleOwners::shown).toList())
         + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
   }
 

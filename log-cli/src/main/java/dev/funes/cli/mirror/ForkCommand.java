@@ -85,7 +85,7 @@ public final class ForkCommand implements Callable<Integer> {
                   original,
                   target,
                   progress::add)
-              .run(end, denials.prepareTransfer(admin.security(), source, target));
+              .run(end, denials.prepareTransfer(admin, source, target));
       progress.clear();
       positions.forEach(step -> step.accept(fork));
       requireRecordsKept(admin);

@@ -313,7 +313,7 @@ public final class ReplayCommand implements Callable<Integer> {
       @Nullable StopExpression stop)
       throws IOException {
     var storage = new CopyStorage(admin, TopicFinder.findDetails(admin, into));
-    topics.stream().distinct().forEach(each -> denials.requireKept(admin.security(), each, into));
+    topics.stream().distinct().forEach(each -> denials.requireKept(admin, each, into));
     String name =
         id == null
             ? CopyId.of(into, topics, from, to, filter.expression(), until, config.isolation())

@@ -1,0 +1,49 @@
+package dev.funes.cli.access;
+
+import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FormatOption;
+import dev.funes.client.Admin;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "delete",
+    description = {
+      "Delete a role. Its members lose what it allowed, and are no longer denied what it denied.",
+      "Without --yes, the command asks you to type the name."
+    },
+    footer = {"%nExamples:", "  funes role delete billing --yes"})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
+final class RoleDeleteCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private ConnectionOptions connection;
+  @Mixin private FormatOption format;
+
+  @Parameters(paramLabel = "ROLE", description = "The role's name.")
+  private String name;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation. Required in scripts.")
+  private boolean yes;
+
+  @Override
+  public Integer call() throws IOException {
+    if (!yes) {
+      DeletionPrompt.confirm(spec, "a role", name, "This deletes role '%s'.".formatted(name));
+    }
+    try (Admin admin = connection.admin()) {
+      admin.roles().delete(name);
+    }
+    RoleOutput.done(spec, format.value(), "deleted", name);
+    return ExitCode.OK;
+  }
+}
