@@ -128,7 +128,13 @@ final class WillMessages {
       return caller;
     }
     var lasting =
-        new Principal(user.name(), user.kind(), Principal.NEVER, user.credentialVersion(), user.issuer(), user.groups());
+        new Principal(
+            user.name(),
+            user.kind(),
+            Principal.NEVER,
+            user.credentialVersion(),
+            user.issuer(),
+            user.groups());
     return new GatewayCaller(
         caller.broker(),
         RequestContext.ofClient(lasting, context.connection()).withGrant(context.grant()),
