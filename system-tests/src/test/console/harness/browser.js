@@ -52,7 +52,7 @@ export async function openPage(browser, options) {
   let origin;
   page.on("request", (request) => {
     const url = new URL(request.url());
-    if (request.isNavigationRequest() && url.hostname === "127.0.0.1") {
+    if (request.isNavigationRequest() && /^127\.0\.0\.1$|\.localhost$/.test(url.hostname)) {
       origin = url.origin;
     } else if (url.protocol !== "data:" && url.origin !== origin) {
       faults.push(`request to another origin: ${url}`);

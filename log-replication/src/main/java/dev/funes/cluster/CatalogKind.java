@@ -27,7 +27,9 @@ public enum CatalogKind {
   /** See {@link DeletedTopic}. */
   DELETED_TOPIC(25),
   /** The settings of a virtual host. */
-  VIRTUAL_HOST(20);
+  VIRTUAL_HOST(20),
+  /** A console session from single sign-on. */
+  CONSOLE_SESSION(40);
 
   private final byte code;
 

@@ -204,6 +204,9 @@ public final class FeatureLevel {
   /** Adds the removal of single messages from a queue. */
   public static final int MESSAGE_REMOVAL = 18;
 
+  /** Adds the console sessions of single sign-on, which all nodes share. */
+  public static final int CONSOLE_SESSIONS = 18;
+
   /** Adds the delivery rate of a queue. */
   public static final int DELIVERY_RATES = 18;
 

@@ -2,6 +2,9 @@ package dev.funes.server;
 
 import dev.funes.broker.NodeSecurity;
 import dev.funes.cluster.NodeId;
+import dev.funes.security.oidc.OpenIdClient;
+import dev.funes.security.oidc.SignOnException;
+import dev.funes.security.oidc.SingleSignOnSettings;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.security.tls.TlsFileException;
 import dev.funes.security.tls.TlsSettings;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code security} section of the configuration file, as read for one node. The files that it
@@ -21,9 +25,14 @@ import java.util.Set;
  *
  * @param superUsers the principals to which no access rule applies
  * @param issuers those of {@code issuers} and {@code tokens}; empty if the node accepts no tokens
+ * @param singleSignOn null if it is off
  */
 public record SecurityConfig(
-    TlsSettings tls, Set<String> superUsers, Path auditLog, List<IssuerSettings> issuers) {
+    TlsSettings tls,
+    Set<String> superUsers,
+    Path auditLog,
+    List<IssuerSettings> issuers,
+    @Nullable SingleSignOnSettings singleSignOn) {
 
   /** The default audit log, relative to the data directory. */
   static final String AUDIT_LOG_DEFAULT = "audit/audit.log";
@@ -31,6 +40,12 @@ public record SecurityConfig(
   public SecurityConfig {
     superUsers = Set.copyOf(superUsers);
     issuers = List.copyOf(issuers);
+  }
+
+  /** Creates a configuration without single sign-on. */
+  public SecurityConfig(
+      TlsSettings tls, Set<String> superUsers, Path auditLog, List<IssuerSettings> issuers) {
+    this(tls, superUsers, auditLog, issuers, null);
   }
 
   /** Downloads the token keys that have a URL, and returns why some cannot be used. */
@@ -49,11 +64,9 @@ public record SecurityConfig(
 
   NodeSecurity load(List<String> advertisedHosts, ClusterTime time) {
     try {
-      return new NodeSecurity(
-          NodeTls.load(tls, advertisedHosts, time),
-          superUsers,
-          TokenIssuers.load(issuers, superUsers),
-          auditLog);
+      NodeTls nodeTls = NodeTls.load(tls, advertisedHosts, time);
+      TokenIssuers loaded = TokenIssuers.load(issuers, superUsers);
+      return new NodeSecurity(nodeTls, superUsers, loaded, auditLog, openIdClient(loaded, time));
     } catch (TlsFileException e) {
       boolean isSetUp = Files.exists(tls.ca()) || Files.exists(tls.certificate());
       throw new StartException(
@@ -62,6 +75,19 @@ public record SecurityConfig(
                   tls.nodeId(),
                   e.getMessage(),
                   isSetUp ? "" : "; create the certificates with 'funes security init'"),
+          e);
+    }
+  }
+
+  private @Nullable OpenIdClient openIdClient(TokenIssuers loaded, ClusterTime time) {
+    if (singleSignOn == null) {
+      return null;
+    }
+    try {
+      return OpenIdClient.load(singleSignOn, loaded, time);
+    } catch (SignOnException e) {
+      throw new StartException(
+          "node %d: %s: %s".formatted(tls.nodeId(), singleSignOn.clientSecretFile(), e.reason()),
           e);
     }
   }

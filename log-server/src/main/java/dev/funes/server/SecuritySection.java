@@ -74,7 +74,8 @@ final class SecuritySection {
             section.has("audit-log")
                 ? file("audit-log")
                 : data.resolve(SecurityConfig.AUDIT_LOG_DEFAULT),
-            issuers);
+            issuers,
+            SingleSignOnSection.read(section, this::file, issuers));
     section.rejectUnknownKeys();
     return config;
   }

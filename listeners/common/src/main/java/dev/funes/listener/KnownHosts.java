@@ -15,12 +15,17 @@ public final class KnownHosts {
   private final boolean hasAnyShortName;
 
   public KnownHosts(ListenerAddress address) {
+    this(address, List.of());
+  }
+
+  public KnownHosts(ListenerAddress address, List<String> furtherHosts) {
     hasAnyShortName = address.hasOption(ListenerAddress.ANY_SHORT_HOST);
     names =
         Stream.of(
                 List.of("localhost", address.advertised().host()),
                 address.bindHosts(),
-                address.otherHosts())
+                address.otherHosts(),
+                furtherHosts)
             .flatMap(List::stream)
             .map(HostAuthority::normalize)
             .collect(Collectors.toUnmodifiableSet());

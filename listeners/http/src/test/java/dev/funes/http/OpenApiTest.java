@@ -32,7 +32,7 @@ class OpenApiTest {
     ListenerContext node = NodeProbe.of(CLUSTER);
     List<String> routes =
         HttpListener.routes(node, ConsoleSessions.of(node)).stream()
-            .filter(route -> !route.path().equals("/") && !route.path().startsWith("/console"))
+            .filter(route -> !route.path().matches("/|/console.*|/sso/callback"))
             .map(route -> route.method() + " " + route.path() + (route.isPublic() ? " public" : ""))
             .toList();
 

@@ -61,6 +61,8 @@ record CatalogGrowth(String name, HeapCost cost) {
   private static boolean isExempt(CatalogEntry entry) {
     return switch (entry.key().kind()) {
       case MOVE_TASKS, SEMANTICS, TOPIC_CLAIM, MIRROR_REPORT, PROMOTION, DELETED_TOPIC -> true;
+      // Sessions have their own limit, and an operator must be able to log in to a full cluster.
+      case CONSOLE_SESSION -> true;
       case QUEUE -> InternalNames.isRouter(entry.name());
       case EXCHANGE ->
           entry.name().startsWith(ResourceNames.EXCHANGE_PREFIX)

@@ -4,6 +4,7 @@ import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
+import dev.funes.security.oidc.SingleSignOnSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,9 +32,15 @@ public final class ConsoleRoutes {
   public static List<HttpRoute> of() {
     return List.of(
         HttpRoute.get("/", request -> file(request, CONSOLE, "index.html")).asPublic(),
+        HttpRoute.get(SingleSignOnSettings.CALLBACK_PATH, ConsoleRoutes::callback).asPublic(),
         files("/console/lib/lit-html/", webJar("lit-html")),
         files("/console/lib/uplot/", webJar("uplot") + "dist/"),
         files("/console/", CONSOLE));
+  }
+
+  /** The URL holds a code, so the browser must not cache it. */
+  private static WebResponse callback(WebRequest request) {
+    return file(request, CONSOLE, "index.html").withHeader("Cache-Control", "no-store");
   }
 
   /** The directory of a WebJar. Its version comes from the jar, so only the pom names it. */
@@ -57,7 +64,7 @@ public final class ConsoleRoutes {
         .asPublic();
   }
 
-  private static WebResponse file(WebRequest request, String directory, String name) {
+  private static WebResponse.Full file(WebRequest request, String directory, String name) {
     String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
     byte[] content = type != null && FILE.matcher(name).matches() ? read(directory + name) : null;
     if (type == null || content == null) {

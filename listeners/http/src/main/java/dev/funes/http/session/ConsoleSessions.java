@@ -2,7 +2,9 @@ package dev.funes.http.session;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
+import dev.funes.http.sso.SsoSessions;
 import dev.funes.security.Principal;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -13,11 +15,15 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The console sessions of one node, in memory. A new one displaces the oldest. Thread-safe. */
+/**
+ * The console sessions of one node. Those from a password or a token are in its memory, where a new
+ * one displaces the oldest. Thread-safe.
+ */
 public final class ConsoleSessions {
   static final Duration LIFETIME = Duration.ofHours(12);
   static final int COUNT_MAX = 10_000;
@@ -30,15 +36,18 @@ public final class ConsoleSessions {
   private final int nodeId;
   private final InstantSource clock;
   private final Predicate<Principal> isRevoked;
+  private final @Nullable SsoSessions sso;
   private final SecureRandom random = new SecureRandom();
 
   /** Keyed by a hash, so that the duration of a lookup reveals nothing about a secret. */
   private final SequencedMap<String, Session> sessions = new LinkedHashMap<>();
 
-  ConsoleSessions(int nodeId, InstantSource clock, Predicate<Principal> isRevoked) {
+  ConsoleSessions(
+      int nodeId, InstantSource clock, Predicate<Principal> isRevoked, @Nullable SsoSessions sso) {
     this.nodeId = nodeId;
     this.clock = clock;
     this.isRevoked = isRevoked;
+    this.sso = sso;
   }
 
   public static ConsoleSessions of(ListenerContext node) {
@@ -46,7 +55,21 @@ public final class ConsoleSessions {
     return new ConsoleSessions(
         broker.topology().report().getNodeId(),
         node.clock().steady(),
-        broker.authenticator()::isRevoked);
+        broker.authenticator()::isRevoked,
+        SsoSessions.of(node).orElse(null));
+  }
+
+  /** The host names at which browsers use single sign-on. */
+  public List<String> publicHosts() {
+    return sso().stream()
+        .flatMap(each -> each.settings().consoleUrls().stream())
+        .map(url -> URI.create(url).getHost())
+        .toList();
+  }
+
+  /** The sessions that all nodes share; empty without single sign-on. */
+  Optional<SsoSessions> sso() {
+    return Optional.ofNullable(sso);
   }
 
   int nodeId() {

@@ -1,20 +1,27 @@
 package dev.funes.http.session;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ConnectionLogins;
+import dev.funes.http.sso.SsoSessions;
 import dev.funes.http.web.HttpCaller;
+import dev.funes.http.web.HttpProblem;
+import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.WebRequest;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
+import dev.funes.security.oidc.BrowserSecret;
+import dev.funes.security.oidc.SignOnException;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the requests of one connection: by the Authorization header, else by the session
- * cookie, else by the client certificate. Its methods block.
+ * Identifies the requests of one connection: by the Authorization header, else by the cookie of
+ * single sign-on, else by that of this node, else by the client certificate. Its methods block.
  */
 public final class HttpCredentials {
   static final String TLS_ONLY = "this node accepts credentials only over TLS";
@@ -31,7 +38,9 @@ public final class HttpCredentials {
     this.logins = new ConnectionLogins(broker, client.connection());
   }
 
-  /** Throws {@link BrokerException} if the request lacks valid credentials. */
+  /**
+   * Throws {@link BrokerException} or {@link HttpProblem} if the request lacks valid credentials.
+   */
   public HttpCaller require(HttpHeaders headers) {
     String authorization = headers.get("Authorization");
     SslHandler tls = client.tls();
@@ -44,34 +53,30 @@ public final class HttpCredentials {
     if (authorization != null) {
       return caller(logins.ofHeader(authorization));
     }
-    String secret = secret(headers);
-    if (secret != null) {
-      Principal principal = sessions.find(secret);
-      if (principal != null) {
-        return new HttpCaller(
-            client.connection(), true, principal, () -> sessions.find(secret) == null);
-      }
-      if (!client.hasCertificate()) {
-        return caller(
-            logins.reject(SessionRoutes.MECHANISM, "the session has ended; log in again"));
-      }
+    HttpCaller ofSession = ofSession(headers);
+    if (ofSession != null) {
+      return ofSession;
+    }
+    if ((secret(headers) != null || ssoSecret(headers) != null) && !client.hasCertificate()) {
+      return caller(logins.reject(SessionRoutes.MECHANISM, "the session has ended; log in again"));
     }
     return caller(logins.ofCertificate(tls.engine().getSession()));
   }
 
   /** For a public route. Missing credentials are not a failure that the audit log records. */
-  public HttpCaller optional(HttpHeaders headers) {
+  public HttpCaller optional(HttpHeaders headers, HttpRoute route) {
     HttpCaller unknown =
         new HttpCaller(client.connection(), client.tls() != null, null, () -> false);
-    if (client.tls() != null
-        && !headers.contains("Authorization")
-        && !client.hasCertificate()
-        && !hasSession(headers)) {
+    // A session of single sign-on can wait for the provider, which files and logins must not.
+    if (ssoSecret(headers) != null && client.tls() != null && !SessionRoutes.reportsCaller(route)) {
       return unknown;
     }
     try {
+      if (client.tls() != null && !headers.contains("Authorization") && !client.hasCertificate()) {
+        return Objects.requireNonNullElse(ofSession(headers), unknown);
+      }
       return require(headers);
-    } catch (BrokerException e) {
+    } catch (BrokerException | HttpProblem e) {
       return unknown;
     }
   }
@@ -87,13 +92,42 @@ public final class HttpCredentials {
         : "Basic realm=\"funes\", charset=\"UTF-8\", " + bearer;
   }
 
-  private boolean hasSession(HttpHeaders headers) {
+  /** Returns null unless a cookie belongs to a session that has not ended. */
+  private @Nullable HttpCaller ofSession(HttpHeaders headers) {
+    BrowserSecret ssoSecret = ssoSecret(headers);
+    HttpCaller shared = ssoSecret == null ? null : ofSso(sessions.sso().orElseThrow(), ssoSecret);
     String secret = secret(headers);
-    return secret != null && sessions.find(secret) != null;
+    if (shared != null || secret == null) {
+      return shared;
+    }
+    Principal principal = sessions.find(secret);
+    return principal == null
+        ? null
+        : new HttpCaller(client.connection(), true, principal, () -> sessions.find(secret) == null);
+  }
+
+  private @Nullable HttpCaller ofSso(SsoSessions sso, BrowserSecret secret) {
+    BrokerConnection connection = client.connection();
+    try {
+      Principal principal = sso.find(secret, connection);
+      return principal == null
+          ? null
+          : new HttpCaller(
+              connection, true, principal, () -> sso.isRevoked(secret, principal, connection));
+    } catch (SignOnException e) {
+      throw SsoRoutes.problem(e);
+    }
+  }
+
+  private @Nullable BrowserSecret ssoSecret(HttpHeaders headers) {
+    return sessions
+        .sso()
+        .flatMap(sso -> SessionCookie.ofSso(sso.settings(), headers.entries()).browserSecret())
+        .orElse(null);
   }
 
   private @Nullable String secret(HttpHeaders headers) {
-    return new SessionCookie(sessions.nodeId(), headers.entries()).secret().orElse(null);
+    return SessionCookie.ofNode(sessions.nodeId(), headers.entries()).secret().orElse(null);
   }
 
   private HttpCaller caller(CompletableFuture<Principal> login) {

@@ -1,15 +1,18 @@
 package dev.funes.http.session;
 
 import dev.funes.listener.HostAuthority;
+import dev.funes.security.oidc.BrowserSecret;
+import dev.funes.security.oidc.SingleSignOnSettings;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cookie that holds the secret of a session. Browsers share cookies among the ports of a host,
- * so the name contains the port that the browser uses. It also contains the node id, because a
- * proxy may hide that port.
+ * A cookie that holds a secret. Browsers share cookies among the ports of a host, so the name
+ * contains the port that the browser uses.
  */
 final class SessionCookie {
   private static final String ATTRIBUTES = "; Path=/; Secure; HttpOnly; SameSite=Strict; Max-Age=";
@@ -17,20 +20,37 @@ final class SessionCookie {
   private final String name;
   private final List<Map.Entry<String, String>> headers;
 
-  SessionCookie(int nodeId, List<Map.Entry<String, String>> headers) {
+  private SessionCookie(String kind, String port, List<Map.Entry<String, String>> headers) {
+    this.name = "__Host-funes-" + kind + (port.isEmpty() ? "" : "-" + port);
     this.headers = headers;
+  }
+
+  /** For a session of one node. The name has the node id, because a proxy may hide the port. */
+  static SessionCookie ofNode(int nodeId, List<Map.Entry<String, String>> headers) {
     String port =
-        values("Host")
+        values(headers, "Host")
             .findFirst()
             .flatMap(HostAuthority::parse)
             .map(HostAuthority::port)
             .orElse("");
-    this.name = "__Host-funes-" + nodeId + (port.isEmpty() ? "" : "-" + port);
+    return new SessionCookie(Integer.toString(nodeId), port, headers);
+  }
+
+  /** For a session of single sign-on. Every node uses the same name. */
+  static SessionCookie ofSso(
+      SingleSignOnSettings settings, List<Map.Entry<String, String>> headers) {
+    return new SessionCookie("sso", port(settings), headers);
+  }
+
+  /** For the logins that a browser has started at the provider. */
+  static SessionCookie ofSsoLogins(
+      SingleSignOnSettings settings, List<Map.Entry<String, String>> headers) {
+    return new SessionCookie("login", port(settings), headers);
   }
 
   /** The secret that the request carries. */
   Optional<String> secret() {
-    return values("Cookie")
+    return values(headers, "Cookie")
         .flatMap(header -> Stream.of(header.split(";")))
         .map(String::strip)
         .filter(pair -> pair.startsWith(name + "="))
@@ -38,16 +58,25 @@ final class SessionCookie {
         .findFirst();
   }
 
+  Optional<BrowserSecret> browserSecret() {
+    return secret().flatMap(BrowserSecret::parse);
+  }
+
   /** The value of a Set-Cookie header. */
-  String set(String secret) {
-    return name + "=" + secret + ATTRIBUTES + ConsoleSessions.LIFETIME.toSeconds();
+  String set(String secret, Duration lifetime) {
+    return name + "=" + secret + ATTRIBUTES + Math.ceilDiv(lifetime.toMillis(), 1_000);
   }
 
   String clear() {
     return name + "=" + ATTRIBUTES + 0;
   }
 
-  private Stream<String> values(String header) {
+  private static String port(SingleSignOnSettings settings) {
+    int port = URI.create(settings.consoleUrls().getFirst()).getPort();
+    return port == -1 ? "" : Integer.toString(port);
+  }
+
+  private static Stream<String> values(List<Map.Entry<String, String>> headers, String header) {
     return headers.stream()
         .filter(each -> each.getKey().equalsIgnoreCase(header))
         .map(Map.Entry::getValue);

@@ -4,11 +4,15 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.NodeSecurity;
+import dev.funes.http.sso.SsoSessions;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import dev.funes.security.Principal;
+import dev.funes.security.oidc.BrowserSecret;
+import dev.funes.security.oidc.SignOnException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +26,11 @@ public final class SessionRoutes {
   record Login(@Nullable String user, @Nullable String password, @Nullable String token) {}
 
   record Status(
-      boolean securityEnabled, @Nullable String principal, boolean tokensAccepted, int nodeId) {}
+      boolean securityEnabled,
+      @Nullable String principal,
+      boolean tokensAccepted,
+      boolean singleSignOn,
+      int nodeId) {}
 
   private final Broker broker;
   private final ConsoleSessions sessions;
@@ -34,10 +42,16 @@ public final class SessionRoutes {
 
   public static List<HttpRoute> of(Broker broker, ConsoleSessions sessions) {
     SessionRoutes routes = new SessionRoutes(broker, sessions);
-    return List.of(
-        HttpRoute.get(PATH, routes::describe).asPublic(),
-        HttpRoute.post(PATH, routes::logIn).asPublic(),
-        HttpRoute.delete(PATH, routes::logOut).asPublic());
+    List<HttpRoute> all = new ArrayList<>(SsoRoutes.of(sessions));
+    all.add(HttpRoute.get(PATH, routes::describe).asPublic());
+    all.add(HttpRoute.post(PATH, routes::logIn).asPublic());
+    all.add(HttpRoute.delete(PATH, routes::logOut).asPublic());
+    return all;
+  }
+
+  /** True for the one public route that needs to know who is logged in. */
+  static boolean reportsCaller(HttpRoute route) {
+    return route.method().equals("GET") && route.path().equals(PATH);
   }
 
   private WebResponse describe(WebRequest request) {
@@ -59,8 +73,16 @@ public final class SessionRoutes {
     Principal principal = verify(request, request.json(Login.class));
     SessionCookie cookie = cookie(request);
     cookie.secret().ifPresent(sessions::end);
-    return status(request, principal)
-        .withHeader("Set-Cookie", cookie.set(sessions.open(principal)));
+    WebResponse.Full response =
+        status(request, principal)
+            .withCookie(cookie.set(sessions.open(principal), ConsoleSessions.LIFETIME));
+    SsoSessions sso = sessions.sso().orElse(null);
+    if (sso == null) {
+      return response;
+    }
+    SessionCookie shared = SessionCookie.ofSso(sso.settings(), request.headers());
+    SsoRoutes.endReplaced(sso, shared);
+    return response.withCookie(shared.clear());
   }
 
   private Principal verify(WebRequest request, Login login) {
@@ -83,7 +105,21 @@ public final class SessionRoutes {
     request.allowQuery();
     SessionCookie cookie = cookie(request);
     cookie.secret().ifPresent(sessions::end);
-    return WebResponse.noContent().withHeader("Set-Cookie", cookie.clear());
+    WebResponse.Full response = WebResponse.noContent().withCookie(cookie.clear());
+    SsoSessions sso = sessions.sso().orElse(null);
+    if (sso == null) {
+      return response;
+    }
+    SessionCookie shared = SessionCookie.ofSso(sso.settings(), request.headers());
+    BrowserSecret secret = shared.browserSecret().orElse(null);
+    try {
+      if (secret != null) {
+        sso.end(secret);
+      }
+    } catch (SignOnException e) {
+      throw SsoRoutes.problem(e); // The browser keeps the cookie, so the user can try again.
+    }
+    return response.withCookie(shared.clear());
   }
 
   private WebResponse.Full status(WebRequest request, @Nullable Principal principal) {
@@ -93,10 +129,11 @@ public final class SessionRoutes {
             secure,
             secure && principal != null ? principal.name() : null,
             secure && broker.nodeSecurity().filter(NodeSecurity::acceptsTokens).isPresent(),
+            secure && sessions.sso().isPresent(),
             sessions.nodeId()));
   }
 
   private SessionCookie cookie(WebRequest request) {
-    return new SessionCookie(sessions.nodeId(), request.headers());
+    return SessionCookie.ofNode(sessions.nodeId(), request.headers());
   }
 }

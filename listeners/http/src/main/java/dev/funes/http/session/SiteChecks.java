@@ -7,6 +7,7 @@ import dev.funes.listener.CrossSite;
 import dev.funes.listener.HostAuthority;
 import dev.funes.listener.KnownHosts;
 import io.netty.handler.codec.http.HttpHeaders;
+import java.util.List;
 
 /**
  * Keeps other web sites from using the API through a visitor's browser, also with security off. The
@@ -15,8 +16,8 @@ import io.netty.handler.codec.http.HttpHeaders;
 public final class SiteChecks {
   private final KnownHosts hosts;
 
-  public SiteChecks(ListenerAddress address) {
-    hosts = new KnownHosts(address);
+  public SiteChecks(ListenerAddress address, List<String> furtherHosts) {
+    hosts = new KnownHosts(address, furtherHosts);
   }
 
   /** Throws {@link HttpProblem} if the request may come from another site. */

@@ -128,7 +128,7 @@ final class HttpCall {
   /** A public route needs no connection slot, so that health checks work on a full node. */
   private HttpCaller admit(HttpRoute route) {
     if (route.isPublic()) {
-      return credentials.optional(head.headers());
+      return credentials.optional(head.headers(), route);
     }
     HttpCaller caller = credentials.require(head.headers());
     Principal principal = caller.context().principal();

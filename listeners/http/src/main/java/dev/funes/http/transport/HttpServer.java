@@ -53,7 +53,7 @@ public final class HttpServer implements Listener.Running {
     HttpTransport transport =
         new HttpTransport(
             new HttpRouter(routes),
-            new SiteChecks(address),
+            new SiteChecks(address, sessions.publicHosts()),
             limits,
             Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("funes-http-request").factory()),

@@ -21,6 +21,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -123,7 +124,11 @@ final class ResponseWriter {
 
   private void setHeaders(HttpHeaders headers, Map<String, String> own, boolean keepAlive) {
     SecurityHeaders.DEFAULTS.forEach(headers::set);
-    own.forEach(headers::set);
+    own.forEach(
+        (name, value) ->
+            headers.set(
+                name,
+                name.equals(WebResponse.SET_COOKIE) ? value.lines().toList() : List.of(value)));
     headers.set("Date", DateFormatter.format(Date.from(transport.clock().instant())));
     if (!keepAlive) {
       headers.set("Connection", "close");

@@ -6,6 +6,9 @@ import java.util.function.Consumer;
 
 /** What a route returns. */
 public sealed interface WebResponse {
+  /** The only header that may occur more than once. Each line of its value is one header. */
+  String SET_COOKIE = "Set-Cookie";
+
   /** A response whose body is complete. */
   @SuppressWarnings(
       "ArrayRecordComponent") // The body is not copied, and responses are not compared.
@@ -14,6 +17,11 @@ public sealed interface WebResponse {
       Map<String, String> more = new LinkedHashMap<>(headers);
       more.put(name, value);
       return new Full(status, more, body);
+    }
+
+    public Full withCookie(String cookie) {
+      String earlier = headers.get(SET_COOKIE);
+      return withHeader(SET_COOKIE, earlier == null ? cookie : earlier + "\n" + cookie);
     }
   }
 

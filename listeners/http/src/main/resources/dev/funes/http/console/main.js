@@ -1,7 +1,7 @@
 import { connection } from "./app/api.js";
 import { mount } from "./app/redraw.js";
 import { Router } from "./app/router.js";
-import { loadSession, session } from "./app/session.js";
+import { session, startSession } from "./app/session.js";
 import { login } from "./shell/login.js";
 import { shell } from "./shell/shell.js";
 import { routes } from "./routes.js";
@@ -16,7 +16,7 @@ mount(/** @type {HTMLElement} */ (document.getElementById("app")), () => {
   router.stop();
   return session.state === "login" ? login() : loading();
 });
-void loadSession();
+void startSession();
 
 // A browser does not retry a module that failed to load, so load all pages while the node is reachable.
 setTimeout(() => connection.lost || Promise.allSettled(routes.map((route) => route.load())), PRELOAD_MILLIS);

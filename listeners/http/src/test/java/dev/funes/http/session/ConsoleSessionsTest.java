@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ConsoleSessionsTest {
   private Instant now = Instant.EPOCH;
-  private final ConsoleSessions sessions = new ConsoleSessions(1, () -> now, _ -> false);
+  private final ConsoleSessions sessions = new ConsoleSessions(1, () -> now, _ -> false, null);
 
   @Test
   void aSessionExpires() {

@@ -80,7 +80,7 @@ class HttpSecurityTest {
     assertThat(unauthenticated.get("/public").status()).isEqualTo(204);
     assertThat(unauthenticated.get(SESSION).text())
         .isEqualTo(
-            "{\"securityEnabled\":true,\"principal\":null,\"tokensAccepted\":true,\"nodeId\":1}");
+            "{\"securityEnabled\":true,\"principal\":null,\"tokensAccepted\":true,\"singleSignOn\":false,\"nodeId\":1}");
     assertThat(TestHttp.overTls(CLUSTER, 1).get("/metrics").status()).isEqualTo(401);
   }
 

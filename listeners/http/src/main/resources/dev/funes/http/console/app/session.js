@@ -1,8 +1,10 @@
 // Who is logged in.
-import { connection, get, request } from "./api.js";
+import { asApiError, connection, get, request } from "./api.js";
 import { redraw } from "./redraw.js";
+import { finishSingleSignOn } from "./sso.js";
 
 const RETRY_MILLIS = 2000;
+const KEEP_ALIVE_MILLIS = 60_000;
 
 export const session = {
   /** @type {"loading" | "login" | "open"} */
@@ -11,6 +13,8 @@ export const session = {
   info: null,
   /** Whether the login page appears because the node no longer accepts the cookie. */
   expired: false,
+  /** Why the last login failed. */
+  error: "",
 };
 
 connection.onUnauthenticated = () => {
@@ -20,7 +24,19 @@ connection.onUnauthenticated = () => {
   redraw();
 };
 
-export async function loadSession() {
+/** Runs once, when the page has loaded. */
+export async function startSession() {
+  await finishSingleSignOn().catch((thrown) => (session.error = asApiError(thrown).message));
+  await loadSession();
+  setInterval(keepAlive, KEEP_ALIVE_MILLIS);
+}
+
+/** A node renews a session only while it is used, and a hidden tab does not poll. The provider would let it lapse. */
+function keepAlive() {
+  if (session.state === "open" && session.info?.singleSignOn) get("/session").catch(() => {});
+}
+
+async function loadSession() {
   try {
     const info = await get("/session");
     session.info = info;
@@ -42,6 +58,7 @@ export async function logIn(credentials) {
 
 export async function logOut() {
   await request("DELETE", "/session");
+  session.error = "";
   await loadSession();
   if (session.state === "open")
     throw new Error("you are still logged in, because the browser sends a certificate or other credentials");

@@ -2,6 +2,7 @@
 import { asApiError } from "../app/api.js";
 import { redraw } from "../app/redraw.js";
 import { logIn, session } from "../app/session.js";
+import { startSingleSignOn } from "../app/sso.js";
 import { html, nothing, ref } from "../lib.js";
 import { field, formText } from "../ui/dialog.js";
 import { sentence } from "../ui/format.js";
@@ -10,10 +11,11 @@ import { themeButton } from "./theme.js";
 
 let withToken = false;
 let busy = false;
-let error = "";
 
 export function login() {
   document.title = "Log in · Funes";
+  const { error } = session;
+  const hasSingleSignOn = session.info?.singleSignOn;
   return html`<main class="login">
     <form class="card" @submit=${submit}>
       <div class="row spread">
@@ -21,8 +23,9 @@ export function login() {
       </div>
       <h1>Log in</h1>
       ${session.expired && !error ? notice("info", "Your session has ended. Log in again to continue.") : nothing}
-      ${withToken ? tokenField() : passwordFields()} ${error ? notice("problem", error) : nothing}
-      <button class="button primary" aria-disabled=${busy}>Log in</button>
+      ${hasSingleSignOn ? singleSignOnButton() : nothing} ${withToken ? tokenField() : passwordFields()}
+      ${error ? notice("problem", sentence(error)) : nothing}
+      <button class="button ${hasSingleSignOn ? "" : "primary"}" aria-disabled=${busy}>Log in</button>
       ${
         session.info?.tokensAccepted
           ? html`<button type="button" class="button quiet" @click=${switchMethod}>
@@ -33,6 +36,17 @@ export function login() {
     </form>
     <p class="muted">Node ${session.info?.nodeId} at ${location.host}</p>
   </main>`;
+}
+
+function singleSignOnButton() {
+  return html`<button
+    type="button"
+    class="button primary"
+    aria-disabled=${busy}
+    @click=${() => attempt(startSingleSignOn)}
+  >
+    Log in with single sign-on
+  </button>`;
 }
 
 function passwordFields() {
@@ -63,28 +77,35 @@ function focus(input) {
 
 function switchMethod() {
   withToken = !withToken;
-  error = "";
+  session.error = "";
   redraw();
 }
 
 /** @param {SubmitEvent} event */
-async function submit(event) {
+function submit(event) {
   event.preventDefault();
-  if (busy) return;
   const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-  busy = true;
-  error = "";
-  redraw();
-  try {
+  return attempt(async () => {
     await logIn(
       withToken
         ? { token: formText(form, "token") }
         : { user: formText(form, "user"), password: String(form.get("password")) },
     );
     if (session.state === "login")
-      error = "The browser did not keep the session cookie. Allow cookies for this address.";
+      throw new Error("The browser did not keep the session cookie. Allow cookies for this address.");
+  });
+}
+
+/** @param {() => Promise<void>} step */
+async function attempt(step) {
+  if (busy) return;
+  busy = true;
+  session.error = "";
+  redraw();
+  try {
+    await step();
   } catch (thrown) {
-    error = sentence(asApiError(thrown).message);
+    session.error = asApiError(thrown).message;
   }
   busy = false;
   redraw();

@@ -1,0 +1,248 @@
+package dev.funes.security.oidc;
+
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.funes.security.token.TokenIssuers;
+import dev.funes.time.ClusterTime;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The cluster's side of the code flow. It keeps nothing about a login, so any node can take any
+ * step. Thread-safe. Its methods block while they call the provider.
+ */
+public final class OpenIdClient {
+  /** The time that a user has at the provider. */
+  public static final Duration LOGIN_TIME_MAX = Duration.ofMinutes(10);
+
+  private static final int REFRESH_TOKEN_LENGTH_MAX = 8 << 10;
+
+  private static final Duration CALL_TIME_MAX = Duration.ofSeconds(5);
+  private static final int ERROR_LENGTH_MAX = 300;
+
+  /** A response of the provider that belongs to the browser which has delivered it. */
+  public static final class Code {
+    private final AuthorizationCode value;
+    private final URI callback;
+    private final PendingLogin login;
+
+    private Code(AuthorizationCode value, URI callback, PendingLogin login) {
+      this.value = value;
+      this.callback = callback;
+      this.login = login;
+    }
+  }
+
+  /**
+   * A completed login.
+   *
+   * @param refreshToken null if the provider issues none
+   */
+  public record Login(SignOnUser user, @Nullable String refreshToken) {}
+
+  /**
+   * The result of a refresh.
+   *
+   * @param idToken not yet {@linkplain #verifyRenewed verified}; null if the provider sent none
+   * @param refreshToken the one for the next refresh
+   */
+  public record Renewal(@Nullable String idToken, String refreshToken) {}
+
+  private final SingleSignOnSettings settings;
+  private final ClientID clientId;
+  private final ClusterTime clock;
+  private final ProviderHttp http;
+  private final ProviderDiscovery discovery;
+  private final IdTokens idTokens;
+
+  private OpenIdClient(SingleSignOnSettings settings, TokenIssuers issuers, ClusterTime clock) {
+    this.settings = settings;
+    this.clientId = new ClientID(settings.clientId());
+    this.clock = clock;
+    this.http = new ProviderHttp(settings.ca(), CALL_TIME_MAX);
+    this.discovery = new ProviderDiscovery(settings.issuer(), http);
+    this.idTokens =
+        new IdTokens(settings, issuers.named(settings.issuerName()).orElseThrow(), clock);
+  }
+
+  /** Fails if the client secret cannot be read. It does not call the provider. */
+  public static OpenIdClient load(
+      SingleSignOnSettings settings, TokenIssuers issuers, ClusterTime clock)
+      throws SignOnException {
+    if (settings.clientSecretFile() != null) {
+      var _ = ClientSecretFile.read(settings.clientSecretFile());
+    }
+    return new OpenIdClient(settings, issuers, clock);
+  }
+
+  public SingleSignOnSettings settings() {
+    return settings;
+  }
+
+  /** Returns the URL at which the browser logs in, and which then sends it back to the console. */
+  public URI start(BrowserSecret browser, String consoleUrl) throws SignOnException {
+    URI callback = callback(consoleUrl + SingleSignOnSettings.CALLBACK_PATH);
+    PendingLogin login = PendingLogin.start(browser, clock.millis(), LOGIN_TIME_MAX);
+    Scope scope = new Scope(settings.scopes().toArray(String[]::new));
+    return new AuthenticationRequest.Builder(ResponseType.CODE, scope, clientId, callback)
+        .endpointURI(discovery.current().getAuthorizationEndpointURI())
+        .state(login.state())
+        .nonce(login.nonce())
+        .codeChallenge(login.verifier(), CodeChallengeMethod.S256)
+        .build()
+        .toURI();
+  }
+
+  /** Checks the URL to which the provider has sent the browser. It does not call the provider. */
+  public Code receive(BrowserSecret browser, String url) throws SignOnException {
+    URI callback = callback(url.split("\\?", 2)[0]);
+    AuthorizationResponse response;
+    try {
+      response = AuthorizationResponse.parse(new URI(url.split("#", 2)[0]));
+    } catch (URISyntaxException | ParseException | RuntimeException e) {
+      throw SignOnException.rejected("the response of the identity provider is malformed");
+    }
+    // The state comes first, so that a link cannot put an error of its own on the login page.
+    String state = response.getState() == null ? "" : response.getState().getValue();
+    PendingLogin login = PendingLogin.resume(browser, state, clock.expiryMillis());
+    if (response.getIssuer() != null
+        && !response.getIssuer().getValue().equals(settings.issuer())) {
+      throw SignOnException.rejected("the response is from another issuer (parameter iss)");
+    }
+    if (!response.indicatesSuccess()) {
+      throw SignOnException.rejected(
+          "the identity provider rejected the login: "
+              + describe(response.toErrorResponse().getErrorObject()));
+    }
+    AuthorizationCode code = response.toSuccessResponse().getAuthorizationCode();
+    if (code == null) {
+      throw SignOnException.rejected("the response of the identity provider has no code");
+    }
+    return new Code(code, callback, login);
+  }
+
+  public Login redeem(Code code) throws SignOnException {
+    OIDCTokens tokens =
+        request(
+            new AuthorizationCodeGrant(code.value, code.callback, code.login.verifier()), "login");
+    if (tokens.getIDTokenString() == null) {
+      throw SignOnException.rejected("the identity provider sent no ID token");
+    }
+    return new Login(
+        idTokens.verify(tokens.getIDTokenString(), code.login.nonce()), refreshToken(tokens));
+  }
+
+  /** The provider may accept each refresh token only once. */
+  public Renewal refresh(String refreshToken) throws SignOnException {
+    OIDCTokens tokens = request(new RefreshTokenGrant(new RefreshToken(refreshToken)), "session");
+    String next = refreshToken(tokens);
+    return new Renewal(tokens.getIDTokenString(), next == null ? refreshToken : next);
+  }
+
+  /** Returns the user with its current groups. Fails if the token is of anyone else. */
+  public SignOnUser verifyRenewed(String idToken, SignOnUser before) throws SignOnException {
+    SignOnUser user = idTokens.verify(idToken, null);
+    if (!user.subject().equals(before.subject())
+        || !user.principal().name().equals(before.principal().name())) {
+      throw SignOnException.rejected("the renewed ID token names another user");
+    }
+    return user;
+  }
+
+  /** Looks for new signing keys, and fails if the provider cannot be asked. */
+  public void refreshKeys() throws SignOnException {
+    idTokens.refreshKeys();
+  }
+
+  private URI callback(String url) throws SignOnException {
+    if (settings.consoleUrls().stream()
+        .noneMatch(console -> url.equals(console + SingleSignOnSettings.CALLBACK_PATH))) {
+      throw SignOnException.rejected(
+          "single sign-on does not work at this address; open the console at "
+              + String.join(" or ", settings.consoleUrls()));
+    }
+    return URI.create(url);
+  }
+
+  private OIDCTokens request(AuthorizationGrant grant, String subject) throws SignOnException {
+    HTTPResponse response;
+    try {
+      response = http.send(tokenRequest(discovery.recent(), grant).build().toHTTPRequest());
+    } catch (IOException e) {
+      throw discovery.problem(String.valueOf(e.getMessage()));
+    }
+    int status = response.getStatusCode();
+    if (status == HTTPResponse.SC_OK) {
+      try {
+        return OIDCTokenResponse.parse(response).getOIDCTokens();
+      } catch (ParseException | RuntimeException e) {
+        throw discovery.problem("sent a malformed token response"); // The cause may quote a token.
+      }
+    }
+    ErrorObject error = ErrorObject.parse(response);
+    // An outage, a rate limit or a wrong client secret says nothing about the user.
+    if (error.getCode() == null || status < 400 || status >= 500 || status == 429) {
+      throw discovery.problem("responded with HTTP " + status);
+    }
+    if (List.of("invalid_client", "unauthorized_client").contains(error.getCode())) {
+      throw discovery.problem("rejected the client id or secret: " + describe(error));
+    }
+    throw SignOnException.rejected(
+        "the identity provider rejected the " + subject + ": " + describe(error));
+  }
+
+  private TokenRequest.Builder tokenRequest(OIDCProviderMetadata provider, AuthorizationGrant grant)
+      throws SignOnException {
+    URI endpoint = provider.getTokenEndpointURI();
+    Path file = settings.clientSecretFile();
+    if (file == null) {
+      return new TokenRequest.Builder(endpoint, clientId, grant);
+    }
+    Secret secret = new Secret(ClientSecretFile.read(file));
+    List<ClientAuthenticationMethod> methods = provider.getTokenEndpointAuthMethods();
+    return methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+        ? new TokenRequest.Builder(endpoint, new ClientSecretBasic(clientId, secret), grant)
+        : new TokenRequest.Builder(endpoint, new ClientSecretPost(clientId, secret), grant);
+  }
+
+  private static @Nullable String refreshToken(OIDCTokens tokens) throws SignOnException {
+    RefreshToken token = tokens.getRefreshToken();
+    if (token != null && token.getValue().length() > REFRESH_TOKEN_LENGTH_MAX) {
+      throw SignOnException.rejected(
+          "the refresh token has more than " + REFRESH_TOKEN_LENGTH_MAX + " characters");
+    }
+    return token == null ? null : token.getValue();
+  }
+
+  private static String describe(ErrorObject error) {
+    String text =
+        error.getCode()
+            + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")");
+    return text.substring(0, Math.min(text.length(), ERROR_LENGTH_MAX));
+  }
+}

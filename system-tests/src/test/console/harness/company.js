@@ -1,0 +1,73 @@
+import { execFile } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { stringify } from "yaml";
+import { Balancer } from "./balancer.js";
+import { Cluster, FUNES } from "./cluster.js";
+import { freePort } from "./ports.js";
+import { AUDIENCE, CLI_CLIENT, CONSOLE_CLIENT, CONSOLE_SECRET, IdentityProvider } from "./provider.js";
+import { PASSWORD } from "./secure.js";
+
+const NODES = [1, 2, 3];
+
+/**
+ * Starts three nodes with single sign-on behind a round-robin balancer. The provider is on another site than the
+ * console. The nodes also accept plaintext with full access, which the harness and the setup use.
+ */
+export async function startCompany() {
+  const cluster = new Cluster("company");
+  const file = (name) => join(cluster.directory, name);
+  const env = { ...process.env, FUNES_PROFILES_FILE: file("profiles.json") };
+  const run = (...words) => promisify(execFile)(FUNES, words, { cwd: cluster.directory, env });
+  const nodes = NODES.map((id) => ({ id, host: "127.0.0.1", port: 7070 + id, "raft-port": 7170 + id }));
+  writeFileSync(file("init.yaml"), stringify({ cluster: "company", data: "unused-{id}", nodes }));
+  writeFileSync(file("client-secret"), `${CONSOLE_SECRET}\n`);
+  writeFileSync(file("password"), PASSWORD);
+  await run("security", "init", "--config", "init.yaml");
+  const [key, cert, ca] = ["node-1.key", "node-1.pem", "ca.pem"].map((name) => readFileSync(file(`security/${name}`)));
+
+  const port = await freePort();
+  const origin = `https://console.localhost:${port}`;
+  const redirectUris = [`${origin}/sso/callback`];
+  const provider = await new IdentityProvider({ port: await freePort(), tls: { key, cert }, redirectUris }).start();
+  await cluster.start(NODES.length, { security: security(provider.issuer, origin) });
+  const balancer = await new Balancer().start(port, { key, cert, ca });
+  const node = (id) => cluster.url(id).replace("http:", "https:");
+  balancer.targets = NODES.map(node);
+
+  const { address } = (await cluster.api("GET", "/cluster")).nodes[0];
+  const admin = ["--tls-cert", "security-admin/user-admin.pem", "--tls-key", "security-admin/user-admin.key"];
+  const funes = (...words) =>
+    run(...words, "--timeout", "60s", "--server", address, "--tls-ca", "security/ca.pem", ...admin);
+  const stop = () => Promise.all([balancer.stop(), provider.stop(), cluster.stop()]);
+  return { cluster, provider, origin, node, funes, file, stop };
+}
+
+function security(issuer, origin) {
+  return {
+    ca: "security/ca.pem",
+    certificate: "security/node-{id}.pem",
+    key: "security/node-{id}.key",
+    "super-users": ["admin"],
+    "tls-mode": "allowed",
+    issuers: [
+      {
+        name: "corp",
+        issuer,
+        jwks: `${issuer}/jwks`,
+        "jwks-ca": "security/ca.pem",
+        audience: AUDIENCE,
+        "groups-claim": "groups",
+      },
+    ],
+    "single-sign-on": {
+      issuer: "corp",
+      "client-id": CONSOLE_CLIENT,
+      "client-secret-file": "client-secret",
+      "cli-client-id": CLI_CLIENT,
+      "console-urls": [origin],
+      "recheck-millis": "4s",
+    },
+  };
+}
