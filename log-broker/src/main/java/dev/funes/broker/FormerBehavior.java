@@ -21,6 +21,8 @@ public enum FormerBehavior {
    * of a listener does not count.
    */
   UNLIMITED_JMS_REDELIVERIES,
+  /** A new JMS queue, or durable or shared subscription, has no delivery limit or dead letters. */
+  UNLIMITED_JMS_QUEUES,
   /** A reader's filter sees each record with its own version of the schema, not the latest. */
   FILTER_AS_WRITTEN;
 

@@ -55,7 +55,7 @@ final class PublishTarget implements LinkTarget {
     var publication = to.publication(connection.clock().millis());
     CompletableFuture<Void> prepared =
         address == null && to.isCreatedOnUse()
-            ? to.preparePublish(connection.gateway())
+            ? to.preparePublish(connection)
             : ConnectionContext.DONE;
 
     if (sent instanceof TransactionalState) {

@@ -124,7 +124,7 @@ final class Sources {
         () ->
             browses ? gateway.browse(name, options, sink) : gateway.subscribe(name, options, sink);
     // A client with an offset expects a stream, whose name a new work queue must not take.
-    return (stream.offset() == null ? from.use(gateway, open) : open.get())
+    return (stream.offset() == null ? from.use(connection, open) : open.get())
         .thenApply(subscription -> new QueueSource(subscription, released, isJms, null));
   }
 

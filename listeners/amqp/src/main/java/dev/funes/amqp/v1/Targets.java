@@ -67,6 +67,6 @@ final class Targets {
     }
     return to == null
         ? completedFuture(publisher)
-        : to.preparePublish(connection.gateway()).thenApply(_ -> publisher);
+        : to.preparePublish(connection).thenApply(_ -> publisher);
   }
 }

@@ -5,7 +5,6 @@ import dev.funes.amqp.v1.link.NodeAddress;
 import dev.funes.amqp.v1.link.Publication;
 import dev.funes.broker.FormerBehavior;
 import dev.funes.gateway.DeclarationArguments;
-import dev.funes.gateway.GatewayClient;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
@@ -76,21 +75,22 @@ public record JmsDestination(
   }
 
   /** Fails unless the destination exists or can be created, and the client may publish to it. */
-  public CompletableFuture<Void> preparePublish(GatewayClient gateway) {
-    return use(gateway, () -> publication(0).check(gateway));
+  public CompletableFuture<Void> preparePublish(ConnectionContext connection) {
+    return use(connection, () -> publication(0).check(connection.gateway()));
   }
 
   /** Runs an operation, and again after creating the queue if that was missing. */
   public <T> CompletableFuture<T> use(
-      GatewayClient gateway, Supplier<CompletableFuture<T>> operation) {
+      ConnectionContext connection, Supplier<CompletableFuture<T>> operation) {
     return operation
         .get()
         .exceptionallyCompose(
             failure ->
                 isCreatedOnUse
                         && GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                    ? gateway
-                        .declareQueue(storedQueue(node.routingKey(), true, Map.of()))
+                    ? connection
+                        .gateway()
+                        .declareQueue(storedQueue(connection, node.routingKey(), true, Map.of()))
                         .thenCompose(_ -> operation.get())
                     : CompletableFuture.failedFuture(failure));
   }
@@ -108,12 +108,15 @@ public record JmsDestination(
    * Describes a queue with the priorities, groups and dead letters of JMS. Unless it is durable, it
    * ends with its consumers.
    */
-  static QueueSpec storedQueue(String name, boolean durable, Map<String, Object> arguments) {
+  static QueueSpec storedQueue(
+      ConnectionContext connection, String name, boolean durable, Map<String, Object> arguments) {
     Map<String, Object> all = new LinkedHashMap<>(arguments);
     all.put(DeclarationArguments.MAX_PRIORITY, PRIORITY_MAX);
     all.put(DeclarationArguments.JMS_GROUPS, true);
     all.put(DeclarationArguments.JMS_STICKY_GROUPS, true);
-    all.put(DeclarationArguments.JMS_DEAD_LETTERS, true);
+    if (!connection.caller().broker().keeps(FormerBehavior.UNLIMITED_JMS_QUEUES)) {
+      all.put(DeclarationArguments.JMS_DEAD_LETTERS, true);
+    }
     return new QueueSpec(
         name, durable, false, !durable, new DeclarationArguments(all, "a JMS queue").ofQueue());
   }

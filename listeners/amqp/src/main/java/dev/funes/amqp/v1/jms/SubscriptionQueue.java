@@ -164,7 +164,8 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
           (wanted.shared() ? "shared" : "durable") + " subscriptions below feature level " + level);
     }
     QueueSpec spec =
-        JmsDestination.storedQueue(name, lifetime == Lifetime.UNSUBSCRIBE, wanted.arguments());
+        JmsDestination.storedQueue(
+            connection, name, lifetime == Lifetime.UNSUBSCRIBE, wanted.arguments());
     spec.arguments().table().requireStorable();
     CompletableFuture<Boolean> locked =
         wanted.shared() ? CompletableFuture.completedFuture(false) : lock();
