@@ -2,11 +2,11 @@ package dev.funes.broker;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.concurrent.TaskClock;
 import dev.funes.state.StateClosedException;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -28,42 +28,50 @@ public final class Retry {
 
   private final long millisMax;
   private final Executor executor;
+  private final TaskClock clock;
   private final Predicate<Throwable> alsoTransient;
   private final BooleanSupplier stopped;
 
   private Retry(
       long millisMax,
       Executor executor,
+      TaskClock clock,
       Predicate<Throwable> alsoTransient,
       BooleanSupplier stopped) {
     this.millisMax = millisMax;
     this.executor = executor;
+    this.clock = clock;
     this.alsoTransient = alsoTransient;
     this.stopped = stopped;
   }
 
   /** No attempt starts after the time limit. Repeated attempts run on a timer thread. */
   public static Retry forMillis(long millisMax) {
-    return new Retry(millisMax, Runnable::run, _ -> false, () -> false);
+    return new Retry(millisMax, Runnable::run, TaskClock.SYSTEM, _ -> false, () -> false);
   }
 
   public Retry withMillisMax(long millis) {
-    return new Retry(millis, executor, alsoTransient, stopped);
+    return new Retry(millis, executor, clock, alsoTransient, stopped);
   }
 
   /** Runs repeated attempts on the executor. */
   public Retry on(Executor threads) {
-    return new Retry(millisMax, threads, alsoTransient, stopped);
+    return new Retry(millisMax, threads, clock, alsoTransient, stopped);
+  }
+
+  /** Takes the time, the pauses and their jitter from this clock, except in blocking calls. */
+  public Retry timedBy(TaskClock time) {
+    return new Retry(millisMax, executor, time, alsoTransient, stopped);
   }
 
   /** Treats further failures as transient. */
   public Retry alsoAfter(Predicate<Throwable> failures) {
-    return new Retry(millisMax, executor, alsoTransient.or(failures), stopped);
+    return new Retry(millisMax, executor, clock, alsoTransient.or(failures), stopped);
   }
 
   /** Repeats nothing once the condition holds. */
   public Retry until(BooleanSupplier condition) {
-    return new Retry(millisMax, executor, alsoTransient, condition);
+    return new Retry(millisMax, executor, clock, alsoTransient, condition);
   }
 
   public Executor executor() {
@@ -72,8 +80,9 @@ public final class Retry {
 
   /** Completes on the executor. */
   public CompletableFuture<Void> pause(long millis) {
+    long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
     return CompletableFuture.runAsync(
-        () -> {}, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, executor));
+        () -> {}, task -> clock.schedule(nanos, () -> executor.execute(task)));
   }
 
   /** Runs an operation that may safely take effect twice. */
@@ -125,7 +134,7 @@ public final class Retry {
   /** The attempts of one operation, which never overlap. */
   private final class Attempts {
     private final boolean idempotent;
-    private final long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millisMax);
+    private final long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(millisMax);
     private int backoffMillis = BACKOFF_MILLIS_MIN;
     private @Nullable BrokerError unknown;
 
@@ -164,11 +173,9 @@ public final class Retry {
           };
       // Random, so that nodes that compete for a catalog entry take turns.
       long millis =
-          Math.max(
-              1 + ThreadLocalRandom.current().nextInt(backoffMillis),
-              error == null ? 0 : error.retryAfterMillis());
+          Math.max(1 + clock.jitter(backoffMillis), error == null ? 0 : error.retryAfterMillis());
       backoffMillis = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
-      boolean inTime = millis <= TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+      boolean inTime = millis <= TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos());
       return repeats && inTime && !stopped.getAsBoolean()
           ? OptionalLong.of(millis)
           : OptionalLong.empty();

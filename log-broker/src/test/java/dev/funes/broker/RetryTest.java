@@ -6,8 +6,13 @@ import static dev.funes.broker.ErrorCode.UNKNOWN_OUTCOME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.concurrent.ManualClock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -53,6 +58,29 @@ final class RetryTest {
 
     assertThat(outcome(both.nonIdempotent(failing(ErrorCode.DISK_FULL, ErrorCode.UNKNOWN_TOPIC))))
         .isNull();
+  }
+
+  @Test
+  void pausesGrowAndNoAttemptStartsAfterTheTimeLimit() {
+    ManualClock clock = new ManualClock(1);
+    List<Long> startMillis = new ArrayList<>();
+    CompletableFuture<Void> result =
+        RETRY
+            .timedBy(clock)
+            .idempotent(
+                () -> {
+                  startMillis.add(TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
+                  throw new BrokerException(BrokerErrors.of(UNAVAILABLE, "no leader"));
+                });
+
+    clock.advance(Duration.ofSeconds(59));
+    assertThat(result).isNotDone();
+    clock.advance(Duration.ofMinutes(1));
+
+    assertThat(result).isCompletedExceptionally();
+    assertThat(startMillis.get(1)).isBetween(1L, 8L);
+    assertThat(startMillis).hasSizeBetween(300, 1_000);
+    assertThat(startMillis.getLast()).isBetween(59_800L, 60_000L);
   }
 
   @Test

@@ -1,17 +1,13 @@
 package dev.funes.concurrent;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,14 +25,22 @@ public final class Scheduler implements AutoCloseable {
     void cancel();
   }
 
-  private final ScheduledThreadPoolExecutor thread;
-  private final TickGrid grid = new TickGrid(System::nanoTime);
+  private final TaskLane thread;
+  private final TickGrid grid;
   private final Set<Periodic> periodic = ConcurrentHashMap.newKeySet();
 
   public Scheduler(String threadName) {
-    thread =
-        new ScheduledThreadPoolExecutor(1, Thread.ofPlatform().daemon().name(threadName).factory());
-    thread.setRemoveOnCancelPolicy(true);
+    this(new TaskLane.OfThread(threadName), TaskClock.SYSTEM);
+  }
+
+  /** A scheduler without a thread, whose tasks run while the clock advances. */
+  public Scheduler(ManualClock clock) {
+    this(new TaskLane.OfClock(clock), clock);
+  }
+
+  private Scheduler(TaskLane thread, TaskClock clock) {
+    this.thread = thread;
+    this.grid = new TickGrid(clock::nanos);
   }
 
   /** Runs a task repeatedly, with a pause before each run that {@link TickGrid} aligns. */
@@ -56,7 +60,7 @@ public final class Scheduler implements AutoCloseable {
 
   /** Runs a task once, after a delay. */
   public Task after(String name, long delayMillis, Runnable task) {
-    return submit(() -> thread.schedule(() -> run(name, task), delayMillis, MILLISECONDS));
+    return submit(MILLISECONDS.toNanos(delayMillis), () -> run(name, task));
   }
 
   /** Runs a task after those that are already due. Returns false if it was dropped. */
@@ -74,7 +78,7 @@ public final class Scheduler implements AutoCloseable {
    * RejectedExecutionException}, because a dropped stage would never complete.
    */
   public Executor executor(String name) {
-    return task -> thread.execute(() -> run(name, task));
+    return task -> thread.schedule(0, () -> run(name, task));
   }
 
   /**
@@ -92,7 +96,7 @@ public final class Scheduler implements AutoCloseable {
 
   /** Waits for the last task after a shutdown. Returns false on a timeout. */
   public boolean awaitTermination(Duration timeout) throws InterruptedException {
-    return thread.awaitTermination(timeout.toMillis(), MILLISECONDS);
+    return thread.awaitTermination(timeout);
   }
 
   /** Calls {@link #shutdown} and waits for the last task. */
@@ -133,7 +137,7 @@ public final class Scheduler implements AutoCloseable {
 
     private synchronized void schedule(long millis) {
       if (!cancelled) {
-        next = submit(() -> thread.schedule(this::runOnce, grid.pauseNanos(millis), NANOSECONDS));
+        next = submit(grid.pauseNanos(millis), this::runOnce);
       }
     }
 
@@ -143,10 +147,9 @@ public final class Scheduler implements AutoCloseable {
     }
   }
 
-  private static Task submit(Supplier<Future<?>> submission) {
+  private Task submit(long delayNanos, Runnable task) {
     try {
-      Future<?> future = submission.get();
-      return () -> future.cancel(false);
+      return thread.schedule(delayNanos, task);
     } catch (RejectedExecutionException shutDown) {
       return () -> {};
     }

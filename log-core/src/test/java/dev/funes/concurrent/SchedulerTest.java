@@ -8,12 +8,14 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,26 @@ class SchedulerTest {
   void stop() {
     scheduler.shutdownNow();
     logger.detachAppender(log);
+  }
+
+  @Test
+  void aManualClockRunsEachTaskAtItsTime() {
+    ManualClock clock = new ManualClock(1);
+    Scheduler manual = new Scheduler(clock);
+    Consumer<String> note = name -> ran.add(name + " " + clock.nanos() / 1_000_000_000);
+    manual.every("poll", 2_000, () -> note.accept("poll"));
+    manual.after("once", 3_000, () -> note.accept("once"));
+    manual.after("cancelled", 1_000, () -> note.accept("cancelled")).cancel();
+    manual.after("late", 9_000, () -> note.accept("late"));
+    manual.execute("now", () -> note.accept("now"));
+    assertThat(ran).isEmpty();
+
+    clock.advance(Duration.ofSeconds(5));
+    manual.shutdown();
+    assertThat(manual.execute("dropped", () -> note.accept("dropped"))).isFalse();
+    clock.advance(Duration.ofSeconds(5));
+
+    assertThat(ran).containsExactly("now 0", "poll 2", "once 3", "poll 4", "late 9");
   }
 
   @Test

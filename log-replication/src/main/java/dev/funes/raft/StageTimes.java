@@ -31,6 +31,10 @@ public final class StageTimes {
 
   /** Reports a stage that began at this value of {@link System#nanoTime} and ends now. */
   public void ended(Stage stage, long startNanos) {
-    listener.accept(stage, System.nanoTime() - startNanos);
+    took(stage, System.nanoTime() - startNanos);
+  }
+
+  public void took(Stage stage, long nanos) {
+    listener.accept(stage, nanos);
   }
 }

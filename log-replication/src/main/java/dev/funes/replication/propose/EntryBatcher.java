@@ -47,6 +47,7 @@ public final class EntryBatcher implements AutoCloseable {
 
   private final ProposalSink proposals;
   private final InstantSource clock;
+  private final LongSupplier nanos;
   private final ReplicaLimits limits;
   private final StageTimes times;
   private final Thread sender;
@@ -59,7 +60,7 @@ public final class EntryBatcher implements AutoCloseable {
   private final PendingLargeBatches largeBatches = new PendingLargeBatches();
   private final SendPolicy policy;
   private final EntryParticipants participants;
-  private final EntryReservations reservations = new EntryReservations(System::nanoTime);
+  private final EntryReservations reservations;
   private boolean sending; // True while a thread is submitting an entry.
   // Entries whose callbacks are running. What those propose or reserve belongs in the next entry.
   private int completing;
@@ -80,6 +81,8 @@ public final class EntryBatcher implements AutoCloseable {
     this.times = times;
     this.proposals = proposals;
     this.clock = clock;
+    this.nanos = nanos;
+    this.reservations = new EntryReservations(nanos);
     this.limits = limits;
     this.policy = new SendPolicy(queue, limits, reservations, clock, nanos, cpuSaturated);
     this.deadlines =
@@ -170,8 +173,8 @@ public final class EntryBatcher implements AutoCloseable {
     return outcome.completeOnTimeout(timedOut(millis), millis, TimeUnit.MILLISECONDS);
   }
 
-  private static Pending pending(Command command, int sizeBytes) {
-    return new Pending(command, sizeBytes, System.nanoTime(), new CompletableFuture<>());
+  private Pending pending(Command command, int sizeBytes) {
+    return new Pending(command, sizeBytes, nanos.getAsLong(), new CompletableFuture<>());
   }
 
   private static Outcome timedOut(long millis) {
@@ -312,7 +315,7 @@ public final class EntryBatcher implements AutoCloseable {
   }
 
   private List<Pending> withParticipants(List<Pending> entry) {
-    List<Pending> added = participants.join(entry);
+    List<Pending> added = participants.join(entry, nanos);
     if (!added.isEmpty()) {
       entry.addAll(added);
       update(() -> policy.joined(added));
@@ -359,8 +362,8 @@ public final class EntryBatcher implements AutoCloseable {
   }
 
   private void send(List<Pending> entry) {
-    times.ended(StageTimes.Stage.QUEUE, oldestQueuedNanos(entry));
-    long sentNanos = System.nanoTime();
+    long sentNanos = nanos.getAsLong();
+    times.took(StageTimes.Stage.QUEUE, longestWaitNanos(entry, sentNanos));
     CompletableFuture<SubmissionOutcome> submitted;
     try {
       List<Command> commands = entry.stream().map(Pending::command).toList();
@@ -381,14 +384,12 @@ public final class EntryBatcher implements AutoCloseable {
     var _ = submitted.whenComplete((submission, e) -> completed(entry, sentNanos, submission, e));
   }
 
-  private static long oldestQueuedNanos(List<Pending> entry) {
-    long oldest = System.nanoTime();
+  private static long longestWaitNanos(List<Pending> entry, long nowNanos) {
+    long longest = 0;
     for (Pending pending : entry) {
-      if (pending.queuedNanos() - oldest < 0) {
-        oldest = pending.queuedNanos();
-      }
+      longest = Math.max(longest, nowNanos - pending.queuedNanos());
     }
-    return oldest;
+    return longest;
   }
 
   private void completed(
@@ -399,7 +400,7 @@ public final class EntryBatcher implements AutoCloseable {
     lock.lock();
     try {
       policy.completed(
-          entry, System.nanoTime() - sentNanos, submission instanceof SubmissionOutcome.Committed);
+          entry, nanos.getAsLong() - sentNanos, submission instanceof SubmissionOutcome.Committed);
       completing++;
     } finally {
       lock.unlock();

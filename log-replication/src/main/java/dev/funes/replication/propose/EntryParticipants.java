@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,12 +76,12 @@ public final class EntryParticipants {
   }
 
   /** Returns the commands to add at the end of an entry. No other entry may be in flight. */
-  List<Pending> join(List<Pending> entry) {
+  List<Pending> join(List<Pending> entry, LongSupplier nanos) {
     long bytes = Pending.sizeBytes(entry);
     if (byPartition.isEmpty() || bytes >= ENTRY_BYTES_MAX) {
       return List.of();
     }
-    long startNanos = System.nanoTime();
+    long startNanos = nanos.getAsLong();
     List<Pending> added = new ArrayList<>();
     for (var offer : offers(entry).entrySet()) {
       EntryParticipant.Contribution joined = offer.getKey().join(offer.getValue().batches());
@@ -90,7 +91,7 @@ public final class EntryParticipants {
             new Pending(command, CommandCodec.sizeBytes(command), startNanos, joined.outcome()));
         bytes += added.getLast().sizeBytes();
       }
-      if (bytes >= ENTRY_BYTES_MAX || System.nanoTime() - startNanos > JOIN_NANOS_MAX) {
+      if (bytes >= ENTRY_BYTES_MAX || nanos.getAsLong() - startNanos > JOIN_NANOS_MAX) {
         break;
       }
     }

@@ -173,7 +173,7 @@ class EntryBatcherTest {
   void theWaitForARefillEndsByItself() {
     var _ = waitingForARefill();
 
-    nanos = System.nanoTime() + TimeUnit.HOURS.toNanos(2);
+    nanos = TimeUnit.MILLISECONDS.toNanos(40);
 
     raft.awaitSent(2);
     assertThat(raft.numbers(1)).containsExactly(1, 2, 3);
@@ -186,7 +186,7 @@ class EntryBatcherTest {
     for (int number = 0; number < 4; number++) {
       propose(batcher, append(number, 100 * KIB));
     }
-    nanos = System.nanoTime() + TimeUnit.HOURS.toNanos(1); // The producer has long been waiting.
+    nanos = TimeUnit.MILLISECONDS.toNanos(20); // The producer waits during the whole commit.
     raft.commit(0);
     await().during(Duration.ofMillis(30)).until(() -> raft.sent.size() == 1);
     return batcher;

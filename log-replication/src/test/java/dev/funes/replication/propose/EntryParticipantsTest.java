@@ -41,7 +41,8 @@ class EntryParticipantsTest {
           .join(
               commands.stream()
                   .map(each -> new Pending(each, 1, 0, new CompletableFuture<>()))
-                  .toList())
+                  .toList(),
+              () -> 0)
           .forEach(added -> commands.add(added.command()));
       var outcomes = replica.apply(++index, new DataEntry(1, commands)).outcomes();
 
