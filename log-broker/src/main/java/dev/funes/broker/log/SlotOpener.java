@@ -19,7 +19,7 @@ import java.util.function.Function;
  * their slot is being opened share one call to the coordinator, and its error. One thread at a time
  * calls {@link #open}.
  */
-final class SlotOpener {
+public final class SlotOpener {
   private static final long RETRY_MILLIS = 20;
 
   private record Slot(PartitionId partition, TransactionalProducer producer, boolean adds) {}
@@ -30,7 +30,7 @@ final class SlotOpener {
   /** Entries stay until the command has an outcome, because only then is the slot visible. */
   private final Map<Slot, CompletableFuture<?>> opening = new ConcurrentHashMap<>();
 
-  SlotOpener(TransactionEnlister enlister, Executor executor) {
+  public SlotOpener(TransactionEnlister enlister, Executor executor) {
     this.enlister = enlister;
     this.executor = executor;
   }
@@ -39,7 +39,7 @@ final class SlotOpener {
    * Enlists the partition and proposes its slot. The result completes when the command is queued,
    * so a batch can share its Raft entry. If the command does not succeed, apply rejects the batch.
    */
-  CompletableFuture<?> open(
+  public CompletableFuture<?> open(
       PartitionId partition,
       TransactionalProducer producer,
       boolean adds,

@@ -71,8 +71,10 @@ import dev.funes.broker.trace.RemovalOperations;
 import dev.funes.broker.trace.TraceOperations;
 import dev.funes.broker.trace.TraceSources;
 import dev.funes.broker.traffic.Traffic;
+import dev.funes.broker.transaction.LiveCoordinatorNode;
 import dev.funes.broker.transaction.TransactionCoordinator;
 import dev.funes.cluster.BuildInfo;
+import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
 import dev.funes.store.StoreSettings;
@@ -222,7 +224,11 @@ public final class BrokerParts {
             formerBehaviors.contains(FormerBehavior.TRUST_FUTURE_TIMESTAMPS));
     this.transactions =
         new TransactionCoordinator(
-            routing, peers, queueEngine::closeSlot, limits, registry, clock, threads.requests());
+            new LiveCoordinatorNode(routing, peers, clock, threads.requests()),
+            new Scheduler("funes-transactions"),
+            queueEngine::closeSlot,
+            limits,
+            registry);
     this.queues =
         new NodeQueues(
             routing,

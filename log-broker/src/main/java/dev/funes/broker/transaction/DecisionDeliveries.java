@@ -2,18 +2,16 @@ package dev.funes.broker.transaction;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.replication.data.DataGroup;
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.Transaction;
 import dev.funes.transaction.TransactionEnd;
 import dev.funes.transaction.TransactionRecord;
-import dev.funes.transaction.TransactionRows;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -29,17 +27,17 @@ final class DecisionDeliveries {
 
   private final SlotClosing slots;
   private final TransactionMeters meters;
-  private final Executor executor;
+  private final CoordinatorNode node;
 
-  /** A future completes with the {@link System#nanoTime} at which the delivery ended. */
+  /** A future completes with the time at which the delivery ended, in nanoseconds. */
   private final Map<TransactionEnd, CompletableFuture<Long>> known = new ConcurrentHashMap<>();
 
   private volatile boolean closed;
 
-  DecisionDeliveries(SlotClosing slots, TransactionMeters meters, Executor executor) {
+  DecisionDeliveries(CoordinatorNode node, SlotClosing slots, TransactionMeters meters) {
     this.slots = slots;
     this.meters = meters;
-    this.executor = executor;
+    this.node = node;
   }
 
   /**
@@ -47,7 +45,7 @@ final class DecisionDeliveries {
    * future completes on any thread when all participants have it, and fails if this node stops
    * trying.
    */
-  CompletableFuture<?> deliver(DataGroup group, String id, Transaction transaction) {
+  CompletableFuture<?> deliver(Group group, String id, Transaction transaction) {
     TransactionEnd end = transaction.end();
     if (end == null) {
       return CompletableFuture.completedFuture(null);
@@ -56,7 +54,7 @@ final class DecisionDeliveries {
         end,
         _ ->
             CompletableFuture.completedFuture(end)
-                .thenComposeAsync(owed -> send(group, id, transaction, owed), executor));
+                .thenComposeAsync(owed -> send(group, id, transaction, owed), node.executor()));
   }
 
   /** Returns the transaction's decision if all participants have it, and otherwise null. */
@@ -80,7 +78,7 @@ final class DecisionDeliveries {
 
   /** Removes the deliveries that failed, and old ones that are no longer pending. */
   void forgetAllBut(Set<TransactionEnd> owed) {
-    long nowNanos = System.nanoTime();
+    long nowNanos = node.clock().nanos();
     known
         .entrySet()
         .removeIf(
@@ -99,9 +97,8 @@ final class DecisionDeliveries {
   }
 
   private CompletableFuture<Long> send(
-      DataGroup group, String id, Transaction transaction, TransactionEnd end) {
-    List<Participant> participants =
-        new TransactionRows(group.state().rows()).participants(id, end.number());
+      Group group, String id, Transaction transaction, TransactionEnd end) {
+    List<Participant> participants = group.rows().participants(id, end.number());
     if (participants.size() != transaction.partitions() + transaction.groups()) {
       throw new BrokerException(
           BrokerErrors.unavailable("the transaction has been completed meanwhile"));
@@ -111,7 +108,7 @@ final class DecisionDeliveries {
         .thenApply(
             _ -> {
               meters.ended(transaction.result());
-              return System.nanoTime();
+              return node.clock().nanos();
             });
   }
 }

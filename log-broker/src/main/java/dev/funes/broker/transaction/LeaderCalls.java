@@ -4,14 +4,11 @@ import com.google.protobuf.Message;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.routing.Routing;
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.node.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -21,39 +18,32 @@ final class LeaderCalls {
   /** Short enough that a call to a node that has disappeared is soon repeated at its successor. */
   private static final int CALL_MILLIS_MAX = 4_000;
 
-  private final Routing routing;
-  private final Replica replica;
-  private final PeerClient peers;
+  private final CoordinatorNode node;
 
-  LeaderCalls(Routing routing, PeerClient peers) {
-    this.routing = routing;
-    this.replica = routing.replica();
-    this.peers = peers;
+  LeaderCalls(CoordinatorNode node) {
+    this.node = node;
   }
 
   /** Runs the operation once the cluster is known to support transactions. */
   <T> CompletableFuture<T> ifSupported(Supplier<CompletableFuture<T>> operation) {
-    return routing
-        .features()
-        .require(FeatureLevel.TRANSACTIONS, "a transaction")
+    return node.requireFeatureLevel(FeatureLevel.TRANSACTIONS, "a transaction")
         .thenCompose(_ -> operation.get());
   }
 
   RaftGroupId coordinating(String id) {
-    return replica.placement().raftGroupOfTransactionalId(id);
+    return node.placement().raftGroupOfTransactionalId(id);
   }
 
   /** Runs the operation if this node leads the Raft group, and fails otherwise. */
-  <T> CompletableFuture<T> here(
-      RaftGroupId id, Function<DataGroup, CompletableFuture<T>> operation) {
+  <T> CompletableFuture<T> here(RaftGroupId id, Function<Group, CompletableFuture<T>> operation) {
     return ifSupported(
         () -> {
-          DataGroup group = replica.dataGroup(id);
+          Group group = node.group(id);
           if (group == null || !group.leads()) {
-            NodeId leader = routing.leaders().of(id);
+            NodeId leader = node.leader(id);
             throw new BrokerException(
                 BrokerErrors.notLeader(
-                    replica.placement(), routing.leaders().isSelf(leader) ? null : leader));
+                    node.placement(), node.self().equals(leader) ? null : leader));
           }
           return operation.apply(group);
         });
@@ -63,7 +53,7 @@ final class LeaderCalls {
   <T> CompletableFuture<T> forClient(
       RequestContext context,
       RaftGroupId id,
-      Function<DataGroup, CompletableFuture<T>> operation,
+      Function<Group, CompletableFuture<T>> operation,
       Function<NodeId, CompletableFuture<T>> forward) {
     return route(id, context.forwarded(), operation, forward);
   }
@@ -75,28 +65,24 @@ final class LeaderCalls {
    */
   <T extends Message> CompletableFuture<T> anywhere(
       RaftGroupId id,
-      Function<DataGroup, CompletableFuture<T>> operation,
+      Function<Group, CompletableFuture<T>> operation,
       Supplier<Message> request,
       Class<T> response) {
     return route(
         id,
         false,
         operation,
-        leader ->
-            peers.call(
-                leader, request.get(), response, CALL_MILLIS_MAX, BrokerErrors::unavailable));
+        leader -> node.call(leader, request.get(), response, CALL_MILLIS_MAX));
   }
 
   /** Tries twice, because a node without a replica learns the leader from its first attempt. */
   private <T> CompletableFuture<T> route(
       RaftGroupId id,
       boolean forwarded,
-      Function<DataGroup, CompletableFuture<T>> operation,
+      Function<Group, CompletableFuture<T>> operation,
       Function<NodeId, CompletableFuture<T>> there) {
     Supplier<CompletableFuture<T>> attempt =
-        () ->
-            ifSupported(
-                () -> routing.router().route(id, forwarded, () -> here(id, operation), there));
+        () -> ifSupported(() -> node.route(id, forwarded, () -> here(id, operation), there));
     return attempt
         .get()
         .exceptionallyCompose(

@@ -3,8 +3,7 @@ package dev.funes.broker.transaction;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.routing.OutcomeMapping;
-import dev.funes.broker.routing.ReadBarriers;
-import dev.funes.broker.routing.Routing;
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
@@ -14,15 +13,12 @@ import dev.funes.proto.v1.CloseSlotsResponse;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.GroupCommand.CloseGroupSlot;
-import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.node.Replica;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.TransactionEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -42,21 +38,17 @@ final class SlotClosing {
   private static final long FIRST_RETRY_MILLIS = 10;
   private static final long RETRY_MILLIS_MAX = 500;
 
-  private final Replica replica;
-  private final ReadBarriers barriers;
+  private final CoordinatorNode node;
   private final LeaderCalls calls;
   private final QueueSlots queues;
-  private final Executor executor;
 
   /** Participants in one Raft group. */
   private record Recipients(RaftGroupId raftGroup, List<Participant> participants) {}
 
-  SlotClosing(Routing routing, LeaderCalls calls, QueueSlots queues, Executor executor) {
-    this.replica = routing.replica();
-    this.barriers = routing.barriers();
+  SlotClosing(CoordinatorNode node, LeaderCalls calls, QueueSlots queues) {
+    this.node = node;
     this.calls = calls;
     this.queues = queues;
-    this.executor = executor;
   }
 
   /**
@@ -68,10 +60,10 @@ final class SlotClosing {
   CompletableFuture<Void> send(
       TransactionEnd end, List<Participant> participants, BooleanSupplier wanted) {
     // An older view would name the wrong Raft group, and the slot would stay open for ever.
-    ClusterView view = replica.view();
+    ClusterView view = node.view();
     return participants.stream()
             .anyMatch(each -> each.partition().filter(view::isNewer).isPresent())
-        ? barriers.view().thenCompose(_ -> send(end, participants, wanted, FIRST_RETRY_MILLIS))
+        ? node.syncedView().thenCompose(_ -> send(end, participants, wanted, FIRST_RETRY_MILLIS))
         : send(end, participants, wanted, FIRST_RETRY_MILLIS);
   }
 
@@ -81,7 +73,7 @@ final class SlotClosing {
       List<Participant> participants,
       BooleanSupplier wanted,
       long retryMillis) {
-    Placement now = replica.placement();
+    Placement now = node.placement();
     List<CompletableFuture<?>> sent = new ArrayList<>();
     participants.stream()
         .collect(Collectors.groupingBy(participant -> participant.raftGroup(now)))
@@ -100,7 +92,7 @@ final class SlotClosing {
 
   /** Serves the call of a coordinator on another node. */
   CompletableFuture<CloseSlotsResponse> receive(CloseSlotsRequest request) {
-    ClusterView view = replica.view();
+    ClusterView view = node.view();
     RaftGroupId raftGroup =
         TransactionRequests.dataRaftGroup(view.placement(), request.getRaftGroup());
     ProducerPair producer = TransactionRequests.pair("producer", request.getProducer());
@@ -154,19 +146,22 @@ final class SlotClosing {
                         end,
                         BrokerErrors.from(failure).message());
                     long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
-                    CompletableFuture.delayedExecutor(retryMillis, TimeUnit.MILLISECONDS, executor)
-                        .execute(
-                            () -> {
-                              var _ =
-                                  send(end, to.participants, wanted, next)
-                                      .whenComplete(Futures.into(done));
-                            });
+                    Runnable again =
+                        () -> {
+                          var _ =
+                              send(end, to.participants, wanted, next)
+                                  .whenComplete(Futures.into(done));
+                        };
+                    node.clock()
+                        .schedule(
+                            TimeUnit.MILLISECONDS.toNanos(retryMillis),
+                            () -> node.executor().execute(again));
                   }
                 });
   }
 
   private CompletableFuture<CloseSlotsResponse> close(
-      DataGroup group, TransactionEnd end, List<Participant> participants) {
+      Group group, TransactionEnd end, List<Participant> participants) {
     return CompletableFuture.allOf(
             participants.stream()
                 .map(participant -> closeOne(group, end, participant))
@@ -174,8 +169,7 @@ final class SlotClosing {
         .thenApply(_ -> CloseSlotsResponse.getDefaultInstance());
   }
 
-  private CompletableFuture<?> closeOne(
-      DataGroup group, TransactionEnd end, Participant participant) {
+  private CompletableFuture<?> closeOne(Group group, TransactionEnd end, Participant participant) {
     return switch (participant) {
       case Participant.Partition(var id) -> propose(group, new CloseSlot(id, end));
       case Participant.Group(String name) -> propose(group, new CloseGroupSlot(name, end));
@@ -183,10 +177,10 @@ final class SlotClosing {
     };
   }
 
-  private CompletableFuture<Void> propose(DataGroup group, Command command) {
+  private CompletableFuture<Void> propose(Group group, Command command) {
     return group
         .propose(command)
-        .thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), "", outcome));
+        .thenAccept(outcome -> OutcomeMapping.requireDone(node.placement(), "", outcome));
   }
 
   private static CloseSlotsRequest request(TransactionEnd end, Recipients to) {

@@ -1,12 +1,10 @@
 package dev.funes.broker.transaction;
 
 import dev.funes.broker.Capacity;
-import dev.funes.broker.PeerClient;
 import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionPeerApi;
 import dev.funes.broker.quota.BrokerLimits;
-import dev.funes.broker.routing.Routing;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
@@ -16,17 +14,13 @@ import dev.funes.proto.v1.ExtendTransactionRequest;
 import dev.funes.proto.v1.ExtendTransactionResponse;
 import dev.funes.proto.v1.ListRaftGroupTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
-import dev.funes.replication.node.Replica;
-import dev.funes.time.ClusterTime;
 import dev.funes.transaction.TransactionLimits;
-import dev.funes.transaction.TransactionRows;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /** The transaction coordinator of a node. It owns the driver's thread. Thread-safe. */
 public final class TransactionCoordinator implements TransactionPeerApi, AutoCloseable {
-  private final Scheduler thread = new Scheduler("funes-transactions");
+  private final Scheduler thread;
   private final SlotClosing slots;
   private final DecisionDeliveries deliveries;
   private final TransactionEnlistments enlistments;
@@ -35,36 +29,28 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
   private final TransactionDriver driver;
 
   /**
-   * @param peers makes calls with the identity of this node
-   * @param executor for work that never blocks
+   * @param thread runs the driver, and is closed with the coordinator
    */
   public TransactionCoordinator(
-      Routing routing,
-      PeerClient peers,
+      CoordinatorNode node,
+      Scheduler thread,
       QueueSlots queues,
       BrokerLimits limits,
-      MeterRegistry registry,
-      ClusterTime clock,
-      Executor executor) {
-    Replica replica = routing.replica();
-    LeaderCalls calls = new LeaderCalls(routing, peers);
+      MeterRegistry registry) {
+    this.thread = thread;
+    LeaderCalls calls = new LeaderCalls(node);
     TransactionMeters meters = new TransactionMeters(registry);
-    this.slots = new SlotClosing(routing, calls, queues, executor);
-    this.deliveries = new DecisionDeliveries(slots, meters, executor);
-    TransactionTransitions transitions =
-        new TransactionTransitions(replica::placement, deliveries, executor);
-    this.enlistments = new TransactionEnlistments(calls, routing.barriers(), transitions);
-    this.listing = new TransactionListing(routing, calls, deliveries, clock);
-    this.operations = new TransactionOperations(routing, calls, transitions, listing, limits);
-    this.driver = new TransactionDriver(replica, deliveries, meters, clock);
+    this.slots = new SlotClosing(node, calls, queues);
+    this.deliveries = new DecisionDeliveries(node, slots, meters);
+    TransactionTransitions transitions = new TransactionTransitions(node, deliveries);
+    this.enlistments = new TransactionEnlistments(calls, transitions);
+    this.listing = new TransactionListing(node, calls, deliveries);
+    this.operations = new TransactionOperations(node, calls, transitions, listing, limits);
+    this.driver = new TransactionDriver(node, deliveries, meters);
     Capacity.TRANSACTIONAL_IDS.register(
         registry,
         TransactionLimits.IDS_MAX,
-        () ->
-            replica.dataGroups().stream()
-                .mapToInt(group -> new TransactionRows(group.state().rows()).idCount())
-                .max()
-                .orElse(0));
+        () -> node.groups().stream().mapToInt(group -> group.rows().idCount()).max().orElse(0));
   }
 
   public void start() {

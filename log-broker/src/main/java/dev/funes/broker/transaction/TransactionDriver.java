@@ -1,11 +1,9 @@
 package dev.funes.broker.transaction;
 
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.TransactionCommand.CompleteTransaction;
-import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.node.Replica;
 import dev.funes.state.StateClosedException;
-import dev.funes.time.ClusterTime;
 import dev.funes.transaction.Transaction;
 import dev.funes.transaction.TransactionEnd;
 import dev.funes.transaction.TransactionRecord;
@@ -33,10 +31,10 @@ final class TransactionDriver implements Runnable {
   /** A busy producer's next command records the delivery within this time, and saves a write. */
   private static final long COMPLETE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(ROUND_MILLIS);
 
-  private final Replica replica;
+  private final CoordinatorNode node;
   private final DecisionDeliveries deliveries;
   private final TransactionMeters meters;
-  private final ClusterTime clock;
+
   private final Set<Command> inFlight = ConcurrentHashMap.newKeySet();
   private final TransactionTimers timers;
   private boolean idle;
@@ -48,13 +46,12 @@ final class TransactionDriver implements Runnable {
     long oldestMillis;
   }
 
-  TransactionDriver(
-      Replica replica, DecisionDeliveries deliveries, TransactionMeters meters, ClusterTime clock) {
-    this.replica = replica;
+  TransactionDriver(CoordinatorNode node, DecisionDeliveries deliveries, TransactionMeters meters) {
+    this.node = node;
     this.deliveries = deliveries;
     this.meters = meters;
-    this.clock = clock;
-    this.timers = new TransactionTimers(clock.expiry(), System::nanoTime);
+
+    this.timers = new TransactionTimers(node.time().expiry(), node.clock()::nanos);
   }
 
   long pauseMillis() {
@@ -64,10 +61,10 @@ final class TransactionDriver implements Runnable {
   @Override
   public void run() {
     Round round = new Round();
-    for (DataGroup group : replica.dataGroups()) {
+    for (Group group : node.groups()) {
       try {
         if (group.leads()) {
-          TransactionRows rows = new TransactionRows(group.state().rows());
+          TransactionRows rows = group.rows();
           rows.active().forEach((id, record) -> drive(group, id, record, round));
           propose(group, timers.expiry(group.id(), rows));
         }
@@ -83,13 +80,14 @@ final class TransactionDriver implements Runnable {
     meters.sampled(round.incomplete, round.oldestMillis);
   }
 
-  private void drive(DataGroup group, String id, TransactionRecord record, Round round) {
+  private void drive(Group group, String id, TransactionRecord record, Round round) {
     Transaction latest = record.latest();
     TransactionEnd end = latest.end();
     Long deliveredNanos = deliveries.deliveredNanos(latest);
     if (deliveredNanos == null) {
       round.incomplete++;
-      round.oldestMillis = Math.max(round.oldestMillis, clock.millis() - latest.startMillis());
+      round.oldestMillis =
+          Math.max(round.oldestMillis, node.time().millis() - latest.startMillis());
     }
     if (end == null) {
       propose(group, timers.timeout(id, record));
@@ -98,13 +96,13 @@ final class TransactionDriver implements Runnable {
     round.owed.add(end);
     if (deliveredNanos == null) {
       var _ = deliveries.deliver(group, id, latest);
-    } else if (System.nanoTime() - deliveredNanos > COMPLETE_AFTER_NANOS) {
+    } else if (node.clock().nanos() - deliveredNanos > COMPLETE_AFTER_NANOS) {
       propose(group, new CompleteTransaction(id, end));
     }
   }
 
   /** A later round repeats a command that has failed. */
-  private void propose(DataGroup group, @Nullable Command command) {
+  private void propose(Group group, @Nullable Command command) {
     if (command != null && inFlight.add(command)) {
       var _ = group.propose(command).whenComplete((_, _) -> inFlight.remove(command));
     }

@@ -5,13 +5,12 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
-import dev.funes.broker.routing.ReadBarriers;
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.PartitionId;
 import dev.funes.proto.v1.EnlistRequest;
 import dev.funes.proto.v1.EnlistResponse;
 import dev.funes.proto.v1.ProducerEpoch;
 import dev.funes.replication.command.TransactionOutcome.Rejection;
-import dev.funes.replication.data.DataGroup;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.TransactionRecord;
@@ -22,13 +21,12 @@ import java.util.concurrent.CompletableFuture;
 /** Implements {@link TransactionEnlister}, and serves its calls on the coordinator. Thread-safe. */
 final class TransactionEnlistments implements TransactionEnlister {
   private final LeaderCalls calls;
-  private final ReadBarriers barriers;
+
   private final TransactionTransitions transitions;
 
-  TransactionEnlistments(
-      LeaderCalls calls, ReadBarriers barriers, TransactionTransitions transitions) {
+  TransactionEnlistments(LeaderCalls calls, TransactionTransitions transitions) {
     this.calls = calls;
-    this.barriers = barriers;
+
     this.transitions = transitions;
   }
 
@@ -104,8 +102,8 @@ final class TransactionEnlistments implements TransactionEnlister {
    * never reopens its slot. A rejection may be fatal to the client, so it needs current state.
    */
   private CompletableFuture<EnlistResponse> serve(
-      DataGroup group, String id, ProducerPair producer, Participant participant, boolean adds) {
-    TransactionRows rows = new TransactionRows(group.state().rows());
+      Group group, String id, ProducerPair producer, Participant participant, boolean adds) {
+    TransactionRows rows = group.rows();
     TransactionRecord record = rows.get(id);
     if (record != null && isEnlisted(rows, id, record, producer, participant)) {
       return CompletableFuture.completedFuture(response(record));
@@ -114,7 +112,7 @@ final class TransactionEnlistments implements TransactionEnlister {
         ? transitions
             .add(group, id, producer, List.of(participant))
             .thenApply(TransactionEnlistments::response)
-        : barriers.read(group.id()).thenApply(_ -> verify(rows, id, producer, participant));
+        : group.readBarrier().thenApply(_ -> verify(rows, id, producer, participant));
   }
 
   private static EnlistResponse verify(

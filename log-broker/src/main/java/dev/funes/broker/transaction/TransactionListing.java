@@ -6,8 +6,7 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.GroupName;
 import dev.funes.broker.TransactionApi;
-import dev.funes.broker.routing.ReadBarriers;
-import dev.funes.broker.routing.Routing;
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
@@ -20,17 +19,13 @@ import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.proto.v1.TransactionState;
 import dev.funes.proto.v1.TransactionSummary;
 import dev.funes.proto.v1.TransactionTopic;
-import dev.funes.replication.data.DataGroup;
-import dev.funes.replication.node.Replica;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.TransactionRecord;
 import dev.funes.transaction.TransactionRows;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,19 +46,14 @@ final class TransactionListing {
       Comparator.comparing(
           summary -> summary.getTransactionalId().getBytes(UTF_8), Arrays::compareUnsigned);
 
-  private final Replica replica;
-  private final ReadBarriers barriers;
+  private final CoordinatorNode node;
   private final LeaderCalls calls;
   private final DecisionDeliveries deliveries;
-  private final InstantSource clock;
 
-  TransactionListing(
-      Routing routing, LeaderCalls calls, DecisionDeliveries deliveries, InstantSource clock) {
-    this.replica = routing.replica();
-    this.barriers = routing.barriers();
+  TransactionListing(CoordinatorNode node, LeaderCalls calls, DecisionDeliveries deliveries) {
+    this.node = node;
     this.calls = calls;
     this.deliveries = deliveries;
-    this.clock = clock;
   }
 
   /** A cluster below the feature level has no transactional ids, which is not an error. */
@@ -71,9 +61,9 @@ final class TransactionListing {
       ListTransactionsRequest request, boolean localOnly) {
     validate(request);
     CompletableFuture<ClusterView> current =
-        replica.view().featureLevel() >= FeatureLevel.TRANSACTIONS
-            ? CompletableFuture.completedFuture(replica.view())
-            : barriers.view();
+        node.view().featureLevel() >= FeatureLevel.TRANSACTIONS
+            ? CompletableFuture.completedFuture(node.view())
+            : node.syncedView();
     return current.thenCompose(
         view -> {
           if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
@@ -81,8 +71,8 @@ final class TransactionListing {
           }
           List<CompletableFuture<ListTransactionsResponse>> parts =
               localOnly
-                  ? replica.dataGroups().stream()
-                      .filter(DataGroup::leads)
+                  ? node.groups().stream()
+                      .filter(Group::leads)
                       .map(group -> scan(group, request))
                       .toList()
                   : view.placement().hashedRaftGroups().stream()
@@ -101,19 +91,19 @@ final class TransactionListing {
   CompletableFuture<ListTransactionsResponse> receive(ListRaftGroupTransactionsRequest request) {
     validate(request.getFilter());
     return calls.here(
-        TransactionRequests.dataRaftGroup(replica.placement(), request.getRaftGroup()),
+        TransactionRequests.dataRaftGroup(node.placement(), request.getRaftGroup()),
         group -> scan(group, request.getFilter()));
   }
 
-  CompletableFuture<DescribeTransactionResponse> describe(DataGroup group, String id) {
-    return barriers
-        .read(group.id())
-        .thenCombine(barriers.viewOrStale(), (_, view) -> describe(group, id, view));
+  CompletableFuture<DescribeTransactionResponse> describe(Group group, String id) {
+    return group
+        .readBarrier()
+        .thenCombine(node.syncedViewOrStale(), (_, view) -> describe(group, id, view));
   }
 
   TransactionSummary summary(String id, TransactionRecord record) {
     return TransactionMessages.summary(
-        id, deliveries.current(record), replica.self(), clock.millis());
+        id, deliveries.current(record), node.self(), node.time().millis());
   }
 
   private static void validate(ListTransactionsRequest request) {
@@ -148,10 +138,8 @@ final class TransactionListing {
   }
 
   private CompletableFuture<ListTransactionsResponse> scan(
-      DataGroup group, ListTransactionsRequest request) {
-    return barriers
-        .read(group.id())
-        .thenApply(_ -> scan(new TransactionRows(group.state().rows()), request));
+      Group group, ListTransactionsRequest request) {
+    return group.readBarrier().thenApply(_ -> scan(group.rows(), request));
   }
 
   private ListTransactionsResponse scan(TransactionRows rows, ListTransactionsRequest request) {
@@ -190,8 +178,8 @@ final class TransactionListing {
         .build();
   }
 
-  private DescribeTransactionResponse describe(DataGroup group, String id, ClusterView view) {
-    TransactionRows rows = new TransactionRows(group.state().rows());
+  private DescribeTransactionResponse describe(Group group, String id, ClusterView view) {
+    TransactionRows rows = group.rows();
     TransactionRecord stored = rows.get(id);
     if (stored == null) {
       throw new BrokerException(TransactionErrors.doesNotExist(id));
@@ -207,8 +195,7 @@ final class TransactionListing {
       switch (participant) {
         case Participant.Group(String name) -> response.addGroups(name);
         case Participant.QueuePartition(long queueId, _) ->
-            Optional.ofNullable(replica.metadata().catalog().get(queueId))
-                .ifPresent(queue -> queues.add(queue.key().name()));
+            node.queueName(queueId).ifPresent(queues::add);
         case Participant.Partition(PartitionId partition) -> {
           Topic topic = view.topic(partition.topicId());
           if (topic != null) {

@@ -9,7 +9,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionApi;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.broker.quota.BrokerLimits;
-import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -39,19 +38,19 @@ import java.util.concurrent.CompletableFuture;
 
 /** Implements {@link TransactionApi}: validates requests and routes them to the coordinator. */
 final class TransactionOperations implements TransactionApi {
-  private final Routing routing;
+  private final CoordinatorNode node;
   private final LeaderCalls calls;
   private final TransactionTransitions transitions;
   private final TransactionListing listing;
   private final BrokerLimits limits;
 
   TransactionOperations(
-      Routing routing,
+      CoordinatorNode node,
       LeaderCalls calls,
       TransactionTransitions transitions,
       TransactionListing listing,
       BrokerLimits limits) {
-    this.routing = routing;
+    this.node = node;
     this.calls = calls;
     this.transitions = transitions;
     this.listing = listing;
@@ -86,12 +85,11 @@ final class TransactionOperations implements TransactionApi {
                             .setBatchBytesMax(limits.batchBytesMax())
                             .build()),
         leader ->
-            context
-                .peers()
-                .write(
-                    leader,
-                    request.toBuilder().setForwarded(true).build(),
-                    InitTransactionsResponse.class));
+            node.write(
+                context,
+                leader,
+                request.toBuilder().setForwarded(true).build(),
+                InitTransactionsResponse.class));
   }
 
   @Override
@@ -102,11 +100,11 @@ final class TransactionOperations implements TransactionApi {
       throw new BrokerException(TransactionErrors.of(id, Rejection.TOO_MANY_PARTITIONS));
     }
     // A topic or partition that this node does not know may have just been created.
-    ClusterView known = routing.replica().view();
+    ClusterView known = node.view();
     CompletableFuture<ClusterView> current =
         missing(known, partitions).isEmpty()
             ? CompletableFuture.completedFuture(known)
-            : routing.barriers().view();
+            : node.syncedView();
     return current.thenCompose(
         view -> {
           Map<NamedPartition, BrokerError> errors = missing(view, partitions);
@@ -146,12 +144,11 @@ final class TransactionOperations implements TransactionApi {
                             .setProducer(TransactionMessages.producer(record))
                             .build()),
         leader ->
-            context
-                .peers()
-                .write(
-                    leader,
-                    request.toBuilder().setForwarded(true).build(),
-                    EndTransactionResponse.class));
+            node.write(
+                context,
+                leader,
+                request.toBuilder().setForwarded(true).build(),
+                EndTransactionResponse.class));
   }
 
   @Override
@@ -180,12 +177,11 @@ final class TransactionOperations implements TransactionApi {
         calls.coordinating(id),
         group -> listing.describe(group, id),
         leader ->
-            context
-                .peers()
-                .read(
-                    leader,
-                    request.toBuilder().setForwarded(true).build(),
-                    DescribeTransactionResponse.class));
+            node.read(
+                context,
+                leader,
+                request.toBuilder().setForwarded(true).build(),
+                DescribeTransactionResponse.class));
   }
 
   @Override
@@ -205,12 +201,11 @@ final class TransactionOperations implements TransactionApi {
                             .setTransaction(listing.summary(id, record))
                             .build()),
         leader ->
-            context
-                .peers()
-                .write(
-                    leader,
-                    request.toBuilder().setForwarded(true).build(),
-                    AbortTransactionResponse.class));
+            node.write(
+                context,
+                leader,
+                request.toBuilder().setForwarded(true).build(),
+                AbortTransactionResponse.class));
   }
 
   @Override

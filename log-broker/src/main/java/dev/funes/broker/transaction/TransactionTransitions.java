@@ -2,7 +2,7 @@ package dev.funes.broker.transaction;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.cluster.Placement;
+import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.replication.command.Command;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.command.TransactionCommand.AbortTransaction;
@@ -12,20 +12,17 @@ import dev.funes.replication.command.TransactionCommand.EndTransaction;
 import dev.funes.replication.command.TransactionCommand.ExtendTransaction;
 import dev.funes.replication.command.TransactionCommand.InitTransactions;
 import dev.funes.replication.command.TransactionOutcome.Rejection;
-import dev.funes.replication.data.DataGroup;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.Transaction;
 import dev.funes.transaction.TransactionEnd;
 import dev.funes.transaction.TransactionRecord;
-import dev.funes.transaction.TransactionRows;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,19 +36,18 @@ final class TransactionTransitions {
    */
   private static final long WAIT_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
-  private final Supplier<Placement> placement;
+  private final CoordinatorNode node;
   private final DecisionDeliveries deliveries;
   private final Executor executor;
 
-  TransactionTransitions(
-      Supplier<Placement> placement, DecisionDeliveries deliveries, Executor executor) {
-    this.placement = placement;
+  TransactionTransitions(CoordinatorNode node, DecisionDeliveries deliveries) {
+    this.node = node;
     this.deliveries = deliveries;
-    this.executor = executor;
+    this.executor = node.executor();
   }
 
   CompletableFuture<TransactionRecord> init(
-      DataGroup group, String id, int timeoutMillis, @Nullable ProducerPair previous) {
+      Group group, String id, int timeoutMillis, @Nullable ProducerPair previous) {
     return afterDelivery(
             group,
             id,
@@ -61,7 +57,7 @@ final class TransactionTransitions {
   }
 
   CompletableFuture<TransactionRecord> add(
-      DataGroup group, String id, ProducerPair producer, List<Participant> participants) {
+      Group group, String id, ProducerPair producer, List<Participant> participants) {
     return afterDelivery(
             group,
             id,
@@ -71,13 +67,13 @@ final class TransactionTransitions {
   }
 
   CompletableFuture<TransactionRecord> end(
-      DataGroup group, String id, ProducerPair producer, boolean commit) {
+      Group group, String id, ProducerPair producer, boolean commit) {
     return decide(group, id, new EndTransaction(id, producer, commit));
   }
 
   /** See {@link dev.funes.broker.TransactionApi#endKeepingEpoch}. */
   CompletableFuture<OptionalLong> endKeepingEpoch(
-      DataGroup group, String id, ProducerPair producer, boolean commit, long number) {
+      Group group, String id, ProducerPair producer, boolean commit, long number) {
     return group
         .propose(new EndKeepingEpoch(id, producer, commit, number))
         .thenComposeAsync(
@@ -89,13 +85,13 @@ final class TransactionTransitions {
   }
 
   CompletableFuture<TransactionRecord> extend(
-      DataGroup group, String id, ProducerPair producer, int timeoutMillis) {
+      Group group, String id, ProducerPair producer, int timeoutMillis) {
     return group
         .propose(new ExtendTransaction(id, producer, timeoutMillis))
         .thenApplyAsync(outcome -> accepted(id, outcome), executor);
   }
 
-  CompletableFuture<TransactionRecord> abort(DataGroup group, String id, long number) {
+  CompletableFuture<TransactionRecord> abort(Group group, String id, long number) {
     return group
         .propose(new AbortTransaction(id, number, false))
         .thenComposeAsync(
@@ -108,15 +104,14 @@ final class TransactionTransitions {
             executor);
   }
 
-  private CompletableFuture<TransactionRecord> decide(DataGroup group, String id, Command command) {
+  private CompletableFuture<TransactionRecord> decide(Group group, String id, Command command) {
     return group
         .propose(command)
         .thenComposeAsync(outcome -> decided(group, id, outcome), executor);
   }
 
   /** The decision is final, so the request succeeds even if a participant is slow. */
-  private CompletableFuture<TransactionRecord> decided(
-      DataGroup group, String id, Outcome outcome) {
+  private CompletableFuture<TransactionRecord> decided(Group group, String id, Outcome outcome) {
     TransactionRecord record = accepted(id, outcome);
     return awaitDelivery(group, id, record.latest(), deadline())
         .thenApply(_ -> deliveries.current(record));
@@ -124,11 +119,11 @@ final class TransactionTransitions {
 
   /** Proposes a command that apply rejects while a decision is undelivered, and repeats it then. */
   private CompletableFuture<Outcome> afterDelivery(
-      DataGroup group,
+      Group group,
       String id,
       long deadlineNanos,
       Function<@Nullable TransactionEnd, Command> command) {
-    TransactionRecord record = new TransactionRows(group.state().rows()).get(id);
+    TransactionRecord record = group.rows().get(id);
     CompletableFuture<Outcome> proposed =
         record == null
             ? group.propose(command.apply(null))
@@ -137,7 +132,7 @@ final class TransactionTransitions {
                     _ -> group.propose(command.apply(deliveries.delivered(record.latest()))));
     return proposed.thenComposeAsync(
         outcome ->
-            outcome == Rejection.ENDING && deadlineNanos - System.nanoTime() > 0
+            outcome == Rejection.ENDING && deadlineNanos - node.clock().nanos() > 0
                 ? afterDelivery(group, id, deadlineNanos, command)
                 : CompletableFuture.completedFuture(outcome),
         executor);
@@ -145,16 +140,14 @@ final class TransactionTransitions {
 
   /** Completes, and never fails, when the decision is delivered or the deadline has passed. */
   private CompletableFuture<Boolean> awaitDelivery(
-      DataGroup group, String id, Transaction transaction, long deadlineNanos) {
+      Group group, String id, Transaction transaction, long deadlineNanos) {
     CompletableFuture<Boolean> ended =
         deliveries.deliver(group, id, transaction).handle((_, _) -> true);
-    return ended.isDone()
-        ? ended
-        : ended.completeOnTimeout(false, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    return node.clock().completeOnTimeout(ended, false, deadlineNanos - node.clock().nanos());
   }
 
-  private static long openNumber(DataGroup group, String id) {
-    TransactionRecord record = new TransactionRows(group.state().rows()).get(id);
+  private static long openNumber(Group group, String id) {
+    TransactionRecord record = group.rows().get(id);
     if (record == null || !record.latest().isOpen()) {
       throw new BrokerException(
           BrokerErrors.retry("the transaction has just ended", TransactionErrors.RETRY_MILLIS));
@@ -163,10 +156,10 @@ final class TransactionTransitions {
   }
 
   private TransactionRecord accepted(String id, Outcome outcome) {
-    return TransactionErrors.accepted(placement.get(), id, outcome);
+    return TransactionErrors.accepted(node.placement(), id, outcome);
   }
 
-  private static long deadline() {
-    return System.nanoTime() + WAIT_NANOS_MAX;
+  private long deadline() {
+    return node.clock().nanos() + WAIT_NANOS_MAX;
   }
 }

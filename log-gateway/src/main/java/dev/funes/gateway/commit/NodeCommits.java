@@ -17,7 +17,7 @@ public final class NodeCommits implements AutoCloseable {
   final ListenerContext context;
   final RequestContext own;
   final NodeId self;
-  final TransactionalIds ids;
+
   final CommitRelays relays;
   final Counter committed;
   final Counter rolledBack;
@@ -26,6 +26,8 @@ public final class NodeCommits implements AutoCloseable {
   /** The bytes of the copies that may wait in memory for the rest of their commits. */
   final Semaphore deferredBytes = new Semaphore(DEFERRED_BYTES_MAX);
 
+  private final CommitNode node;
+  private final TransactionalIds ids;
   private final Function<String, RequestContext> contexts;
   private final Map<String, SharedAppender> appenders = new ConcurrentHashMap<>();
 
@@ -40,8 +42,9 @@ public final class NodeCommits implements AutoCloseable {
     this.context = context;
     this.own = own;
     this.contexts = contexts;
-    this.ids = new TransactionalIds(context, own, self);
     this.self = new NodeId(self);
+    this.node = new LiveCommitNode(context, own, this.self);
+    this.ids = new TransactionalIds(node);
     this.relays =
         new CommitRelays(context.broker(), own, () -> appender(MessageDispatcher.LISTENER));
     this.committed = counter("committed");
@@ -50,7 +53,7 @@ public final class NodeCommits implements AutoCloseable {
   }
 
   NodeTransaction newTransaction(String listener, int client) {
-    return new NodeTransaction(this, appender(listener), client);
+    return new NodeTransaction(node, ids, appender(listener)::append, client);
   }
 
   @Override

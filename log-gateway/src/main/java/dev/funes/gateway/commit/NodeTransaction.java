@@ -1,7 +1,6 @@
 package dev.funes.gateway.commit;
 
 import dev.funes.broker.AppendRequest;
-import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
@@ -26,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +36,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeTransaction {
   private static final long EXTEND_MILLIS = 2_000;
-  private static final long RETRY_MILLIS = 20_000;
+  private static final long WRITE_MILLIS_MAX = 40_000;
 
   /** A coordinator that takes this long may not have reached every participant. */
   private static final long SLOW_END_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
-  private final NodeCommits node;
-  private final Broker broker;
-  private final SharedAppender appender;
+  private final CommitNode node;
+  private final TransactionalIds ids;
+  private final Function<AppendRequest, CompletableFuture<Long>> appender;
   private final int client;
   private final Retry retry;
   private final Map<PartitionId, Integer> sequences = new ConcurrentHashMap<>();
@@ -56,12 +56,19 @@ final class NodeTransaction {
   private Scheduler.@Nullable Task extensions;
   private boolean extended;
 
-  NodeTransaction(NodeCommits node, SharedAppender appender, int client) {
+  /**
+   * @param appender completes with the offset of a batch
+   */
+  NodeTransaction(
+      CommitNode node,
+      TransactionalIds ids,
+      Function<AppendRequest, CompletableFuture<Long>> appender,
+      int client) {
     this.client = client;
     this.node = node;
-    this.broker = node.context.broker();
+    this.ids = ids;
     this.appender = appender;
-    this.retry = Retry.forMillis(RETRY_MILLIS).on(node.context.executor());
+    this.retry = node.retry();
   }
 
   /** A partition takes one batch at a time. A deleted topic would have lost it anyway. */
@@ -71,9 +78,9 @@ final class NodeTransaction {
         partition,
         batch,
         (request, _) ->
-            broker.view().topic(topic.topicId()) == null
+            !node.hasTopic(topic.topicId())
                 ? CompletableFuture.completedFuture(null)
-                : appender.append(request).thenRun(() -> hasParticipants = true));
+                : appender.apply(request).thenRun(() -> hasParticipants = true));
   }
 
   /** Like {@link #append}, but fails unless the topic has only this transaction's records. */
@@ -84,7 +91,7 @@ final class NodeTransaction {
         batch,
         (request, sequence) ->
             appender
-                .append(request)
+                .apply(request)
                 .thenAccept(
                     offset -> {
                       if (offset.longValue() != sequence.longValue()) {
@@ -131,10 +138,7 @@ final class NodeTransaction {
                   () ->
                       BrokerCalls.ignoring(
                           ErrorCode.UNKNOWN_QUEUE,
-                          broker
-                              .queues()
-                              .stage(node.own, request)
-                              .thenAccept(this::requireStaged)));
+                          node.stage(request).thenAccept(this::requireStaged)));
             });
   }
 
@@ -164,14 +168,16 @@ final class NodeTransaction {
 
   private CompletableFuture<Void> write(Supplier<CompletableFuture<Void>> attempt) {
     // The replica of a new topic can lag behind the metadata.
-    return retry
-        .alsoAfter(
-            failure ->
-                BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
-                    || BrokerCalls.failedWith(failure, ErrorCode.TRANSACTION_ENDING))
-        .until(() -> ended)
-        .idempotent(attempt)
-        .orTimeout(2 * RETRY_MILLIS, TimeUnit.MILLISECONDS)
+    CompletableFuture<Void> written =
+        retry
+            .alsoAfter(
+                failure ->
+                    BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
+                        || BrokerCalls.failedWith(failure, ErrorCode.TRANSACTION_ENDING))
+            .until(() -> ended)
+            .idempotent(attempt);
+    return node.clock()
+        .orTimeout(written, WRITE_MILLIS_MAX)
         .exceptionallyCompose(NodeTransaction::explained);
   }
 
@@ -180,18 +186,16 @@ final class NodeTransaction {
       return CompletableFuture.failedFuture(unavailable("the commit has ended"));
     }
     if (id == null) {
-      id = node.ids.take(client).thenApply(this::keepAlive);
+      id = ids.take(client).thenApply(this::keepAlive);
     }
     return id;
   }
 
   private synchronized TransactionalIds.Id keepAlive(TransactionalIds.Id own) {
-    long startNanos = System.nanoTime();
+    long startNanos = node.clock().nanos();
     if (!ended) {
       extensions =
-          node.context
-              .timer()
-              .every("extend a commit", EXTEND_MILLIS, () -> extend(own, startNanos));
+          node.timer().every("extend a commit", EXTEND_MILLIS, () -> extend(own, startNanos));
     }
     return own;
   }
@@ -204,17 +208,15 @@ final class NodeTransaction {
       extended = true;
     }
     long millis =
-        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)
+        TimeUnit.NANOSECONDS.toMillis(node.clock().nanos() - startNanos)
             + TransactionalIds.TIMEOUT_MILLIS;
     var _ =
-        broker
-            .transactions()
-            .extend(
-                ExtendTransactionRequest.newBuilder()
-                    .setTransactionalId(own.name())
-                    .setProducer(own.producer())
-                    .setTimeoutMillis((int) millis)
-                    .build());
+        node.extend(
+            ExtendTransactionRequest.newBuilder()
+                .setTransactionalId(own.name())
+                .setProducer(own.producer())
+                .setTimeoutMillis((int) millis)
+                .build());
   }
 
   private synchronized CompletableFuture<Void> end(boolean commit) {
@@ -239,14 +241,12 @@ final class NodeTransaction {
             .setProducer(own.producer())
             .setCommit(commit)
             .build();
-    long startNanos = System.nanoTime();
+    long startNanos = node.clock().nanos();
     mayBeCommitted = commit;
     return retry
         .idempotent(
             () ->
-                broker
-                    .transactions()
-                    .end(node.own, request)
+                node.end(request)
                     .whenComplete(
                         (_, failure) -> {
                           if (failure != null
@@ -258,11 +258,10 @@ final class NodeTransaction {
             (response, failure) -> {
               if (failure == null
                   && isReusable
-                  && System.nanoTime() - startNanos < SLOW_END_NANOS) {
-                node.ids.release(
-                    client, new TransactionalIds.Id(own.name(), response.getProducer()));
+                  && node.clock().nanos() - startNanos < SLOW_END_NANOS) {
+                ids.release(client, new TransactionalIds.Id(own.name(), response.getProducer()));
               } else {
-                node.ids.discard(client, own);
+                ids.discard(client, own);
               }
             })
         .thenRun(() -> {});

@@ -1,18 +1,13 @@
 package dev.funes.gateway.commit;
 
-import dev.funes.broker.Broker;
 import dev.funes.broker.InternalNames;
-import dev.funes.broker.ListenerContext;
-import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.SharedCap;
 import dev.funes.concurrent.Futures;
-import dev.funes.gateway.BrokerCalls;
 import dev.funes.proto.v1.InitTransactionsRequest;
 import dev.funes.proto.v1.ProducerEpoch;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,9 +28,7 @@ final class TransactionalIds {
 
   private record Ready(Id id, long sinceNanos) {}
 
-  private final Broker broker;
-  private final RequestContext context;
-  private final Executor executor;
+  private final CommitNode node;
 
   /** A connection without a commit in progress may use the reserve. */
   private final SharedCap<Integer> turns = new SharedCap<>(IDS_MAX, 1);
@@ -44,12 +37,10 @@ final class TransactionalIds {
   private final Deque<Ready> ready = new ArrayDeque<>();
   private final Deque<String> uninitialized = new ArrayDeque<>();
 
-  TransactionalIds(ListenerContext node, RequestContext context, int self) {
-    this.broker = node.broker();
-    this.context = context;
-    this.executor = node.executor();
+  TransactionalIds(CommitNode node) {
+    this.node = node;
     for (int i = 0; i < SharedCap.limit(IDS_MAX, true); i++) {
-      uninitialized.add(InternalNames.TRANSACTION_PREFIX + self + "." + i);
+      uninitialized.add(InternalNames.TRANSACTION_PREFIX + node.self().value() + "." + i);
     }
   }
 
@@ -58,8 +49,8 @@ final class TransactionalIds {
    */
   CompletableFuture<Id> take(int client) {
     CompletableFuture<Void> turn = turns.take(client, 1);
-    return (turn.isDone() ? turn : turn.thenRunAsync(() -> {}, executor))
-        .thenCompose(_ -> BrokerCalls.retryIdempotent(this::next))
+    return (turn.isDone() ? turn : turn.thenRunAsync(() -> {}, node.executor()))
+        .thenCompose(_ -> node.retry().idempotent(this::next))
         .whenComplete(
             (_, failure) -> {
               if (failure != null) {
@@ -69,7 +60,7 @@ final class TransactionalIds {
   }
 
   synchronized void release(int client, Id id) {
-    ready.push(new Ready(id, System.nanoTime()));
+    ready.push(new Ready(id, node.clock().nanos()));
     turns.release(client, 1);
   }
 
@@ -83,7 +74,7 @@ final class TransactionalIds {
     String name;
     synchronized (this) {
       Ready last = ready.poll();
-      if (last != null && System.nanoTime() - last.sinceNanos < IDLE_NANOS_MAX) {
+      if (last != null && node.clock().nanos() - last.sinceNanos < IDLE_NANOS_MAX) {
         return CompletableFuture.completedFuture(last.id);
       }
       name = last == null ? uninitialized.remove() : last.id.name;
@@ -91,10 +82,9 @@ final class TransactionalIds {
     var request =
         InitTransactionsRequest.newBuilder()
             .setTransactionalId(name)
-            .setTimeoutMillis(
-                Math.min(TIMEOUT_MILLIS, broker.limits().transactionTimeoutMillisMax()))
+            .setTimeoutMillis(Math.min(TIMEOUT_MILLIS, node.transactionTimeoutMillisMax()))
             .build();
-    return Futures.call(() -> broker.transactions().init(context, request))
+    return Futures.call(() -> node.init(request))
         .thenApply(response -> new Id(name, response.getProducer()))
         .whenComplete(
             (_, failure) -> {

@@ -14,6 +14,7 @@ import dev.funes.client.ProducerRecord;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.GatewayClient;
@@ -150,7 +151,7 @@ class LargeCommitsTest {
 
   @Test
   void aClientCommitsWhileAnotherHoldsAllTransactionalIds() {
-    var ids = new TransactionalIds(node, context, 99);
+    var ids = new TransactionalIds(new LiveCommitNode(node, context, new NodeId(99)));
     IntStream.range(0, 256).mapToObj(_ -> ids.take(1)).toList().forEach(CompletableFuture::join);
     var waiting = ids.take(1);
 
