@@ -242,15 +242,17 @@ final class NodeTransaction {
             .setCommit(commit)
             .build();
     long startNanos = node.clock().nanos();
-    mayBeCommitted = commit;
     return retry
         .idempotent(
             () ->
                 node.end(request)
                     .whenComplete(
                         (_, failure) -> {
-                          if (failure != null
-                              && BrokerCalls.failedWith(failure, ErrorCode.TRANSACTION_ABORTED)) {
+                          if (failure == null
+                              || BrokerErrors.fromReported(failure).code().mayHaveAppended()) {
+                            mayBeCommitted = commit;
+                          } else if (BrokerCalls.failedWith(
+                              failure, ErrorCode.TRANSACTION_ABORTED)) {
                             mayBeCommitted = false;
                           }
                         }))
