@@ -15,12 +15,23 @@ import dev.funes.gateway.publish.ClientPublisher;
 import dev.funes.gateway.publish.CommitCopies;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@link AtomicCommit}. A single copy or acknowledgement is atomic by itself, and needs
- * no transaction.
+ * no transaction. Thread-safe.
+ *
+ * <pre>
+ * Preparing --work complete--> STORING --> COMMITTED, ROLLED_BACK or IN_DOUBT
+ * Preparing --work failed or interrupted--> ROLLED_BACK
+ * </pre>
+ *
+ * <p>An interruption has no effect after Preparing. A commit is in doubt only if the one write that
+ * decides it has an unknown outcome: the single copy, the single acknowledgement, or the decision
+ * of the transaction.
  */
 public final class ClientCommit implements AtomicCommit, MessageOperations {
   /** More take long enough for the readers of a shared topic to notice. */
@@ -32,10 +43,29 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
   private final CommitCopies copies;
   private final ClientPublisher publisher;
   private final CommitSettlements settlements = new CommitSettlements();
-  private final CompletableFuture<Void> prepared = new CompletableFuture<>();
+
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
-  private volatile boolean mayBeStored;
-  private volatile @Nullable Throwable rejection;
+  private final AtomicReference<State> state =
+      new AtomicReference<>(new Preparing(new CompletableFuture<>(), null));
+
+  private sealed interface State {}
+
+  /**
+   * The listener publishes and settles.
+   *
+   * @param work completes when it has finished, and fails if it is interrupted
+   * @param rejection why a message was not accepted, which fails the commit even if the listener
+   *     goes on
+   */
+  private record Preparing(CompletableFuture<Void> work, @Nullable Throwable rejection)
+      implements State {}
+
+  private enum Prepared implements State {
+    STORING,
+    COMMITTED,
+    ROLLED_BACK,
+    IN_DOUBT
+  }
 
   public ClientCommit(NodeCommits node, ClientPublisher client) {
     this.node = node;
@@ -49,6 +79,9 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
 
   @Override
   public CompletableFuture<Void> run(Function<MessageOperations, CompletableFuture<Void>> work) {
+    if (!(state.get() instanceof Preparing(var prepared, _))) {
+      throw new IllegalStateException("a commit can run only once");
+    }
     var _ =
         Futures.call(
                 () -> {
@@ -67,8 +100,10 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
 
   /** Rolls the commit back, unless its work is complete. */
   public void interrupt() {
-    prepared.completeExceptionally(
-        new GatewayException(GatewayException.Kind.UNAVAILABLE, "the connection is closing"));
+    if (state.get() instanceof Preparing(var work, _)) {
+      work.completeExceptionally(
+          new GatewayException(GatewayException.Kind.UNAVAILABLE, "the connection is closing"));
+    }
   }
 
   /** Never fails. */
@@ -78,7 +113,8 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
 
   @Override
   public boolean mayHaveEffects() {
-    return mayBeStored || transaction.mayBeCommitted();
+    State now = state.get();
+    return now == Prepared.COMMITTED || now == Prepared.IN_DOUBT;
   }
 
   @Override
@@ -87,7 +123,9 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
         .whenComplete(
             (_, failure) -> {
               if (failure != null) {
-                rejection = failure;
+                state.updateAndGet(
+                    now ->
+                        now instanceof Preparing(var work, _) ? new Preparing(work, failure) : now);
               }
             });
   }
@@ -131,23 +169,16 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
   }
 
   private CompletableFuture<Void> commit() {
-    if (rejection != null) {
+    if (state.getAndSet(Prepared.STORING) instanceof Preparing(_, var rejection)
+        && rejection != null) {
       return CompletableFuture.failedFuture(rejection);
     } else if (copies.isSingle() && settlements.count() == 0) {
-      return copies
-          .appendPlainly()
-          .whenComplete(
-              (_, failure) ->
-                  mayBeStored =
-                      failure == null || BrokerErrors.from(failure).code().mayHaveAppended());
+      return decidedBy(
+          copies.appendPlainly(), failure -> BrokerErrors.from(failure).code().mayHaveAppended());
     } else if (copies.isEmpty() && settlements.isSingleAck()) {
-      return settlements
-          .acknowledgePlainly()
-          .whenComplete(
-              (_, failure) ->
-                  mayBeStored =
-                      failure != null
-                          && GatewayException.from(failure).kind() != GatewayException.Kind.IN_USE);
+      return decidedBy(
+          settlements.acknowledgePlainly(),
+          failure -> GatewayException.from(failure).kind() != GatewayException.Kind.IN_USE);
     }
     boolean isQuick = copies.isUnwritten() && settlements.count() <= QUICK_SETTLEMENTS_MAX;
     CompletableFuture<Void> own =
@@ -157,12 +188,29 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
         isQuick
             ? CompletableFuture.allOf(own, copies.flushShared())
             : own.thenCompose(_ -> copies.flushShared());
-    return all.thenCompose(_ -> transaction.commit());
+    return all.thenCompose(_ -> decidedBy(transaction.commit(), _ -> transaction.mayBeCommitted()));
+  }
+
+  private CompletableFuture<Void> decidedBy(
+      CompletableFuture<Void> write, Predicate<Throwable> isUnknown) {
+    return write.whenComplete(
+        (_, failure) -> {
+          if (failure == null) {
+            state.set(Prepared.COMMITTED);
+          } else if (isUnknown.test(failure)) {
+            state.set(Prepared.IN_DOUBT);
+          }
+        });
   }
 
   private CompletableFuture<Void> rollBack() {
     copies.discard();
-    (mayHaveEffects() ? node.inDoubt : node.rolledBack).increment();
+    if (mayHaveEffects()) {
+      node.inDoubt.increment();
+    } else {
+      state.set(Prepared.ROLLED_BACK);
+      node.rolledBack.increment();
+    }
     return transaction
         .abort()
         .thenCompose(

@@ -31,8 +31,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transaction of one commit, with the node's authority. It begins with its first write, and is
- * extended until it ends. Thread-safe.
+ * The transaction of one commit, with the node's authority. Thread-safe.
+ *
+ * <pre>
+ * Unused --first write--> Acquiring --id taken--> Open --commit or abort--> Ended
+ * </pre>
+ *
+ * <p>It can end in any state. Without an id nothing was written, so no call is needed. An id that
+ * arrives after the end is aborted, because the writes that waited for it are still attempted once.
+ * Only an Open transaction with a participant can commit.
  */
 final class NodeTransaction {
   private static final long EXTEND_MILLIS = 2_000;
@@ -47,14 +54,37 @@ final class NodeTransaction {
   private final int client;
   private final Retry retry;
   private final Map<PartitionId, Integer> sequences = new ConcurrentHashMap<>();
-  private volatile boolean hasParticipants;
-  private volatile boolean mayBeCommitted;
-  private volatile boolean ended;
 
-  // Guarded by this.
-  private @Nullable CompletableFuture<TransactionalIds.Id> id;
-  private Scheduler.@Nullable Task extensions;
-  private boolean extended;
+  /** Changes only while this is locked. */
+  private volatile State state = new Unused();
+
+  private sealed interface State {}
+
+  private record Unused() implements State {}
+
+  /** Waits for a free id, or for the coordinator to initialize one. */
+  private record Acquiring(CompletableFuture<TransactionalIds.Id> id) implements State {}
+
+  /**
+   * Its timeout is extended until it ends.
+   *
+   * @param hasParticipants false until a write has succeeded that a decision must cover
+   * @param isExtended the id has a longer timeout, so it must be initialized before it is reused
+   */
+  private record Open(
+      TransactionalIds.Id id,
+      Scheduler.Task extensions,
+      boolean hasParticipants,
+      boolean isExtended)
+      implements State {}
+
+  /**
+   * No write is repeated any more.
+   *
+   * @param mayBeCommitted true once an attempt to commit has succeeded or has an unknown outcome,
+   *     unless a later attempt finds the transaction aborted
+   */
+  private record Ended(boolean mayBeCommitted) implements State {}
 
   /**
    * @param appender completes with the offset of a batch
@@ -80,7 +110,7 @@ final class NodeTransaction {
         (request, _) ->
             !node.hasTopic(topic.topicId())
                 ? CompletableFuture.completedFuture(null)
-                : appender.apply(request).thenRun(() -> hasParticipants = true));
+                : appender.apply(request).thenRun(this::addParticipant));
   }
 
   /** Like {@link #append}, but fails unless the topic has only this transaction's records. */
@@ -97,7 +127,7 @@ final class NodeTransaction {
                       if (offset.longValue() != sequence.longValue()) {
                         throw unavailable("the commit timed out");
                       }
-                      hasParticipants = true;
+                      addParticipant();
                     }));
   }
 
@@ -144,7 +174,7 @@ final class NodeTransaction {
 
   /** Every write must have succeeded. */
   CompletableFuture<Void> commit() {
-    return hasParticipants ? end(true) : abort();
+    return state instanceof Open open && open.hasParticipants ? end(true) : abort();
   }
 
   /** Never fails, because the transaction times out otherwise. It has no effect after a commit. */
@@ -153,7 +183,7 @@ final class NodeTransaction {
   }
 
   boolean mayBeCommitted() {
-    return mayBeCommitted;
+    return state instanceof Ended ended && ended.mayBeCommitted;
   }
 
   private void requireStaged(SettleResponse response) {
@@ -163,7 +193,7 @@ final class NodeTransaction {
       throw new BrokerException(
           BrokerErrors.unavailable("the leader of a queue did not confirm a settlement"));
     }
-    hasParticipants = true;
+    addParticipant();
   }
 
   private CompletableFuture<Void> write(Supplier<CompletableFuture<Void>> attempt) {
@@ -174,7 +204,7 @@ final class NodeTransaction {
                 failure ->
                     BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
                         || BrokerCalls.failedWith(failure, ErrorCode.TRANSACTION_ENDING))
-            .until(() -> ended)
+            .until(() -> state instanceof Ended)
             .idempotent(attempt);
     return node.clock()
         .orTimeout(written, WRITE_MILLIS_MAX)
@@ -182,30 +212,41 @@ final class NodeTransaction {
   }
 
   private synchronized CompletableFuture<TransactionalIds.Id> id() {
-    if (ended) {
-      return CompletableFuture.failedFuture(unavailable("the commit has ended"));
-    }
-    if (id == null) {
-      id = ids.take(client).thenApply(this::keepAlive);
-    }
-    return id;
+    return switch (state) {
+      case Unused _ -> {
+        CompletableFuture<TransactionalIds.Id> id = new CompletableFuture<>();
+        state = new Acquiring(id);
+        var _ = ids.take(client).thenApply(this::open).whenComplete(Futures.into(id));
+        yield id;
+      }
+      case Acquiring(var id) -> id;
+      case Open open -> CompletableFuture.completedFuture(open.id);
+      case Ended _ -> CompletableFuture.failedFuture(unavailable("the commit has ended"));
+    };
   }
 
-  private synchronized TransactionalIds.Id keepAlive(TransactionalIds.Id own) {
-    long startNanos = node.clock().nanos();
-    if (!ended) {
-      extensions =
+  private synchronized TransactionalIds.Id open(TransactionalIds.Id own) {
+    if (state instanceof Acquiring) {
+      long startNanos = node.clock().nanos();
+      Scheduler.Task extensions =
           node.timer().every("extend a commit", EXTEND_MILLIS, () -> extend(own, startNanos));
+      state = new Open(own, extensions, /* hasParticipants= */ false, /* isExtended= */ false);
     }
     return own;
   }
 
+  private synchronized void addParticipant() {
+    if (state instanceof Open open) {
+      state = new Open(open.id, open.extensions, /* hasParticipants= */ true, open.isExtended);
+    }
+  }
+
   private void extend(TransactionalIds.Id own, long startNanos) {
     synchronized (this) {
-      if (ended) {
+      if (!(state instanceof Open open)) {
         return;
       }
-      extended = true;
+      state = new Open(own, open.extensions, open.hasParticipants, /* isExtended= */ true);
     }
     long millis =
         TimeUnit.NANOSECONDS.toMillis(node.clock().nanos() - startNanos)
@@ -220,17 +261,31 @@ final class NodeTransaction {
   }
 
   private synchronized CompletableFuture<Void> end(boolean commit) {
-    boolean isOpen = !ended;
-    ended = true;
-    if (!isOpen || id == null) {
-      return CompletableFuture.completedFuture(null);
+    State before = state;
+    if (!(before instanceof Ended)) {
+      state = new Ended(false);
     }
-    if (extensions != null) {
-      extensions.cancel();
+    return switch (before) {
+      case Unused _, Ended _ -> CompletableFuture.completedFuture(null);
+      case Acquiring(var id) ->
+          id.thenComposeAsync(
+              own -> decide(own, /* commit= */ false, /* isReusable= */ true), retry.executor());
+      case Open open -> {
+        open.extensions.cancel();
+        yield CompletableFuture.completedFuture(open.id)
+            .thenComposeAsync(own -> decide(own, commit, !open.isExtended), retry.executor())
+            .exceptionallyCompose(NodeTransaction::explained);
+      }
+    };
+  }
+
+  private synchronized void attemptEnded(boolean commit, @Nullable Throwable failure) {
+    ErrorCode code = failure == null ? null : BrokerErrors.fromReported(failure).code();
+    if (code == null || code.mayHaveAppended()) {
+      state = new Ended(commit);
+    } else if (code == ErrorCode.TRANSACTION_ABORTED) {
+      state = new Ended(false);
     }
-    boolean isReusable = !extended;
-    return id.thenComposeAsync(own -> decide(own, commit, isReusable), retry.executor())
-        .exceptionallyCompose(NodeTransaction::explained);
   }
 
   private CompletableFuture<Void> decide(
@@ -244,18 +299,7 @@ final class NodeTransaction {
     long startNanos = node.clock().nanos();
     return retry
         .idempotent(
-            () ->
-                node.end(request)
-                    .whenComplete(
-                        (_, failure) -> {
-                          if (failure == null
-                              || BrokerErrors.fromReported(failure).code().mayHaveAppended()) {
-                            mayBeCommitted = commit;
-                          } else if (BrokerCalls.failedWith(
-                              failure, ErrorCode.TRANSACTION_ABORTED)) {
-                            mayBeCommitted = false;
-                          }
-                        }))
+            () -> node.end(request).whenComplete((_, failure) -> attemptEnded(commit, failure)))
         .whenComplete(
             (response, failure) -> {
               if (failure == null
