@@ -231,6 +231,9 @@ public final class FeatureLevel {
   /** Adds roles, and the token groups of authors. */
   public static final int ROLES = 18;
 
+  /** Adds the command with which a member stages offsets of partitions that no member holds. */
+  public static final int UNOWNED_OFFSETS = 18;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 18;
 

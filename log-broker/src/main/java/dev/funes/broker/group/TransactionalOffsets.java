@@ -132,7 +132,10 @@ final class TransactionalOffsets {
             committer.memberId(),
             committer.generation(),
             offsets,
-            member ? committer.instanceId() : "");
+            member ? committer.instanceId() : "",
+            member
+                && !target.checksOwners
+                && routes.replica().view().featureLevel() >= FeatureLevel.UNOWNED_OFFSETS);
     TransactionalProducer producer = target.producer;
     return requireFeatureLevel()
         .thenCompose(_ -> enlist(target))

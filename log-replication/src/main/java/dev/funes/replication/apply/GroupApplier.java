@@ -138,7 +138,7 @@ final class GroupApplier {
 
   private Applied stage(StageOffsets stage) {
     CommitOffsets commit = stage.commit();
-    Applied problem = commit.memberId().isEmpty() && !stage.checksOwners() ? null : problem(commit);
+    Applied problem = problem(stage);
     // A member that waits for its assignment may finish its transaction, as in Kafka.
     if (problem != null && problem != ClassicRejection.UNASSIGNED) {
       return problem;
@@ -159,9 +159,21 @@ final class GroupApplier {
     return new Done();
   }
 
+  private @Nullable Applied problem(StageOffsets stage) {
+    CommitOffsets commit = stage.commit();
+    if (commit.memberId().isEmpty()) {
+      return stage.checksOwners() ? problem(commit) : null;
+    }
+    return groups.get(commit.group()).stagingProblem(commit, partitions(commit));
+  }
+
+  private static List<PartitionId> partitions(CommitOffsets commit) {
+    return commit.offsets().stream().map(GroupApplier::partition).toList();
+  }
+
   private @Nullable Applied problem(CommitOffsets commit) {
     KnownGroup known = groups.get(commit.group());
-    List<PartitionId> partitions = commit.offsets().stream().map(GroupApplier::partition).toList();
+    List<PartitionId> partitions = partitions(commit);
     return commit.memberId().isEmpty()
         ? known.problem(partitions)
         : known.problem(commit, partitions);

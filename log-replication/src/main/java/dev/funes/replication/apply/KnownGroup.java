@@ -36,4 +36,9 @@ sealed interface KnownGroup permits KnownNativeGroup, KnownClassicGroup {
 
   /** Why a member may not commit offsets for these partitions; null if it may. */
   @Nullable Applied problem(CommitOffsets commit, List<PartitionId> partitions);
+
+  /** Why a member may not stage offsets for these partitions in a transaction; null if it may. */
+  default @Nullable Applied stagingProblem(CommitOffsets commit, List<PartitionId> partitions) {
+    return problem(commit, partitions);
+  }
 }

@@ -11,6 +11,7 @@ import dev.funes.replication.command.Outcome.UnknownMember;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Validates offset changes against the partition owners of a native record, if there is one. */
@@ -52,6 +53,20 @@ final class KnownNativeGroup implements KnownGroup {
 
   @Override
   public @Nullable Applied problem(CommitOffsets commit, List<PartitionId> partitions) {
+    return problem(commit, partitions, each -> isCurrent(commit) || !holders.containsKey(each));
+  }
+
+  /**
+   * Another member may have processed the same records: the holder, or one that has come and gone
+   * since an earlier generation.
+   */
+  @Override
+  public @Nullable Applied stagingProblem(CommitOffsets commit, List<PartitionId> partitions) {
+    return problem(commit, partitions, each -> isCurrent(commit) && !holders.containsKey(each));
+  }
+
+  private @Nullable Applied problem(
+      CommitOffsets commit, List<PartitionId> partitions, Predicate<PartitionId> allowsUnheld) {
     Member member = members.get(commit.memberId());
     if (member == null) {
       return new UnknownMember();
@@ -60,7 +75,7 @@ final class KnownNativeGroup implements KnownGroup {
       OwnedPartition held = member.held().get(partition);
       boolean allowed =
           held == null
-              ? commit.anyPartition() && (isCurrent(commit) || !holders.containsKey(partition))
+              ? commit.anyPartition() && allowsUnheld.test(partition)
               : commit.generation() >= held.grantedGeneration();
       if (!allowed) {
         return new NotOwner(partition);

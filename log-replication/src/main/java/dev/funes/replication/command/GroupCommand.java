@@ -24,7 +24,9 @@ public sealed interface GroupCommand extends Command {
    *     command that has one needs {@code FeatureLevel.KAFKA}.
    * @param anyPartition true to let a member commit partitions that it does not hold, as in Kafka.
    *     Another member's partition needs the current generation. It needs {@code
-   *     FeatureLevel.KAFKA_RANGES}, and is not part of {@link StageOffsets}.
+   *     FeatureLevel.KAFKA_RANGES}. In {@link StageOffsets}, it needs {@code
+   *     FeatureLevel.UNOWNED_OFFSETS} and the current generation, and excludes the partitions of
+   *     other members.
    */
   record CommitOffsets(
       String group,

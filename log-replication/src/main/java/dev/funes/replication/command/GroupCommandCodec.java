@@ -50,6 +50,7 @@ final class GroupCommandCodec {
   private static final byte STAGE_OFFSETS = 26;
   private static final byte CLOSE_GROUP_SLOT = 27;
   private static final byte EXPIRE_GROUP_SLOTS = 28;
+  private static final byte STAGE_ANY_PARTITION = 29;
   private static final byte COMMIT_ANY_PARTITION = 73;
   private static final byte DELETE_UNREAD_OFFSETS = 74;
   private static final byte COPY_OFFSETS = 75;
@@ -132,7 +133,7 @@ final class GroupCommandCodec {
         WireFormat.putString(out, stage.commit().instanceId());
         out.putLong(stage.producerId()).putShort(stage.epoch()).putLong(stage.number());
         out.put((byte) (stage.checksOwners() ? 1 : 0));
-        yield STAGE_OFFSETS;
+        yield stage.commit().anyPartition() ? STAGE_ANY_PARTITION : STAGE_OFFSETS;
       }
       case CloseGroupSlot(_, TransactionEnd end) -> {
         WireFormat.putTransactionEnd(out, end);
@@ -265,9 +266,9 @@ final class GroupCommandCodec {
       case DELETE_UNREAD_OFFSETS ->
           new DeleteUnreadOffsets(
               WireFormat.readString(in), WireFormat.readLong(in), readPartitions(in));
-      case STAGE_OFFSETS ->
+      case STAGE_OFFSETS, STAGE_ANY_PARTITION ->
           new StageOffsets(
-              readCommitAsInstance(in, false),
+              readCommitAsInstance(in, type == STAGE_ANY_PARTITION),
               WireFormat.readLong(in),
               WireFormat.readShort(in),
               WireFormat.readLong(in),

@@ -177,20 +177,7 @@ class GroupSlotsTest {
   @Test
   void aNativeMemberMustOwnThePartition() throws IOException {
     PartitionId partition = new PartitionId(1, 0);
-    Member owner =
-        new Member(
-            "m",
-            "",
-            "",
-            "h",
-            "",
-            new TreeSet<>(),
-            "",
-            Assignor.BALANCED,
-            10_000,
-            60_000,
-            1,
-            new TreeMap<>(Map.of(partition, new OwnedPartition(4, false))));
+    Member owner = member("m", Map.of(partition, new OwnedPartition(4, false)));
     apply(new UpdateGroup(GROUP, 0, new GroupRecord(1, 4, false, 0, List.of(owner), null), null));
 
     assertThat(apply(stageAs("m", 3, true), stageAs("", 0, true), stageAs("m", 4, true)))
@@ -199,6 +186,28 @@ class GroupSlotsTest {
     assertThat(staged.precedesGrant("m", 4)).isFalse();
     assertThat(staged.precedesGrant("m", 5)).isTrue();
     assertThat(staged.precedesGrant("replacement", 4)).isTrue();
+  }
+
+  @Test
+  void aCurrentKafkaMemberMayStageAPartitionThatNoOtherMemberHolds() throws IOException {
+    PartitionId taken = new PartitionId(1, 0);
+    PartitionId free = new PartitionId(1, 1);
+    List<Member> members =
+        List.of(member("m", Map.of()), member("next", Map.of(taken, new OwnedPartition(4, false))));
+    apply(new UpdateGroup(GROUP, 0, new GroupRecord(1, 4, false, 0, members, null), null));
+
+    assertThat(
+            apply(
+                stageInKafka("m", 4, taken, true),
+                stageInKafka("m", 3, free, true),
+                stageInKafka("gone", 4, free, true),
+                stageInKafka("m", 4, free, false)))
+        .containsExactly(
+            new NotOwner(taken), new NotOwner(free), new UnknownMember(), new NotOwner(free));
+    assertThat(staged()).isEmpty();
+
+    assertThat(apply(stageInKafka("m", 4, free, true))).containsExactly(DONE);
+    assertThat(staged()).hasSize(1);
   }
 
   @Test
@@ -220,6 +229,29 @@ class GroupSlotsTest {
   private static StageOffsets stageAs(String member, long generation, boolean checksOwners) {
     return new StageOffsets(
         commit(member, generation, offset(0, 5)), PRODUCER, EPOCH, 1, checksOwners);
+  }
+
+  private static StageOffsets stageInKafka(
+      String member, long generation, PartitionId id, boolean anyPartition) {
+    var offsets = List.of(offset(id.partition(), 5));
+    var commit = new CommitOffsets(GROUP, member, generation, offsets, "", anyPartition);
+    return new StageOffsets(commit, PRODUCER, EPOCH, 1, false);
+  }
+
+  private static Member member(String id, Map<PartitionId, OwnedPartition> held) {
+    return new Member(
+        id,
+        "",
+        "",
+        "h",
+        "",
+        new TreeSet<>(),
+        "",
+        Assignor.BALANCED,
+        10_000,
+        60_000,
+        1,
+        new TreeMap<>(held));
   }
 
   private static CloseGroupSlot close(long number, boolean commit) {

@@ -4,12 +4,14 @@ import static dev.funes.kafka.log.LogFixture.eventually;
 import static dev.funes.kafka.transaction.TransactionFixture.READ_COMMITTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.funes.kafka.TestBroker;
 import dev.funes.kafka.log.LogFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTransactionsOptions;
@@ -198,6 +200,26 @@ final class JavaTransactionsTest {
         .hasCauseInstanceOf(TransactionalIdNotFoundException.class);
     assertThatThrownBy(() -> listed(options().filterOnTransactionalIdPattern("(")))
         .hasCauseInstanceOf(InvalidRegularExpression.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"classic", "consumer"})
+  void aMemberCommitsAnOffsetOfATopicThatNoMemberReads(String protocol) throws Exception {
+    String subscribed = log.topic(1);
+    try (var member = BROKER.consumer(Map.of("group.id", id, "group.protocol", protocol));
+        var producer = fixture.producer(id)) {
+      member.subscribe(List.of(subscribed));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInSameThread()
+          .until(
+              () -> member.poll(Duration.ofMillis(50)).isEmpty() && !member.assignment().isEmpty());
+
+      stage(producer, 7, member.groupMetadata());
+      producer.commitTransaction();
+
+      assertThat(member.committed(Set.of(first)).get(first).offset()).isEqualTo(7);
+    }
   }
 
   @Test
