@@ -102,6 +102,14 @@ public final class ShareAdmin {
     return groups.store().cached(id);
   }
 
+  /** Returns the ids that have configs in this node's catalog, without authorization. */
+  public List<String> configuredIds() {
+    return groups.store().stored().stream()
+        .filter(group -> !group.configs().isEmpty())
+        .map(ShareGroup::id)
+        .toList();
+  }
+
   /** Changes the configs of a group, which need not exist, and the settings of its queues. */
   public CompletableFuture<Void> alterConfigs(
       RequestContext context, AlterTopicConfigsRequest request) {

@@ -13,6 +13,7 @@ import org.apache.kafka.common.message.DeleteRecordsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /** Lists the APIs of this package. */
@@ -44,6 +45,12 @@ public final class TopicApis {
             4,
             DescribeConfigsRequestData.class,
             new ConfigDescriptions(broker, autoCreation, shares)::describe),
+        KafkaApi.of(
+            ApiKeys.LIST_CONFIG_RESOURCES,
+            0,
+            1,
+            ListConfigResourcesRequestData.class,
+            new ConfigResourceListing(broker, shares)::list),
         KafkaApi.of(ApiKeys.ALTER_CONFIGS, 0, 2, AlterConfigsRequestData.class, changes::replace),
         KafkaApi.of(
             ApiKeys.INCREMENTAL_ALTER_CONFIGS,

@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -62,6 +64,8 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.LeaveGroupRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesRequestData;
+import org.apache.kafka.common.message.ListConfigResourcesResponseData;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
@@ -105,13 +109,14 @@ final class EveryApiTest {
   private static final Errors ID = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
   private static final Errors WHOLE_CLUSTER = Errors.CLUSTER_AUTHORIZATION_FAILED;
 
-  /** These need no permission. The last three return only what the principal may describe. */
+  /** These need no permission. The last four return only what the principal may describe. */
   private static final Set<ApiKeys> OPEN =
       Set.of(
           ApiKeys.API_VERSIONS,
           ApiKeys.SASL_HANDSHAKE,
           ApiKeys.SASL_AUTHENTICATE,
           ApiKeys.DESCRIBE_CLUSTER,
+          ApiKeys.LIST_CONFIG_RESOURCES,
           ApiKeys.LIST_GROUPS,
           ApiKeys.LIST_TRANSACTIONS);
 
@@ -235,6 +240,7 @@ final class EveryApiTest {
         KafkaSocket admin = kafka.socket("admin")) {
       for (ApiMessage list :
           List.of(
+              new ListConfigResourcesRequestData(),
               new ListGroupsRequestData(),
               new ListTransactionsRequestData(),
               new MetadataRequestData().setTopics(null))) {
@@ -246,6 +252,34 @@ final class EveryApiTest {
       var cluster = new DescribeClusterRequestData().setIncludeClusterAuthorizedOperations(true);
       assertThat(call(stranger, cluster).toString())
           .contains("brokerId=1", "clusterAuthorizedOperations=0");
+    }
+  }
+
+  @Test
+  void configResourcesAreListedForThoseWhoMayDescribeTheirConfigs() throws Exception {
+    var set =
+        new AlterConfigOp(
+            new ConfigEntry("share.delivery.count.limit", "3"), AlterConfigOp.OpType.SET);
+    for (String group : List.of("shown", "hidden")) {
+      var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+      kafka.admin().incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
+    }
+    kafka.grant(
+        "exact",
+        "DESCRIBE_CONFIGS GROUP shown",
+        "DESCRIBE GROUP hidden",
+        "DESCRIBE TOPIC payments");
+
+    try (KafkaSocket socket = kafka.socket("exact")) {
+      var listed =
+          socket.call(
+              new ListConfigResourcesRequestData(), 1, new ListConfigResourcesResponseData());
+
+      assertThat(listed.configResources())
+          .map(each -> each.resourceName())
+          .containsExactly("shown");
+    } finally {
+      kafka.revokeAll("exact");
     }
   }
 

@@ -13,14 +13,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.funes.kafka.KafkaSocket;
 import dev.funes.kafka.TestBroker;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ConsumerGroupHeartbeatResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
@@ -93,6 +98,25 @@ final class GroupConfigsTest {
     TestBroker.onlyFunes("Kafka stores any character");
     assertThatThrownBy(() -> change(group, SET, tags, "zone\nexists=true"))
         .hasCauseInstanceOf(InvalidConfigurationException.class);
+  }
+
+  @Test
+  void aGroupThatHasOnlyConfigsIsListedAmongTheConfigResources() throws Exception {
+    var topic = new ConfigResource(ConfigResource.Type.TOPIC, BROKER.topic(1, Map.of()).name());
+    change(group, SET, "consumer.session.timeout.ms", "50000");
+    awaitValue(group, "consumer.session.timeout.ms", "50000");
+
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(listed(ConfigResource.Type.GROUP))
+                    .contains(resource(group))
+                    .allMatch(each -> each.type() == ConfigResource.Type.GROUP));
+    assertThat(listed())
+        .contains(resource(group), topic, new ConfigResource(ConfigResource.Type.BROKER, "1"));
+    assertThat(listed(ConfigResource.Type.CLIENT_METRICS)).isEmpty();
+    assertThatThrownBy(() -> listed(ConfigResource.Type.UNKNOWN))
+        .hasCauseInstanceOf(UnsupportedVersionException.class);
   }
 
   @Test
@@ -200,6 +224,14 @@ final class GroupConfigsTest {
       throws Exception {
     var change = new AlterConfigOp(new ConfigEntry(key, value), type);
     BROKER.admin().incrementalAlterConfigs(Map.of(resource(id), List.of(change))).all().get();
+  }
+
+  private static Collection<ConfigResource> listed(ConfigResource.Type... types) throws Exception {
+    return BROKER
+        .admin()
+        .listConfigResources(Set.of(types), new ListConfigResourcesOptions())
+        .all()
+        .get();
   }
 
   private static void awaitValue(String id, String key, String value) {
