@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** The outcome of an {@link OffsetQuery}. */
@@ -13,9 +14,15 @@ public sealed interface OffsetResult {
    * @param timestampMillis of the record at the offset, if the lookup read one
    * @param records the count for {@link OffsetQuery.Unread}, or an upper bound if counting would be
    *     too expensive. Absent for other positions, and from a node of an older version
+   * @param leaderEpoch of the record that a search by time found on this node; otherwise absent
    */
-  record Found(long offset, OptionalLong timestampMillis, OptionalLong records)
+  record Found(
+      long offset, OptionalLong timestampMillis, OptionalLong records, OptionalInt leaderEpoch)
       implements OffsetResult {
+    public Found(long offset, OptionalLong timestampMillis, OptionalLong records) {
+      this(offset, timestampMillis, records, OptionalInt.empty());
+    }
+
     public Found(long offset, OptionalLong timestampMillis) {
       this(offset, timestampMillis, OptionalLong.empty());
     }

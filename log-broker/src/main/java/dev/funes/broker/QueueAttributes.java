@@ -30,6 +30,9 @@ public final class QueueAttributes {
   /** See {@link #partitionLeasesMax}. From feature level 18 on. */
   public static final String RECORD_LOCKS = "kafka.record-locks";
 
+  /** Marks the queue of a share group in which an operator has set a start offset of 0. */
+  public static final String EXPLICIT_START = "kafka.explicit-start";
+
   /** An ordered queue whose name ends with this is a FIFO queue in SQS. */
   public static final String FIFO_SUFFIX = ".fifo";
 

@@ -96,8 +96,14 @@ public record Topic(
   /** The settings that leaders give the partitions. */
   public LogSettings partitionSettings() {
     LogSettings reported = reportedSettings();
+    String internalBytes = configs.get(TopicConfig.INTERNAL_SEGMENT_BYTES.key());
     return new LogSettings(
-            reported.segmentBytes(),
+            internalBytes == null
+                ? reported.segmentBytes()
+                : Math.clamp(
+                    Long.parseLong(internalBytes),
+                    LogSettings.SEGMENT_BYTES_MIN,
+                    LogSettings.SEGMENT_BYTES_MAX),
             uncappedSegmentMillis(),
             hasRetention() ? reported.retentionMillis() : LogSettings.UNLIMITED,
             hasRetention() ? reported.retentionBytes() : LogSettings.UNLIMITED)

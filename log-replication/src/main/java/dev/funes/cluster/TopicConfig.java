@@ -42,6 +42,11 @@ public enum TopicConfig {
       "How long a compacted topic keeps a tombstone after the first compaction that reached it."),
   ERRORS_DEADLETTERQUEUE_GROUP_ENABLE(
       bool(), false, null, "Whether share groups may write their dead letters to the topic."),
+  INTERNAL_SEGMENT_BYTES(
+      intFrom(1),
+      null,
+      null,
+      "Takes precedence over segment.bytes. It counts as at least 1 MiB and at most 1 GiB."),
   LOCAL_RETENTION_BYTES(
       longFrom(-2),
       -2,
@@ -251,6 +256,7 @@ public enum TopicConfig {
   public int featureLevel() {
     return switch (this) {
       case ERRORS_DEADLETTERQUEUE_GROUP_ENABLE,
+          INTERNAL_SEGMENT_BYTES,
           MAX_DECOMPRESSED_MESSAGE_BYTES,
           REMOTE_COPY_LAG_BYTES,
           REMOTE_COPY_LAG_MS ->

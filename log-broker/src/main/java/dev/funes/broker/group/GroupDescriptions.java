@@ -207,7 +207,7 @@ final class GroupDescriptions {
     partition.setLagRecords(lag);
     if (lag == 0) {
       partition.setLagMillis(0);
-    } else if (next instanceof OffsetResult.Found(long _, OptionalLong timestamp, var _)
+    } else if (next instanceof OffsetResult.Found(long _, OptionalLong timestamp, var _, var _)
         && timestamp.isPresent()) {
       partition.setLagMillis(Math.max(0, clock.millis() - timestamp.getAsLong()));
     }

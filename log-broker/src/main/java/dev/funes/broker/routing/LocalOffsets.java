@@ -102,7 +102,11 @@ final class LocalOffsets {
     }
     IsolatedLog isolated = IsolatedLog.of(replica, group, id, log, query.isolation());
     try {
-      return find(isolated, query.position());
+      Found found = find(isolated, query.position());
+      return query.position() instanceof OffsetQuery.AtTime
+              || query.position() instanceof OffsetQuery.MaxTimestamp
+          ? RecordSearch.withLeaderEpoch(isolated, found)
+          : found;
     } catch (NotCachedException | RemoteReadException e) {
       if (mayWait && e instanceof NotCachedException) {
         throw e;

@@ -6,6 +6,7 @@ import dev.funes.log.PartitionTier;
 import dev.funes.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,26 @@ final class RecordSearch {
   /** May return an aborted record, as Kafka does. */
   static Found withMaxTimestamp(IsolatedLog log) {
     return found(log.findMaxTimestamp(), log.end());
+  }
+
+  /** Adds the epoch of the batch with the record, if a record was found. */
+  static Found withLeaderEpoch(IsolatedLog log, Found found) {
+    List<Integer> epochs = new ArrayList<>(1);
+    if (found.timestampMillis().isPresent() && found.offset() >= log.log().logStartOffset()) {
+      var _ =
+          log.scan(
+              found.offset(),
+              found.offset() + 1,
+              1,
+              (batch, _) -> !epochs.add(batch.leaderEpoch()));
+    }
+    return epochs.isEmpty()
+        ? found
+        : new Found(
+            found.offset(),
+            found.timestampMillis(),
+            found.records(),
+            OptionalInt.of(epochs.getFirst()));
   }
 
   private static Found found(@Nullable TimestampHit hit, long end) {

@@ -110,10 +110,8 @@ final class ConfigRequests {
     }
     String current =
         topic.configs().getOrDefault(config.key(), Objects.toString(config.defaultValue(), ""));
-    List<String> items = new ArrayList<>(ConfigRule.items(current));
-    items.addAll(ConfigRule.items(canonical(config, append)));
-    items.removeAll(ConfigRule.items(canonical(config, subtract)));
-    return canonical(config, String.join(",", items));
+    // Only the result must be valid: subtracting a malformed item changes nothing.
+    return canonical(config, ConfigRule.edit(current, append, subtract));
   }
 
   private static TopicConfig config(String key) {

@@ -99,9 +99,10 @@ final class ListOffsetsHandler {
     switch (result) {
       case OffsetResult.Failed(var error) ->
           response.setErrorCode(PartitionErrors.of(error).code());
-      case OffsetResult.Found(long offset, var timestamp, var _) -> {
+      case OffsetResult.Found(long offset, var timestamp, var _, var leaderEpoch) -> {
         if (timestamp.isPresent()) {
           response.setOffset(offset).setTimestamp(timestamp.getAsLong());
+          leaderEpoch.ifPresent(response::setLeaderEpoch);
         } else if (position instanceof OffsetQuery.TierEnd) {
           response.setOffset(offset - 1);
         } else if (!(position instanceof OffsetQuery.AtTime

@@ -6,11 +6,14 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.broker.share.ShareGroup;
 import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.AlterQueueRequest;
+import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateQueueResponse;
 import dev.funes.proto.v1.DeleteQueueRequest;
@@ -68,6 +71,27 @@ final class GroupQueues {
   /** The principal must have READ on the group and the topic. */
   CompletableFuture<Queue> findOrCreate(RequestContext context, String group, Topic topic) {
     return findOrCreate(context, group, topic, 1);
+  }
+
+  /** True if the offset 0 of an empty partition is a position, and not the lack of one. */
+  static boolean hasExplicitStart(String group, Queue queue) {
+    return !ShareQueues.owns(group, queue)
+        || queue.containsAttributes(QueueAttributes.EXPLICIT_START);
+  }
+
+  CompletableFuture<Queue> markExplicitStart(RequestContext context, String group, Queue queue) {
+    if (hasExplicitStart(group, queue)) {
+      return CompletableFuture.completedFuture(queue);
+    }
+    var mark =
+        AlterQueueRequest.newBuilder()
+            .setName(queue.getName())
+            .setQueueId(queue.getQueueId())
+            .putAttributes(QueueAttributes.EXPLICIT_START, "true");
+    return broker
+        .queues()
+        .alter(ShareQueues.authorized(context), mark.build())
+        .thenApply(AlterQueueResponse::getQueue);
   }
 
   CompletableFuture<?> delete(RequestContext context, Queue queue) {

@@ -148,6 +148,11 @@ final class OffsetChanges {
             .findOrCreate(context, group, topic)
             .thenCompose(
                 queue ->
+                    to.startOffset() == 0
+                        ? queues.markExplicitStart(context, group, queue)
+                        : CompletableFuture.completedFuture(queue))
+            .thenCompose(
+                queue ->
                     broker
                         .queues()
                         .rewind(

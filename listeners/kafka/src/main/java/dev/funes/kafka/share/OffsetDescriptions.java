@@ -10,7 +10,6 @@ import dev.funes.kafka.api.ItemCalls;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.TopicUuids;
 import dev.funes.proto.v1.DescribeQueueRequest;
-import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
@@ -113,13 +112,14 @@ final class OffsetDescriptions {
               }
               return queues
                   .find(context, Operation.DESCRIBE, group.id(), topic)
-                  .thenCompose(queue -> partitions(context, queue))
+                  .thenCompose(queue -> partitions(context, group.id(), queue))
                   .thenApply(partitions -> described(asked, topic, partitions));
             });
   }
 
+  /** As in Kafka, a group has no start offset in a partition that has never had a record. */
   private CompletableFuture<List<QueuePartition>> partitions(
-      RequestContext context, Optional<Queue> queue) {
+      RequestContext context, String group, Optional<Queue> queue) {
     return queue.isEmpty()
         ? CompletableFuture.completedFuture(List.of())
         : broker
@@ -127,7 +127,24 @@ final class OffsetDescriptions {
             .describe(
                 ShareQueues.authorized(context),
                 DescribeQueueRequest.newBuilder().setName(queue.orElseThrow().getName()).build())
-            .thenApply(DescribeQueueResponse::getPartitionsList);
+            .thenApply(
+                response ->
+                    response.getPartitionsList().stream()
+                        .filter(
+                            each ->
+                                !isUnused(each)
+                                    || GroupQueues.hasExplicitStart(group, queue.orElseThrow()))
+                        .toList());
+  }
+
+  private static boolean isUnused(QueuePartition partition) {
+    return partition.hasFigures()
+        && partition.getStartOffset() == 0
+        && lag(partition.getFigures()) == 0;
+  }
+
+  private static long lag(QueueFigures figures) {
+    return figures.getReady() + figures.getLeased() + figures.getDelayed();
   }
 
   private DescribeShareGroupOffsetsResponseTopic described(
@@ -140,10 +157,7 @@ final class OffsetDescriptions {
     for (var partition : described.partitions()) {
       QueuePartition state = states.get(partition.partitionIndex());
       if (state != null && state.hasFigures()) {
-        QueueFigures figures = state.getFigures();
-        partition
-            .setStartOffset(state.getStartOffset())
-            .setLag(figures.getReady() + figures.getLeased() + figures.getDelayed());
+        partition.setStartOffset(state.getStartOffset()).setLag(lag(state.getFigures()));
       } else if (state != null) {
         partition.setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
       }

@@ -1,11 +1,14 @@
 package dev.funes.kafka.topic;
 
+import dev.funes.broker.PrintableText;
 import dev.funes.broker.TopicApi;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.share.ShareAdmin;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.ConfigChange;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles AlterConfigs and IncrementalAlterConfigs. */
 final class ConfigChanges {
+  private static final int SHOWN_LENGTH_MAX = 60;
+
   private final TopicApi topics;
   private final ShareAdmin shares;
 
@@ -88,16 +93,27 @@ final class ConfigChanges {
         .thenApply(results -> new IncrementalAlterConfigsResponseData().setResponses(results));
   }
 
-  static String requireValue(String name, @Nullable String value) {
+  /** Kafka reports a null differently in a new topic and in a change. */
+  static String requireValue(String name, @Nullable String value, Errors error) {
     if (value == null) {
-      throw Errors.INVALID_CONFIG.exception(
-          "a config must not be null: " + name.substring(0, Math.min(name.length(), 60)));
+      throw error.exception("a config must not be null: " + shown(name));
     }
     return value;
   }
 
+  private static String shown(String name) {
+    return PrintableText.of(name, SHOWN_LENGTH_MAX);
+  }
+
   private CompletableFuture<?> apply(
       KafkaRequest request, byte type, AlterTopicConfigsRequest change) {
+    Set<String> names = new HashSet<>();
+    for (ConfigChange each : change.getChangesList()) {
+      if (!names.add(each.getName())) {
+        throw Errors.INVALID_REQUEST.exception(
+            "a config is listed twice: " + shown(each.getName()));
+      }
+    }
     return type == ConfigResource.Type.GROUP.id()
         ? shares.alterConfigs(request.context(), change)
         : topics.alterConfigs(request.context(), change);
@@ -114,9 +130,9 @@ final class ConfigChanges {
   private static ConfigChange.Builder change(String name, byte operation, @Nullable String value) {
     ConfigChange.Builder change = ConfigChange.newBuilder().setName(name);
     return switch (OpType.forId(operation)) {
-      case SET -> change.setSet(requireValue(name, value));
-      case APPEND -> change.setAppend(requireValue(name, value));
-      case SUBTRACT -> change.setSubtract(requireValue(name, value));
+      case SET -> change.setSet(requireValue(name, value, Errors.INVALID_REQUEST));
+      case APPEND -> change.setAppend(requireValue(name, value, Errors.INVALID_REQUEST));
+      case SUBTRACT -> change.setSubtract(requireValue(name, value, Errors.INVALID_REQUEST));
       case DELETE -> change;
       case null -> throw Errors.INVALID_REQUEST.exception("unknown config operation " + operation);
     };

@@ -2,7 +2,6 @@ package dev.funes.kafka.topic;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerException;
-import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.Topology;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
@@ -24,12 +23,12 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 /** Handles DescribeConfigs. */
 final class ConfigDescriptions {
   private final Broker broker;
-  private final TopicAutoCreation autoCreation;
+  private final BrokerConfigs brokerConfigs;
   private final ShareAdmin shares;
 
-  ConfigDescriptions(Broker broker, TopicAutoCreation autoCreation, ShareAdmin shares) {
+  ConfigDescriptions(Broker broker, BrokerConfigs brokerConfigs, ShareAdmin shares) {
     this.broker = broker;
-    this.autoCreation = autoCreation;
+    this.brokerConfigs = brokerConfigs;
     this.shares = shares;
   }
 
@@ -89,7 +88,7 @@ final class ConfigDescriptions {
     if (!name.equals(Integer.toString(self))) {
       throw Errors.INVALID_REQUEST.exception("node " + self + " describes only its own configs");
     }
-    return ReportedConfig.ofNode(self, broker, autoCreation);
+    return brokerConfigs.describe(self);
   }
 
   private Topic topic(Topology topology, String name) {

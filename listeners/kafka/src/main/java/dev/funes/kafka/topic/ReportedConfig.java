@@ -1,7 +1,5 @@
 package dev.funes.kafka.topic;
 
-import dev.funes.broker.Broker;
-import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.cluster.ConfigRule;
@@ -59,48 +57,6 @@ record ReportedConfig(
     return all;
   }
 
-  /** The broker configs that have a counterpart in Funes. */
-  static List<ReportedConfig> ofNode(int id, Broker broker, TopicAutoCreation autoCreation) {
-    List<ReportedConfig> all = new ArrayList<>();
-    all.add(fixed("broker.id", id, "The node id."));
-    all.add(fixed("node.id", id, "The node id."));
-    all.add(
-        fixed(
-            "auto.create.topics.enable",
-            autoCreation.enabled(),
-            "Whether a Metadata request can create a topic."));
-    all.add(fixed("delete.topic.enable", true, "Topics can always be deleted."));
-    all.add(fixed("num.partitions", autoCreation.partitions(), "The default partition count."));
-    all.add(
-        fixed(
-            "default.replication.factor",
-            broker.view().placement().replicationFactor(),
-            "The replication factor of every topic."));
-    all.add(
-        fixed(
-            "min.insync.replicas",
-            broker.view().placement().replicationFactor() / 2 + 1,
-            "Every write needs a majority of the replicas."));
-    all.add(
-        fixed(
-            "transaction.max.timeout.ms",
-            broker.limits().transactionTimeoutMillisMax(),
-            "The longest transaction timeout that a producer may ask for."));
-    for (TopicConfig config : TopicConfig.values()) {
-      String name = config.brokerKey();
-      String value = defaultOf(config, Map.of(), broker.limits());
-      if (name != null && value != null) {
-        all.add(
-            new ReportedConfig(
-                name,
-                config.type(),
-                config.description(),
-                List.of(synonym(name, value, ConfigSource.DEFAULT_CONFIG))));
-      }
-    }
-    return all;
-  }
-
   @Nullable String value() {
     return synonyms.getFirst().value();
   }
@@ -109,23 +65,14 @@ record ReportedConfig(
     return synonyms.getFirst().source();
   }
 
-  private static @Nullable String defaultOf(
+  static @Nullable String defaultOf(
       TopicConfig config, Map<String, String> explicit, BrokerLimits limits) {
     return config == TopicConfig.MAX_MESSAGE_BYTES
         ? Integer.toString(limits.batchBytesMax())
         : config.defaultValue(explicit);
   }
 
-  private static ReportedConfig fixed(String name, Object value, String description) {
-    return new ReportedConfig(
-        name,
-        value instanceof Boolean ? ConfigRule.Type.BOOLEAN : ConfigRule.Type.INT,
-        description,
-        List.of(synonym(name, value.toString(), ConfigSource.STATIC_BROKER_CONFIG)));
-  }
-
-  private static DescribeConfigsSynonym synonym(
-      String name, @Nullable String value, ConfigSource source) {
+  static DescribeConfigsSynonym synonym(String name, @Nullable String value, ConfigSource source) {
     return new DescribeConfigsSynonym().setName(name).setValue(value).setSource(source.id());
   }
 }

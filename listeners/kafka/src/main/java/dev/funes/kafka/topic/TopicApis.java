@@ -44,7 +44,7 @@ public final class TopicApis {
             1,
             4,
             DescribeConfigsRequestData.class,
-            new ConfigDescriptions(broker, autoCreation, shares)::describe),
+            new ConfigDescriptions(broker, new BrokerConfigs(node), shares)::describe),
         KafkaApi.of(
             ApiKeys.LIST_CONFIG_RESOURCES,
             0,

@@ -113,7 +113,8 @@ final class TopicCreationHandlers {
         .forEach(
             each ->
                 create.putConfigs(
-                    each.name(), ConfigChanges.requireValue(each.name(), each.value())));
+                    each.name(),
+                    ConfigChanges.requireValue(each.name(), each.value(), Errors.INVALID_CONFIG)));
     return create.build();
   }
 

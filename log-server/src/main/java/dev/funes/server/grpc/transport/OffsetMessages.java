@@ -90,7 +90,7 @@ public final class OffsetMessages {
     ListedOffset.Builder message =
         ListedOffset.newBuilder().setTopic(query.getTopic()).setPartition(query.getPartition());
     switch (result) {
-      case OffsetResult.Found(long offset, OptionalLong timestamp, OptionalLong records) -> {
+      case OffsetResult.Found(long offset, OptionalLong timestamp, OptionalLong records, var _) -> {
         records.ifPresent(message::setRecords);
         message.setOffset(offset);
         timestamp.ifPresent(message::setTimestampMillis);
