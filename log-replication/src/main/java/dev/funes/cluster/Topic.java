@@ -197,6 +197,11 @@ public record Topic(
     return Boolean.parseBoolean(configs.get(TopicConfig.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.key()));
   }
 
+  /** True if the topic has its own limit on the size of a batch, and it exceeds this one. */
+  public boolean allowsBatchesAbove(int bytes) {
+    return configs.containsKey(TopicConfig.MAX_MESSAGE_BYTES.key()) && batchBytesMax() > bytes;
+  }
+
   /** The codec of the stored batches; null if they keep that of their producer. */
   public @Nullable Compression compression() {
     return switch (configs.get(TopicConfig.COMPRESSION_TYPE.key())) {

@@ -100,6 +100,17 @@ class NodeAddressConfigTest {
   }
 
   @Test
+  void theDefaultMessageSizeOfKafkaClientsIsASize() throws Exception {
+    String node = "host: a, kafka-port: 9092, kafka-message-bytes-max: ";
+
+    assertThat(load("", node + "1MiB", "host: b").listeners())
+        .extracting(address -> address.setting("message-bytes-max"))
+        .containsExactly(List.of("1048576"));
+    assertThatThrownBy(() -> load("", node + "34MiB", "host: b"))
+        .hasMessageContaining("nodes[0].kafka-message-bytes-max");
+  }
+
+  @Test
   void aConsumerTimeoutIsADuration() throws Exception {
     String node = "host: a, amqp-port: 5672, amqp-consumer-timeout-millis: ";
 

@@ -131,7 +131,8 @@ public final class Diagnostics implements DiagnosticsApi {
                     transactions.join(),
                     replicas.join().stream()
                         .flatMap(each -> each.getCompactionList().stream())
-                        .toList())
+                        .toList(),
+                    broker.limits().batchBytesMax())
                 .explain());
   }
 

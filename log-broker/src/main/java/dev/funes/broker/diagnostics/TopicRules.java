@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  *
  * @param groups the activity of the consumer groups that the principal may describe
  * @param compaction the partitions of a compacted topic that a replica has reported on
+ * @param batchBytesMax the limit of this node
  */
 record TopicRules(
     DescribeTopicResponse topic,
@@ -34,7 +35,8 @@ record TopicRules(
     List<GroupActivity> groups,
     ClusterView view,
     TransactionFacts transactions,
-    List<CompactionReport> compaction) {
+    List<CompactionReport> compaction,
+    int batchBytesMax) {
 
   /** Clients retry a few requests whenever leadership moves. */
   private static final double ERRORS_PER_SECOND_MAX = 1;
@@ -75,6 +77,9 @@ record TopicRules(
     if (stored != null && stored.isCompacted()) {
       new CompactionRules(stored, compaction, findings)
           .report(view, transactions, cluster.detailed());
+    }
+    if (stored != null) {
+      sizeLimit(stored, findings);
     }
     if (findings.isOk()) {
       findings.okFirst(
@@ -140,6 +145,19 @@ record TopicRules(
                 .formatted(FindingPhrases.named("node", down), down.getFirst()))
         .with(FindingFigures.count("affected partitions", affected))
         .with(FindingFigures.count("further failures tolerated", spare));
+  }
+
+  private void sizeLimit(Topic stored, FindingCollector findings) {
+    if (stored.allowsBatchesAbove(batchBytesMax)) {
+      findings
+          .warning(
+              "size-limit-capped",
+              "The topic's max.message.bytes has no effect, because the node's batch-bytes-max is lower.")
+          .advice(
+              "Lower max.message.bytes, or raise batch-bytes-max. For a default that topics may exceed, use kafka-message-bytes-max.")
+          .with(FindingFigures.bytes("max.message.bytes", stored.batchBytesMax()))
+          .with(FindingFigures.bytes("batch-bytes-max", batchBytesMax));
+    }
   }
 
   private void errors(FindingCollector findings) {

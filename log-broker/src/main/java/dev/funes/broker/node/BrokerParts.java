@@ -290,7 +290,12 @@ public final class BrokerParts {
             access.authorizer(),
             protection);
     TopicAdmin topicAdmin =
-        new TopicAdmin(routing, guard, catalog.recreations(), queueDefinitions.lookup());
+        new TopicAdmin(
+            routing,
+            guard,
+            catalog.recreations(),
+            queueDefinitions.lookup(),
+            limits.batchBytesMax());
     this.topics = access.protect(topicAdmin);
     this.classicGroups =
         new ClassicOperations(routing, coordinator, clock, initialRebalanceDelayMillis);

@@ -17,6 +17,7 @@ import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
+import dev.funes.cluster.TopicConfig;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.AddPartitionsRequest;
@@ -39,9 +40,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Implements {@link TopicApi}. The leader of the metadata Raft group makes all changes. */
 public final class TopicAdmin implements TopicApi {
+  private static final Logger LOG = LoggerFactory.getLogger(TopicAdmin.class);
+
   private final Replica replica;
   private final TopicResolver topics;
   private final ReadBarriers barriers;
@@ -51,9 +56,15 @@ public final class TopicAdmin implements TopicApi {
   private final MetadataPropagation propagation;
   private final TopicTrims trims;
   private final TopicProposals proposals;
+  private final int batchBytesMax;
 
   public TopicAdmin(
-      Routing routing, ChangeGuard guard, RecreationFence recreations, QueueLookup queues) {
+      Routing routing,
+      ChangeGuard guard,
+      RecreationFence recreations,
+      QueueLookup queues,
+      int batchBytesMax) {
+    this.batchBytesMax = batchBytesMax;
     this.replica = routing.replica();
     this.topics = routing.topics();
     this.barriers = routing.barriers();
@@ -92,7 +103,25 @@ public final class TopicAdmin implements TopicApi {
             TopicAdmin::created,
             forward.build(),
             CreateTopicResponse.class)
-        .thenCompose(response -> whenReady(response.getTopic(), request.getDryRun(), response));
+        .thenCompose(
+            response -> {
+              if (!request.getDryRun() && !request.getForwarded()) {
+                warnIfCapped(request.getName(), configs);
+              }
+              return whenReady(response.getTopic(), request.getDryRun(), response);
+            });
+  }
+
+  /** Rejecting such a limit would break the scripts and mirrors that copy it from Kafka. */
+  private void warnIfCapped(String topic, Map<String, String> configs) {
+    String limit = configs.get(TopicConfig.MAX_MESSAGE_BYTES.key());
+    if (limit != null && Integer.parseInt(limit) > batchBytesMax) {
+      LOG.warn(
+          "max.message.bytes={} of topic {} has no effect, because batch-bytes-max is {}",
+          limit,
+          topic,
+          batchBytesMax);
+    }
   }
 
   @Override
@@ -144,7 +173,12 @@ public final class TopicAdmin implements TopicApi {
             request.toBuilder().setForwarded(true).build(),
             request.getDryRun())
         .thenCompose(
-            response -> propagated(request.getName(), context, request.getDryRun(), response));
+            response -> {
+              if (!request.getDryRun() && !request.getForwarded()) {
+                warnIfCapped(request.getName(), response.getTopic().getConfigsMap());
+              }
+              return propagated(request.getName(), context, request.getDryRun(), response);
+            });
   }
 
   @Override

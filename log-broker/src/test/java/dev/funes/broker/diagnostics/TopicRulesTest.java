@@ -43,7 +43,7 @@ class TopicRulesTest {
 
   private ExplainResponse explain() {
     return new TopicRules(
-            topic.build(), cluster.facts(), recent, groups, view, transactions, compaction)
+            topic.build(), cluster.facts(), recent, groups, view, transactions, compaction, 1 << 20)
         .explain();
   }
 
@@ -167,7 +167,8 @@ class TopicRulesTest {
     assertThat(explain().getFindings(0).getText()).contains("disk space");
     ClusterFacts limited = new ClusterFacts(cluster.facts().description(), false);
     assertThat(
-            new TopicRules(topic.build(), limited, recent, groups, view, transactions, compaction)
+            new TopicRules(
+                    topic.build(), limited, recent, groups, view, transactions, compaction, 1 << 20)
                 .explain()
                 .toString())
         .contains("compaction-failing")

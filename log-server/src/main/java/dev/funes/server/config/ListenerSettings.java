@@ -2,6 +2,7 @@ package dev.funes.server.config;
 
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.host.VirtualHosts;
+import dev.funes.record.RecordBatch;
 import dev.funes.security.proxy.TrustedProxies;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,8 +13,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that only one listener reads. Each is a list, a name or a duration in a node's entry
- * of the configuration file, under the key {@code LISTENER-NAME}. See {@link
+ * The settings that only one listener reads. Each is a list, a name, a size or a duration in a
+ * node's entry of the configuration file, under the key {@code LISTENER-NAME}. See {@link
  * ListenerAddress#setting}.
  */
 public final class ListenerSettings {
@@ -27,6 +28,7 @@ public final class ListenerSettings {
       Pattern.compile("\\*|[a-zA-Z][a-zA-Z0-9+.-]*://([\\w.-]+|\\[[0-9a-fA-F:.]+\\])(:\\d{1,5})?/?")
           .asMatchPredicate();
   private static final String CONSUMER_TIMEOUT = "consumer-timeout-millis";
+  private static final String MESSAGE_BYTES = "message-bytes-max";
   private static final String ORIGINS = "origins such as https://app.example.com, or \"*\"";
 
   private static final Predicate<String> IS_URL_PREFIX =
@@ -85,6 +87,12 @@ public final class ListenerSettings {
       requirePort(node, listener, timeout);
       long millis = node.millis(timeout, 1_000, Duration.ofDays(3_650).toMillis(), 0);
       settings.put(CONSUMER_TIMEOUT, List.of(Long.toString(millis)));
+    }
+    String sizeKey = listener + "-" + MESSAGE_BYTES;
+    if (listener.equals("kafka") && node.has(sizeKey)) {
+      requirePort(node, listener, sizeKey);
+      int bytes = node.bytes(sizeKey, 1_024, RecordBatch.BYTES_MAX, 0);
+      settings.put(MESSAGE_BYTES, List.of(Integer.toString(bytes)));
     }
     String hostKey = listener + "-" + VIRTUAL_HOST;
     if (listener.equals("mqtt") && node.has(hostKey)) {

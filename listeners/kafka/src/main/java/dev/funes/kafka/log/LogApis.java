@@ -3,6 +3,7 @@ package dev.funes.kafka.log;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.LogApi;
 import dev.funes.kafka.api.KafkaApi;
+import dev.funes.kafka.api.MessageSizeDefault;
 import java.util.List;
 import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -23,7 +24,12 @@ public final class LogApis {
             12,
             ProduceRequestData.class,
             QuotaThrottling.produce(
-                new ProduceHandler(node.broker(), node.executor(), System::nanoTime)::handle)),
+                new ProduceHandler(
+                        node.broker(),
+                        MessageSizeDefault.of(node),
+                        node.executor(),
+                        System::nanoTime)
+                    ::handle)),
         KafkaApi.of(
             ApiKeys.FETCH,
             4,

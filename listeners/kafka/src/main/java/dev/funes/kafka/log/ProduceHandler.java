@@ -13,6 +13,7 @@ import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.api.MessageSizeDefault;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -43,10 +45,13 @@ final class ProduceHandler {
   private static final int ADDS_PARTITION_VERSION = 12;
 
   private final Broker broker;
+  private final MessageSizeDefault sizeDefault;
   private final Executor executor;
   private final LongSupplier nanos;
 
-  ProduceHandler(Broker broker, Executor executor, LongSupplier nanos) {
+  ProduceHandler(
+      Broker broker, MessageSizeDefault sizeDefault, Executor executor, LongSupplier nanos) {
+    this.sizeDefault = sizeDefault;
     this.nanos = nanos;
     this.broker = broker;
     this.executor = executor;
@@ -104,10 +109,14 @@ final class ProduceHandler {
               : new TransactionClaim(
                   data.transactionalId(), request.version() >= ADDS_PARTITION_VERSION);
       for (var topic : data.topicData()) {
+        // The topic is read late, because the broker may first have to learn of it.
+        IntConsumer sizeCheck =
+            bytes -> sizeDefault.check(broker.view().topic(topic.name()), bytes);
         List<PartitionProduceResponse> ofTopic = new ArrayList<>();
         for (var partition : topic.partitionData()) {
           batches.add(
-              ProducedBatch.of(topic.name(), partition.index(), partition.records(), claim));
+              ProducedBatch.of(
+                  topic.name(), partition.index(), partition.records(), claim, sizeCheck));
           ofTopic.add(new PartitionProduceResponse().setIndex(partition.index()).setBaseOffset(-1));
         }
         partitions.addAll(ofTopic);

@@ -6,6 +6,7 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.util.function.IntConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -17,19 +18,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bytes a view of the request, not validated yet
  * @param claim the transaction that the request names, if any
+ * @param sizeCheck throws {@link BrokerException} if a batch of that size is too large
  */
-record ProducedBatch(TopicPartition partition, ByteBuffer bytes, @Nullable TransactionClaim claim) {
+record ProducedBatch(
+    TopicPartition partition,
+    ByteBuffer bytes,
+    @Nullable TransactionClaim claim,
+    IntConsumer sizeCheck) {
   private static final byte MAGIC = 2;
 
   static ProducedBatch of(
       String topic,
       int partition,
       @Nullable BaseRecords records,
-      @Nullable TransactionClaim claim) {
+      @Nullable TransactionClaim claim,
+      IntConsumer sizeCheck) {
     return new ProducedBatch(
         new TopicPartition(topic, partition),
         records instanceof MemoryRecords memory ? memory.buffer().slice() : ByteBuffer.allocate(0),
-        claim);
+        claim,
+        sizeCheck);
   }
 
   /** The header, if the batch has one and comes from an idempotent producer. */
@@ -48,7 +56,8 @@ record ProducedBatch(TopicPartition partition, ByteBuffer bytes, @Nullable Trans
 
   /**
    * Returns the bytes for the broker to validate. Throws {@link BrokerException} in the cases that
-   * the broker would report as a wrong length, which a client would retry.
+   * the broker would report as a wrong length, which a client would retry, and if the size check
+   * fails.
    */
   ByteBuffer single() {
     if (!bytes.hasRemaining()) {
@@ -60,6 +69,7 @@ record ProducedBatch(TopicPartition partition, ByteBuffer bytes, @Nullable Trans
     if (hasHeader() && declaredBytes() <= bytes.remaining() - RecordBatch.HEADER_BYTES) {
       throw invalid("expected one record batch per partition, but there are several");
     }
+    sizeCheck.accept(bytes.remaining());
     return bytes;
   }
 

@@ -12,6 +12,7 @@ import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.api.MessageSizeDefault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,12 +35,14 @@ final class BrokerConfigs {
   private final Broker broker;
   private final TopicAutoCreation autoCreation;
   private final GroupRetention groupRetention;
+  private final MessageSizeDefault sizeDefault;
   private final List<ListenerAddress> addresses;
 
   BrokerConfigs(ListenerContext node) {
     this.broker = node.broker();
     this.autoCreation = node.component(TopicAutoCreation.class);
     this.groupRetention = node.component(GroupRetention.class);
+    this.sizeDefault = MessageSizeDefault.of(node);
     this.addresses = node.addresses(KafkaRequest.LISTENER);
   }
 
@@ -79,6 +82,11 @@ final class BrokerConfigs {
     return all;
   }
 
+  /** The limit on a batch in a topic that sets none. */
+  int defaultBatchBytes() {
+    return Math.min(sizeDefault.bytes(), broker.limits().batchBytesMax());
+  }
+
   private void addReplication(List<ReportedConfig> all) {
     int replicas = broker.view().placement().replicationFactor();
     for (String prefix :
@@ -99,7 +107,7 @@ final class BrokerConfigs {
   private void addDefaults(List<ReportedConfig> all) {
     for (TopicConfig config : TopicConfig.values()) {
       String name = config.brokerKey();
-      String value = ReportedConfig.defaultOf(config, Map.of(), broker.limits());
+      String value = ReportedConfig.defaultOf(config, Map.of(), defaultBatchBytes());
       if (name != null && value != null) {
         all.add(
             new ReportedConfig(

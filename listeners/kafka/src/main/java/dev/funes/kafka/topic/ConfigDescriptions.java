@@ -76,7 +76,8 @@ final class ConfigDescriptions {
   private List<ReportedConfig> configs(Topology topology, DescribeConfigsResource resource) {
     String name = resource.resourceName();
     if (isTopic(resource)) {
-      return ReportedConfig.ofTopic(topic(topology, name).explicitConfigs(), broker);
+      return ReportedConfig.ofTopic(
+          topic(topology, name).explicitConfigs(), broker, brokerConfigs.defaultBatchBytes());
     }
     if (resource.resourceType() != ConfigResource.Type.BROKER.id()) {
       throw Errors.INVALID_REQUEST.exception("only topics, groups and brokers have configs");

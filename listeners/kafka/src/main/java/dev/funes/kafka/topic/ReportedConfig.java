@@ -1,6 +1,6 @@
 package dev.funes.kafka.topic;
 
-import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.broker.Broker;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.TopicConfig;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReportedConfig(
     String name, ConfigRule.Type type, String description, List<DescribeConfigsSynonym> synonyms) {
-  static List<ReportedConfig> ofTopic(Map<String, String> explicit, Broker broker) {
+  static List<ReportedConfig> ofTopic(Map<String, String> explicit, Broker broker, int batchBytes) {
     List<ReportedConfig> all = new ArrayList<>();
     for (TopicConfig config : TopicConfig.values()) {
       List<DescribeConfigsSynonym> values = new ArrayList<>();
@@ -31,7 +31,7 @@ record ReportedConfig(
       // They would also write it back to a cluster that cannot store it yet.
       boolean hasDefault =
           !config.isOwnSetting() && config.featureLevel() <= broker.view().featureLevel();
-      String fallback = hasDefault ? defaultOf(config, explicit, broker.limits()) : null;
+      String fallback = hasDefault ? defaultOf(config, explicit, batchBytes) : null;
       if (fallback != null) {
         String name = Objects.requireNonNullElse(config.brokerKey(), config.key());
         values.add(synonym(name, fallback, ConfigSource.DEFAULT_CONFIG));
@@ -66,9 +66,9 @@ record ReportedConfig(
   }
 
   static @Nullable String defaultOf(
-      TopicConfig config, Map<String, String> explicit, BrokerLimits limits) {
+      TopicConfig config, Map<String, String> explicit, int batchBytes) {
     return config == TopicConfig.MAX_MESSAGE_BYTES
-        ? Integer.toString(limits.batchBytesMax())
+        ? Integer.toString(batchBytes)
         : config.defaultValue(explicit);
   }
 

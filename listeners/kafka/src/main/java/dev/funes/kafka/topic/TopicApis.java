@@ -23,7 +23,9 @@ public final class TopicApis {
   public static List<KafkaApi> of(ListenerContext node, ShareAdmin shares) {
     Broker broker = node.broker();
     TopicAutoCreation autoCreation = node.component(TopicAutoCreation.class);
-    TopicCreationHandlers creations = new TopicCreationHandlers(broker, autoCreation.partitions());
+    BrokerConfigs brokerConfigs = new BrokerConfigs(node);
+    TopicCreationHandlers creations =
+        new TopicCreationHandlers(broker, brokerConfigs, autoCreation.partitions());
     TopicDeletionHandlers deletions = new TopicDeletionHandlers(broker);
     ConfigChanges changes = new ConfigChanges(broker.topics(), shares);
     return List.of(
@@ -44,7 +46,7 @@ public final class TopicApis {
             1,
             4,
             DescribeConfigsRequestData.class,
-            new ConfigDescriptions(broker, new BrokerConfigs(node), shares)::describe),
+            new ConfigDescriptions(broker, brokerConfigs, shares)::describe),
         KafkaApi.of(
             ApiKeys.LIST_CONFIG_RESOURCES,
             0,

@@ -32,10 +32,12 @@ final class TopicCreationHandlers {
   private static final int DEFAULT = -1;
 
   private final Broker broker;
+  private final BrokerConfigs brokerConfigs;
   private final int defaultPartitions;
 
-  TopicCreationHandlers(Broker broker, int defaultPartitions) {
+  TopicCreationHandlers(Broker broker, BrokerConfigs brokerConfigs, int defaultPartitions) {
     this.broker = broker;
+    this.brokerConfigs = brokerConfigs;
     this.defaultPartitions = defaultPartitions;
   }
 
@@ -137,7 +139,8 @@ final class TopicCreationHandlers {
         .setNumPartitions(topic.getPartitionCount())
         .setReplicationFactor((short) placement.replicationFactor())
         .setConfigs(
-            ReportedConfig.ofTopic(topic.getConfigsMap(), broker).stream()
+            ReportedConfig.ofTopic(topic.getConfigsMap(), broker, brokerConfigs.defaultBatchBytes())
+                .stream()
                 .map(
                     each ->
                         new CreatableTopicConfigs()

@@ -18,6 +18,7 @@ import dev.funes.broker.quota.NodeLoad;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.KafkaRequest;
+import dev.funes.kafka.api.MessageSizeDefault;
 import dev.funes.security.Principal;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -163,7 +164,12 @@ class ProducePipelineTest {
   void aRequestWithSlowBatchesYieldsItsThread() throws InterruptedException {
     Broker broker = answering(Broker.class, Map.of("view", ClusterView.empty(null)));
     var request = answering(KafkaRequest.class, Map.of("context", context(), "state", pipeline));
-    var handler = new ProduceHandler(broker, tasks::add, () -> calls.size() * 30_000_000L);
+    var handler =
+        new ProduceHandler(
+            broker,
+            new MessageSizeDefault(Integer.MAX_VALUE),
+            tasks::add,
+            () -> calls.size() * 30_000_000L);
 
     var _ =
         handler.handle(
@@ -192,7 +198,7 @@ class ProducePipelineTest {
 
   private CompletableFuture<AppendResult> append(MemoryRecords batch) {
     return pipeline.append(
-        ProducedBatch.of("t", 0, batch, null),
+        ProducedBatch.of("t", 0, batch, null, _ -> {}),
         SECONDS.toMillis(RETRY_SECONDS),
         false,
         () -> queued++);
