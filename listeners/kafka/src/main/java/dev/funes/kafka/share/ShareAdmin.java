@@ -7,7 +7,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.broker.share.ShareGroup;
 import dev.funes.broker.share.ShareQueues;
-import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
@@ -143,21 +142,15 @@ public final class ShareAdmin {
     for (ConfigChange change : request.getChangesList()) {
       GroupConfig config = valid(() -> GroupConfig.named(change.getName()));
       if (change.hasAppend() || change.hasSubtract()) {
-        configs.put(config.key(), valid(() -> config.canonical(edited(group, config, change))));
-      } else if (change.hasSet()) {
+        throw Errors.INVALID_CONFIG.exception(config.key() + " can only be set or deleted");
+      }
+      if (change.hasSet()) {
         configs.put(config.key(), valid(() -> config.canonical(change.getSet())));
       } else {
         configs.remove(config.key());
       }
     }
     return new ShareGroup(group.id(), group.exists(), configs);
-  }
-
-  private static String edited(ShareGroup group, GroupConfig config, ConfigChange change) {
-    if (config.type() != ConfigRule.Type.LIST) {
-      throw new IllegalArgumentException(config.key() + " is not a list");
-    }
-    return ConfigRule.edit(group.value(config), change.getAppend(), change.getSubtract());
   }
 
   private void requireFeatureLevels(AlterTopicConfigsRequest request) {

@@ -86,15 +86,13 @@ final class GroupConfigsTest {
   }
 
   @Test
-  void onlyAListCanBeAppendedToAndSubtractedFrom() throws Exception {
+  void aListCanOnlyBeSetAndHasNoLineBreak() {
     String tags = "streams.rack.aware.assignment.tags";
-    change(group, APPEND, tags, "zone,rack");
-    change(group, APPEND, tags, "zone,row");
-    change(group, SUBTRACT, tags, "rack,absent");
 
-    awaitValue(group, tags, "zone,row");
-    assertThatThrownBy(() -> change(group, APPEND, "share.session.timeout.ms", "50000"))
-        .hasCauseInstanceOf(InvalidConfigurationException.class);
+    for (var type : List.of(APPEND, SUBTRACT)) {
+      assertThatThrownBy(() -> change(group, type, tags, "zone"))
+          .hasCauseInstanceOf(InvalidConfigurationException.class);
+    }
     TestBroker.onlyFunes("Kafka stores any character");
     assertThatThrownBy(() -> change(group, SET, tags, "zone\nexists=true"))
         .hasCauseInstanceOf(InvalidConfigurationException.class);
