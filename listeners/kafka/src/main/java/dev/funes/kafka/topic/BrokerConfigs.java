@@ -1,6 +1,7 @@
 package dev.funes.kafka.topic;
 
 import static dev.funes.kafka.topic.ReportedConfig.synonym;
+import static java.util.Objects.requireNonNull;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.GroupRetention;
@@ -10,7 +11,6 @@ import dev.funes.broker.TopicAutoCreation;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.TopicConfig;
-import dev.funes.cluster.TopicConfigs;
 import dev.funes.kafka.api.KafkaRequest;
 import dev.funes.kafka.api.MessageSizeDefault;
 import java.util.ArrayList;
@@ -75,7 +75,8 @@ final class BrokerConfigs {
     all.add(
         fixed(
             "log.retention.hours",
-            TimeUnit.MILLISECONDS.toHours(TopicConfigs.DEFAULT_SETTINGS.retentionMillis()),
+            TimeUnit.MILLISECONDS.toHours(
+                Long.parseLong(requireNonNull(TopicConfig.RETENTION_MS.defaultValue()))),
             "The default of retention.ms, in hours."));
     addReplication(all);
     addDefaults(all);
