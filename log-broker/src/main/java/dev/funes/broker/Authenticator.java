@@ -51,14 +51,6 @@ public interface Authenticator {
   CompletableFuture<Principal> token(
       BrokerConnection connection, String mechanism, String user, String token);
 
-  /**
-   * Verifies a token that one issuer made for another audience, such as an ID token.
-   *
-   * @param issuer the name of one of the node's issuers
-   */
-  CompletableFuture<Principal> tokenOf(
-      BrokerConnection connection, String mechanism, String issuer, String audience, String token);
-
   /** True if this node accepts tokens, and the secret has the form of one. */
   boolean mayBeToken(String secret);
 

@@ -4,17 +4,19 @@ import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.cluster.SecurityStatus;
 import dev.funes.broker.diagnostics.FoundingRule;
+import dev.funes.broker.diagnostics.IssuerRules;
 import dev.funes.broker.diagnostics.LocalChecks;
 import dev.funes.cluster.BuildInfo;
 import dev.funes.proto.v1.Finding;
 import dev.funes.proto.v1.Severity;
+import dev.funes.security.SecurityView;
 import dev.funes.server.grpc.peer.GrpcPeerClient;
 import dev.funes.server.grpc.transport.PeerChannels;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.time.ClusterTime;
 import dev.funes.time.HostClock;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Checks whether this host is fit to run a configured node. It blocks, and changes nothing. */
 public final class HostCheck {
@@ -40,10 +42,12 @@ public final class HostCheck {
         checks.reportSecurity(new SecurityStatus(config.self(), security, null).warnings());
       }
       checks.checkVersion(BuildInfo.version());
-      return Stream.concat(
-              checks.results().stream(),
-              FoundingRule.check(config.newClusterNeedsAllNodes(), config.placement()).stream())
-          .toList();
+      List<Finding> findings = new ArrayList<>(checks.results());
+      findings.addAll(FoundingRule.check(config.newClusterNeedsAllNodes(), config.placement()));
+      if (security != null) {
+        findings.addAll(IssuerRules.check(security.issuers().settings(), SecurityView.EMPTY));
+      }
+      return findings;
     }
   }
 

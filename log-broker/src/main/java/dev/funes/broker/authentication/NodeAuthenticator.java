@@ -104,24 +104,12 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
 
   private CompletableFuture<Principal> select(LoginAttempt attempt, String user, String token) {
     try {
-      return login(issuers.select(token), attempt, user, token).run();
+      TokenVerifier verifier = issuers.select(token);
+      return new TokenLogin(verifier, this::namesLocalUser, threads, clock, attempt, user, token)
+          .run();
     } catch (InvalidTokenException e) {
       return attempt.reject(user, String.valueOf(e.getMessage()));
     }
-  }
-
-  @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future
-  public CompletableFuture<Principal> tokenOf(
-      BrokerConnection connection, String mechanism, String issuer, String audience, String token) {
-    TokenVerifier verifier = issuers.named(issuer).orElseThrow().withAudience(audience);
-    TokenLogin login = login(verifier, new LoginAttempt(audit, connection, mechanism), "", token);
-    return threads.submit(connection.host(), login::run).thenCompose(result -> result);
-  }
-
-  private TokenLogin login(
-      TokenVerifier verifier, LoginAttempt attempt, String user, String token) {
-    return new TokenLogin(verifier, this::namesLocalUser, threads, clock, attempt, user, token);
   }
 
   private boolean namesLocalUser(Principal principal) {

@@ -45,7 +45,12 @@ public final class Diagnostics implements DiagnosticsApi {
       MonitoredNode node, Broker broker, Supplier<List<QueueStateFigures>> ledQueues) {
     this.node = node;
     this.broker = broker;
-    this.reports = new HostReports(node, () -> broker.metrics().recent(), ledQueues);
+    this.reports =
+        new HostReports(
+            node,
+            () -> broker.metrics().recent(),
+            ledQueues,
+            () -> broker.nodeSecurity().map(each -> each.issuers().settings()).orElse(List.of()));
     this.partitions = new PartitionReports(node);
   }
 

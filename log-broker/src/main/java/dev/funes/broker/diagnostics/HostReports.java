@@ -15,6 +15,7 @@ import dev.funes.proto.v1.PortProbe;
 import dev.funes.replication.disk.ProcessLimits;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.remote.TieredStorage;
+import dev.funes.security.token.IssuerSettings;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
@@ -38,6 +39,7 @@ final class HostReports {
   private final Replica replica;
   private final Supplier<RecentReplication> recent;
   private final Supplier<List<QueueStateFigures>> ledQueues;
+  private final Supplier<List<IssuerSettings>> issuers;
   private final FsyncProbes fsyncs;
   private final ProcessLimits limits = ProcessLimits.ofThisProcess();
   private @Nullable CompletableFuture<List<PortProbe>> ports;
@@ -46,11 +48,13 @@ final class HostReports {
   HostReports(
       MonitoredNode node,
       Supplier<RecentReplication> recent,
-      Supplier<List<QueueStateFigures>> ledQueues) {
+      Supplier<List<QueueStateFigures>> ledQueues,
+      Supplier<List<IssuerSettings>> issuers) {
     this.node = node;
     this.replica = node.routing().replica();
     this.recent = recent;
     this.ledQueues = ledQueues;
+    this.issuers = issuers;
     this.fsyncs =
         new FsyncProbes(
             List.of(replica.raftDirectory(), replica.dataDirectory()), System::nanoTime);
@@ -99,6 +103,7 @@ final class HostReports {
     HostRules.startupCache(StartupCacheUse.ofThisProcess()).ifPresent(report::setStartupCache);
     report.addAllCapacity(CapacityRules.check(node.registry()));
     report.addAllSettings(FoundingRule.check(node.registry(), replica.placement()));
+    report.addAllSettings(IssuerRules.check(issuers.get(), replica.view().security()));
     List<QueueStateFigures> queues = ledQueues.get();
     report.addAllSettings(JmsQueueRule.check(queues));
     report.addAllDrops(DropRules.check(node.registry(), queues));

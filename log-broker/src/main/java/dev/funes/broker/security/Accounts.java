@@ -111,6 +111,10 @@ record Accounts(
     }
     AccountChange change =
         AccountMessages.toChange(context, update, user, routing.replica().view().featureLevel());
+    if (change instanceof PutUser put
+        && !Objects.requireNonNullElse(put.password(), Password.NONE).equals(Password.NONE)) {
+      LocalNames.requireMayGetCredential(settings, view, "name", name);
+    }
     if (change instanceof PutUser put && put.password() == null && user == null) {
       warn.accept("user %s has no password, because the export hid it".formatted(name));
     } else if (change instanceof PutUser put

@@ -102,8 +102,7 @@ public final class SecurityOperations implements SecurityApi {
   @Override
   public CompletableFuture<AlterUserResponse> alterUser(
       RequestContext context, AlterUserRequest request) {
-    return CompletableFuture.supplyAsync(
-            () -> UserMessages.toCommand(context, request, USERS_MAX), executor)
+    return CompletableFuture.supplyAsync(() -> toCommand(context, request), executor)
         .thenCompose(
             command ->
                 changes.commit(
@@ -113,6 +112,16 @@ public final class SecurityOperations implements SecurityApi {
                     UserMessages.toForwarded(request, command.set()),
                     AlterUserResponse.class))
         .exceptionallyCompose(failure -> succeedIfRepeated(request, failure));
+  }
+
+  private SecurityMetadataCommand.AlterUser toCommand(
+      RequestContext context, AlterUserRequest request) {
+    var command = UserMessages.toCommand(context, request, USERS_MAX);
+    if (!command.set().isEmpty()) {
+      LocalNames.requireMayGetCredential(
+          settings, replica.view().security(), "name", command.name());
+    }
+    return command;
   }
 
   private CompletableFuture<AlterUserResponse> succeedIfRepeated(
@@ -170,6 +179,8 @@ public final class SecurityOperations implements SecurityApi {
   @Override
   public CompletableFuture<CreateAccessKeyResponse> createAccessKey(
       RequestContext context, CreateAccessKeyRequest request) {
+    LocalNames.requireMayGetCredential(
+        settings, replica.view().security(), "user", request.getUser());
     return keys.create(context, request);
   }
 

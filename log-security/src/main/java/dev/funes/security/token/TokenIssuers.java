@@ -31,6 +31,10 @@ public final class TokenIssuers {
     return verifiers;
   }
 
+  public List<IssuerSettings> settings() {
+    return verifiers.stream().map(TokenVerifier::settings).toList();
+  }
+
   public boolean isEmpty() {
     return verifiers.isEmpty();
   }

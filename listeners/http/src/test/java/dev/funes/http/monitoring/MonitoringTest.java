@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
@@ -25,9 +29,12 @@ import dev.funes.http.monitoring.MonitoringFiles.DocumentedMetric;
 import dev.funes.http.monitoring.MonitoringFiles.Query;
 import dev.funes.record.Compression;
 import dev.funes.replication.ReplicaLimits;
+import dev.funes.security.TokenSettings;
 import dev.funes.server.testing.FunesCluster;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +64,7 @@ class MonitoringTest {
           .withListener("aws")
           .withListener("mqtt")
           .withListener("stomp")
-          .withSecurity()
+          .withIssuer("staff", tokenSettings(), null)
           .with(ReplicaLimits.DEFAULTS.withCheckpoints(256 << 10, 600_000));
 
   private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -104,6 +111,17 @@ class MonitoringTest {
     System.gc();
     // A counter appears with its first drop.
     eventually(MonitoringTest::publishUnroutableMessage);
+  }
+
+  private static TokenSettings tokenSettings() {
+    try {
+      Path file = Files.createTempFile("funes-keys", ".json");
+      file.toFile().deleteOnExit();
+      Files.writeString(file, new JWKSet(new ECKeyGenerator(Curve.P_256).generate()).toString());
+      return new TokenSettings(file, Set.of("ES256"), "funes", "staff", "sub");
+    } catch (IOException | JOSEException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   private static void publishUnroutableMessage() throws IOException {
