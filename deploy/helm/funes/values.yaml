@@ -38,7 +38,7 @@ toolResources:
   limits: {memory: 1Gi}
 
 protocols: {kafka: true, amqp: true, aws: true, mqtt: true, stomp: true}
-# Further keys of the configuration file, such as object-store, limits and security.tokens.
+# Further keys of the configuration file, such as object-store, limits, security.issuers and security.single-sign-on.
 config: {}
 # Further keys for each entry of its `nodes`, such as mqtt-allowed-origins.
 nodeConfig: {}
