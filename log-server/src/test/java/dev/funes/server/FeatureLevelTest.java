@@ -27,6 +27,7 @@ import dev.funes.client.NodeDescription;
 import dev.funes.client.Policy;
 import dev.funes.client.QueueSettings;
 import dev.funes.client.QuotaLimits;
+import dev.funes.client.Role;
 import dev.funes.client.SecurityAdmin;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
@@ -372,6 +373,9 @@ class FeatureLevelTest {
       assertThatThrownBy(() -> admin.policies().set(policy))
           .hasMessageContaining("deduplicate requires feature level 18");
       assertProtectionWaitsForLevel18(admin);
+      assertThatThrownBy(() -> admin.roles().create(new Role("clerks", List.of(), List.of())))
+          .hasMessageContaining("changing roles requires feature level 18");
+      assertThat(admin.roles().list()).isEmpty();
       var ofKafka = Map.of("remote.copy.lag.ms", "1000");
       assertThatThrownBy(() -> admin.alterTopicConfigs("jobs", ofKafka, List.of()))
           .hasMessageContaining("remote.copy.lag.ms requires feature level 18");

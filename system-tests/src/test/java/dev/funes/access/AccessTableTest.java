@@ -44,6 +44,8 @@ class AccessTableTest {
       WRITER            .*                            -w -w -w -w -w -w -- --
       READER            .*                            r- r- r- r- r- r- -- --
       MQTT_RULE         .*                            -- -- -- -- rw -- -- --
+      ROLE_USER         .*                            rw rw rw rw rw rw -- --
+      ROLE_GROUP        .*                            rw rw rw rw rw rw -- --
       PERMISSION        AMQP.*|MQTT|STOMP|MANAGEMENT  -- -- rw rw rw rw -- --
       SHOP_PERMISSION   AMQP.*|MQTT|STOMP|MANAGEMENT  -- -- -- -- -- -- rw rw
       TOPIC_PERMISSION  MQTT                          -- -- -- -- rw -- -- --

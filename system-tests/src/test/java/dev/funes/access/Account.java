@@ -3,6 +3,7 @@ package dev.funes.access;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
+import dev.funes.client.RoleMember;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ enum Account {
   WRITER,
   READER,
   MQTT_RULE,
+  ROLE_USER,
+  ROLE_GROUP,
   PERMISSION,
   SHOP_PERMISSION,
   TOPIC_PERMISSION;
@@ -29,7 +32,8 @@ enum Account {
     List<Login> logins =
         switch (this) {
           case SUPER_USER -> List.of(node.tokens.login("admin"), SecureNode.ADMIN);
-          case CERTIFICATE -> List.of(Login.certificate(name()));
+          case CERTIFICATE, ROLE_USER -> List.of(Login.certificate(name()));
+          case ROLE_GROUP -> List.of(node.staff.login("gil", "other", name()));
           case TOKEN -> List.of(node.tokens.login(name()));
           case PASSWORD -> List.of(node.createUser(name()));
           case ACCESS_KEY -> List.of(accessKey(node, node.createUser(name())));
@@ -58,12 +62,17 @@ enum Account {
       case NO_ACCESS -> {}
       case PASSWORD -> security.setPassword(name(), "another password");
       case CERTIFICATE, WRITER, MQTT_RULE -> node.removeRules(name());
+      case ROLE_USER, ROLE_GROUP -> node.admin.roles().removeMembers(name(), List.of(member()));
       case TOKEN -> node.tokens.removeKey(name());
       case ACCESS_KEY -> security.deleteAccessKey(name(), login.name());
       case READER -> security.deleteUser(name());
       case SHOP_PERMISSION -> node.manage("DELETE", "permissions/shop/" + name(), Map.of());
       case TOPIC_PERMISSION -> node.confine(name(), "^none$");
     }
+  }
+
+  private RoleMember member() {
+    return this == ROLE_USER ? RoleMember.user(name()) : RoleMember.tokenGroup("staff:" + name());
   }
 
   private static Login accessKey(SecureNode node, Login user) {
@@ -76,6 +85,15 @@ enum Account {
       case SUPER_USER, NO_ACCESS -> {}
       case PASSWORD, CERTIFICATE, ACCESS_KEY -> allow(node, Operation.ALL, DEFAULT_HOST);
       case TOKEN -> allow(node, Operation.ALL, "app-", "exchange.", "shop.");
+      case ROLE_USER, ROLE_GROUP ->
+          node.createRole(
+              name(),
+              member(),
+              "amq.gen-",
+              "inbox-",
+              "app-",
+              "exchange.app-",
+              "exchange.amq.topic");
       case WRITER -> allow(node, Operation.WRITE, DEFAULT_HOST);
       case READER -> allow(node, Operation.READ, DEFAULT_HOST);
       case MQTT_RULE -> {

@@ -24,6 +24,16 @@ final class MqttAccess extends ProtocolClient implements MqttCallback {
 
   MqttAccess(SecureNode node, Login login, Destination destination, MqttConnectOptions options)
       throws Exception {
+    this(node, login, destination, options, UUID.randomUUID().toString());
+  }
+
+  MqttAccess(
+      SecureNode node,
+      Login login,
+      Destination destination,
+      MqttConnectOptions options,
+      String clientId)
+      throws Exception {
     topic =
         destination.isQueue()
             ? "$queue/" + destination.name()
@@ -37,9 +47,7 @@ final class MqttAccess extends ProtocolClient implements MqttCallback {
     }
     client =
         new MqttClient(
-            "ssl://" + node.cluster.address("mqtt", 1),
-            UUID.randomUUID().toString(),
-            new MemoryPersistence());
+            "ssl://" + node.cluster.address("mqtt", 1), clientId, new MemoryPersistence());
     client.setTimeToWait(PATIENCE.toMillis());
     client.setManualAcks(destination.isQueue());
     client.setCallback(this);

@@ -7,6 +7,8 @@ import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.Role;
+import dev.funes.client.RoleMember;
 import dev.funes.server.config.ConfiguredNodes;
 import dev.funes.server.testing.FunesCluster;
 import io.vertx.core.Vertx;
@@ -38,6 +40,10 @@ final class SecureNode implements BeforeAllCallback, AfterEachCallback, AfterAll
 
   FunesCluster cluster;
   TokenIssuer tokens;
+
+  /** Its tokens list groups. Its names have the prefix {@code staff:}. */
+  TokenIssuer staff;
+
   Admin admin;
   Vertx vertx;
 
@@ -58,7 +64,11 @@ final class SecureNode implements BeforeAllCallback, AfterEachCallback, AfterAll
   @Override
   public void beforeAll(ExtensionContext context) throws Exception {
     tokens = new TokenIssuer();
-    cluster = FunesCluster.ofNodes(1).withTokens(tokens.settings());
+    staff = new TokenIssuer("https://staff.example");
+    cluster =
+        FunesCluster.ofNodes(1)
+            .withTokens(tokens.settings())
+            .withIssuer("staff", staff.settings(), "groups");
     for (String listener : ConfiguredNodes.LISTENERS) {
       cluster = cluster.withListener(listener);
     }
@@ -117,6 +127,17 @@ final class SecureNode implements BeforeAllCallback, AfterEachCallback, AfterAll
 
   /** Adds rules for the topics and queues with these prefixes. */
   void allow(String user, Operation operation, String... prefixes) {
+    admin.security().addRules(rules(user, operation, prefixes));
+  }
+
+  /** Creates a role that may do everything with the topics and queues with these prefixes. */
+  void createRole(String name, RoleMember member, String... prefixes) {
+    admin
+        .roles()
+        .create(new Role(name, rules(AccessRule.ANY, Operation.ALL, prefixes), List.of(member)));
+  }
+
+  private static List<AccessRule> rules(String user, Operation operation, String... prefixes) {
     List<AccessRule> rules = new ArrayList<>();
     for (String prefix : prefixes) {
       rules.add(AccessRule.allow(user, operation, ResourceType.TOPIC, prefix).asPrefix());
@@ -124,7 +145,7 @@ final class SecureNode implements BeforeAllCallback, AfterEachCallback, AfterAll
         rules.add(AccessRule.allow(user, operation, ResourceType.GROUP, prefix).asPrefix());
       }
     }
-    admin.security().addRules(rules);
+    return rules;
   }
 
   void removeRules(String user) {

@@ -28,29 +28,38 @@ final class TokenIssuer {
   private static final String AUDIENCE = "funes";
 
   private final Path file = Files.createTempFile("funes-keys", ".json");
+  private final String issuer;
   private final Map<String, ECKey> keys = new HashMap<>();
 
   TokenIssuer() throws IOException, JOSEException {
+    this(null);
+  }
+
+  /** The tokens have no claim {@code iss} if the issuer is null. */
+  TokenIssuer(String issuer) throws IOException, JOSEException {
+    this.issuer = issuer;
     file.toFile().deleteOnExit();
     addKey("first");
   }
 
   TokenSettings settings() {
-    return new TokenSettings(file, Set.of("ES256"), AUDIENCE, null, "sub");
+    return new TokenSettings(file, Set.of("ES256"), AUDIENCE, issuer, "sub");
   }
 
-  Login login(String user) throws IOException, JOSEException {
-    return login(user, Instant.now().plus(Duration.ofHours(1)));
+  Login login(String user, String... groups) throws IOException, JOSEException {
+    return login(user, Instant.now().plus(Duration.ofHours(1)), groups);
   }
 
   /** Each user has its own signing key. */
-  Login login(String user, Instant expiry) throws IOException, JOSEException {
+  Login login(String user, Instant expiry, String... groups) throws IOException, JOSEException {
     if (!keys.containsKey(user)) {
       addKey(user);
     }
     var claims =
         new JWTClaimsSet.Builder()
             .subject(user)
+            .issuer(issuer)
+            .claim("groups", List.of(groups))
             .audience(AUDIENCE)
             .issueTime(Date.from(Instant.now()));
     var token =

@@ -1,5 +1,8 @@
 package dev.funes.server.access;
 
+import dev.funes.client.RoleMember;
+import dev.funes.client.Role;
+import dev.funes.client.AccessRule;
 import static dev.funes.server.access.SecureClients.WAIT_MAX;
 import static dev.funes.server.access.SecureClients.denial;
 import static dev.funes.server.access.SecureClients.record;
@@ -111,6 +114,29 @@ final class ForwardedAccessTest {
                       member(channel, "other-group"))
                   .map(RawStream::next))
           .allMatch(response -> response.contains("PERMISSION_DENIED"));
+    }
+  }
+
+  @Test
+  void aRoleChangesThroughEveryNodeAndIsInForceOnAll() {
+    AccessRule reads =
+        AccessRule.allow("*", AccessRule.Operation.READ, AccessRule.ResourceType.TOPIC, "orders");
+    for (int node : NODES) {
+      String name = "member-" + node;
+      List<RoleMember> members = List.of(RoleMember.user(name));
+      try (Admin admin =
+          Admin.open(clients.config("admin").toBuilder().servers(CLUSTER.address(node)).build())) {
+        admin.roles().create(new Role(name, List.of(reads), members));
+        List<RawStream> fetches =
+            NODES.stream()
+                .map(each -> new RawStream(clients.channel(name, each), LogServiceGrpc.getFetchMethod(), FETCH))
+                .toList();
+        assertThat(fetches).allSatisfy(each -> assertThat(each.next()).doesNotContain("PERMISSION_DENIED"));
+
+        admin.roles().delete(name);
+
+        assertThat(fetches).allSatisfy(each -> assertThat(each.end()).contains("PERMISSION_DENIED"));
+      }
     }
   }
 
