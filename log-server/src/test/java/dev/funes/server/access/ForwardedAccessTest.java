@@ -1,8 +1,5 @@
 package dev.funes.server.access;
 
-import dev.funes.client.RoleMember;
-import dev.funes.client.Role;
-import dev.funes.client.AccessRule;
 import static dev.funes.server.access.SecureClients.WAIT_MAX;
 import static dev.funes.server.access.SecureClients.denial;
 import static dev.funes.server.access.SecureClients.record;
@@ -10,10 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.client.AccessRule;
 import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.Role;
+import dev.funes.client.RoleMember;
 import dev.funes.client.Schema;
 import dev.funes.client.SchemaType;
 import dev.funes.client.Subscription;
@@ -129,13 +129,17 @@ final class ForwardedAccessTest {
         admin.roles().create(new Role(name, List.of(reads), members));
         List<RawStream> fetches =
             NODES.stream()
-                .map(each -> new RawStream(clients.channel(name, each), LogServiceGrpc.getFetchMethod(), FETCH))
+                .map(
+                    each ->
+                        new RawStream(
+                            clients.channel(name, each), LogServiceGrpc.getFetchMethod(), FETCH))
                 .toList();
-        assertThat(fetches).allSatisfy(each -> assertThat(each.next()).doesNotContain("PERMISSION_DENIED"));
+        assertThat(fetches).allSatisfy(each -> assertThat(each.next()).contains("batches"));
 
         admin.roles().delete(name);
 
-        assertThat(fetches).allSatisfy(each -> assertThat(each.end()).contains("PERMISSION_DENIED"));
+        assertThat(fetches)
+            .allSatisfy(each -> assertThat(each.end()).contains("PERMISSION_DENIED"));
       }
     }
   }
