@@ -1,3 +1,4 @@
+import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,6 +9,7 @@ import { Cluster, FUNES } from "./cluster.js";
 import { freePort } from "./ports.js";
 import { AUDIENCE, CLI_CLIENT, CONSOLE_CLIENT, CONSOLE_SECRET, IdentityProvider } from "./provider.js";
 import { PASSWORD } from "./secure.js";
+import { eventually } from "./wait.js";
 
 const NODES = [1, 2, 3];
 
@@ -41,7 +43,16 @@ export async function startCompany() {
   const funes = (...words) =>
     run(...words, "--timeout", "60s", "--server", address, "--tls-ca", "security/ca.pem", ...admin);
   const stop = () => Promise.all([balancer.stop(), provider.stop(), cluster.stop()]);
-  return { cluster, provider, origin, node, funes, file, stop };
+  const awaitReady = async () => {
+    await cluster.awaitPreferredLeaders();
+    await Promise.all(NODES.map((id) => eventually(() => hasKeys(cluster.url(id)))));
+  };
+  await awaitReady();
+  return { cluster, provider, origin, node, funes, file, awaitReady, stop };
+}
+
+async function hasKeys(url) {
+  assert.match(await (await fetch(`${url}/metrics`)).text(), /^funes_token_keys(\{.*\})? 1/m);
 }
 
 function security(issuer, origin) {

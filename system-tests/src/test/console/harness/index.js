@@ -22,32 +22,42 @@ export function pageTest(name, body, options = {}) {
   test(name, { timeout: 8 * WAIT_MILLIS }, async () => {
     sharedCluster ??= new Cluster("console").start(3);
     sharedBrowser ??= launchBrowser();
-    const [cluster, browser] = await Promise.all([sharedCluster, sharedBrowser]);
+    const [cluster] = await Promise.all([sharedCluster, sharedBrowser]);
     await cluster.awaitPreferredLeaders();
-    const { page, faults } = await openPage(browser, options);
-    const open = async (route, node = 1) => {
-      // The page of another node would keep polling during the navigation, which counts as a fault.
-      if (page.url().startsWith("http") && new URL(page.url()).origin !== cluster.url(node)) {
-        await page.goto("about:blank");
-      }
-      await page.goto(`${cluster.url(node)}/#${route}`);
-    };
     try {
-      await body({ page, cluster, open });
-      assert.deepEqual(faults, []);
-    } catch (error) {
-      const path = join(OUTPUT, `${name.replace(/\W+/g, "-").slice(0, 100)}.png`);
-      await page.screenshot({ path, fullPage: true }).then(
-        () => console.error(`Screenshot: ${path}`),
-        (cause) => console.error(`No screenshot: ${cause.message}`),
-      );
-      faults.forEach((fault) => console.error(fault));
-      throw error;
+      await withPage(name, options, (page) => {
+        const open = async (route, node = 1) => {
+          // The page of another node would keep polling during the navigation, which counts as a fault.
+          if (page.url().startsWith("http") && new URL(page.url()).origin !== cluster.url(node)) {
+            await page.goto("about:blank");
+          }
+          await page.goto(`${cluster.url(node)}/#${route}`);
+        };
+        return body({ page, cluster, open });
+      });
     } finally {
-      await page.context().close();
       await cluster.restartKilled();
     }
   });
+}
+
+/** Calls `body` with a new page, and fails if the page has a fault. It does not start the shared cluster. */
+export async function withPage(name, options, body) {
+  const { page, faults } = await openPage(await (sharedBrowser ??= launchBrowser()), options);
+  try {
+    await body(page);
+    assert.deepEqual(faults, []);
+  } catch (error) {
+    const path = join(OUTPUT, `${name.replace(/\W+/g, "-").slice(0, 100)}.png`);
+    await page.screenshot({ path, fullPage: true }).then(
+      () => console.error(`Screenshot: ${path}`),
+      (cause) => console.error(`No screenshot: ${cause.message}`),
+    );
+    faults.forEach((fault) => console.error(fault));
+    throw error;
+  } finally {
+    await page.context().close();
+  }
 }
 
 /** Stops the browser and every cluster. */

@@ -42,7 +42,7 @@ public final class OpenIdClient {
 
   private static final int REFRESH_TOKEN_LENGTH_MAX = 8 << 10;
 
-  private static final Duration CALL_TIME_MAX = Duration.ofSeconds(5);
+  private static final Duration CALL_TIME_MAX = Duration.ofSeconds(10);
   private static final int ERROR_LENGTH_MAX = 300;
 
   /** A response of the provider that belongs to the browser which has delivered it. */

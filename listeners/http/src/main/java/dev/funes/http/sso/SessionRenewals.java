@@ -20,7 +20,7 @@ import java.util.concurrent.Semaphore;
  */
 final class SessionRenewals {
   /** Longer than the calls of one renewal. After a crash, another node takes over then. */
-  private static final long CLAIM_MILLIS = 40_000;
+  private static final long CLAIM_MILLIS = 60_000;
 
   private static final long RETRY_MILLIS = 10_000;
   private static final long STREAM_GRACE_MILLIS = 15_000;

@@ -41,6 +41,7 @@ async function loadSession() {
     const info = await get("/session");
     session.info = info;
     session.state = info.securityEnabled && info.principal === null ? "login" : "open";
+    if (session.state === "open") session.error = "";
   } catch {
     // Each page reports why its own requests fail.
     session.state = "open";
@@ -58,7 +59,6 @@ export async function logIn(credentials) {
 
 export async function logOut() {
   await request("DELETE", "/session");
-  session.error = "";
   await loadSession();
   if (session.state === "open")
     throw new Error("you are still logged in, because the browser sends a certificate or other credentials");
