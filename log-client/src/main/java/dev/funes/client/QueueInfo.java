@@ -63,6 +63,11 @@ public final class QueueInfo {
     return ownsTopic() ? null : message.getAttributesMap().get("kafka.share-group");
   }
 
+  /** Returns the topic to which that share group writes the queue's dead letters, or null. */
+  public @Nullable String deadLetterTopic() {
+    return message.hasDeadLetterTopic() ? message.getDeadLetterTopic().getTopic() : null;
+  }
+
   /** Returns when the queue was created. */
   public Instant created() {
     return Instant.ofEpochMilli(message.getCreatedMillis());

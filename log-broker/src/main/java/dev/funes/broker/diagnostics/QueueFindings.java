@@ -1,5 +1,6 @@
 package dev.funes.broker.diagnostics;
 
+import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DescribeQueueResponse;
 import dev.funes.proto.v1.ExplainResponse;
@@ -169,8 +170,7 @@ final class QueueFindings {
                     .formatted(FindingPhrases.count(figures.getDead(), "dead letter")))
             .with(FindingFigures.bytes("retained log", figures.getRetainedBytes()));
     List<QueuePartition> stuck = partitions(each -> !each.getForwardingProblem().isEmpty());
-    if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE
-        && policy.getAction() != DeadLetterPolicy.Action.TO_EXCHANGE) {
+    if (!DeadLetterSyntax.hasTarget(policy) && !summary.getQueue().hasDeadLetterTopic()) {
       finding.advice(
           "Read them with 'funes queue dead-letters %s'. 'funes queue redrive %s' delivers them again."
               .formatted(argument, argument));

@@ -151,6 +151,10 @@ final class ShareGroupCopy {
           .forEach(
               (key, text) -> {
                 GroupConfig config = GroupConfig.named(key);
+                if (config.hasAuthor()) {
+                  throw new IllegalArgumentException(
+                      key + " cannot be copied; set it on the group");
+                }
                 String value = config.canonical(text);
                 if (!value.equals(group.valueOrNull(config))) {
                   configs.put(key, value);
@@ -159,7 +163,7 @@ final class ShareGroupCopy {
     } catch (IllegalArgumentException e) {
       throw new BrokerException(BrokerErrors.invalid("configs", String.valueOf(e.getMessage())));
     }
-    return new ShareGroup(id, group.exists(), configs);
+    return group.withConfigs(configs);
   }
 
   private CompletableFuture<Void> createQueue(Topic topic) {

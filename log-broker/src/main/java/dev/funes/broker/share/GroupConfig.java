@@ -1,8 +1,10 @@
 package dev.funes.broker.share;
 
+import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.TopicName;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.List;
@@ -44,6 +46,21 @@ public enum GroupConfig {
       "How many records of a partition all members together may hold. Unlimited unless it is set.",
       ConfigRule.intRange(100, 4_000),
       FeatureLevel.GROUP_TIMEOUTS),
+  DEAD_LETTER_TOPIC(
+      "errors.deadletterqueue.topic.name",
+      "",
+      "The topic that receives the dead letters of a share group. If it is empty, the group's queues keep them.",
+      new ConfigRule(
+          ConfigRule.Type.STRING,
+          "empty, or a topic name that starts with neither __ nor " + InternalNames.TOPIC_PREFIX,
+          GroupConfig::deadLetterTopic),
+      FeatureLevel.KAFKA_4_4),
+  DEAD_LETTER_COPIES(
+      "errors.deadletterqueue.copy.record.enable",
+      "false",
+      "Whether the dead-letter topic gets the key and value of a record, besides the headers that name it.",
+      ConfigRule.bool(),
+      FeatureLevel.KAFKA_4_4),
   OFFSET_RESET(
       "share.auto.offset.reset",
       "latest",
@@ -147,6 +164,11 @@ public enum GroupConfig {
     return featureLevel;
   }
 
+  /** True for the configs that make nodes write on behalf of whoever has set them. */
+  public boolean hasAuthor() {
+    return this == DEAD_LETTER_TOPIC || this == DEAD_LETTER_COPIES;
+  }
+
   public @Nullable String defaultValue() {
     return defaultValue;
   }
@@ -203,6 +225,16 @@ public enum GroupConfig {
       throw new IllegalArgumentException();
     }
     return String.join(",", names);
+  }
+
+  private static String deadLetterTopic(String value) {
+    if (!value.isEmpty()
+        && (TopicName.problem(value) != null
+            || value.startsWith("__")
+            || value.startsWith(InternalNames.TOPIC_PREFIX))) {
+      throw new IllegalArgumentException();
+    }
+    return value;
   }
 
   private static String offsetReset(String value) {

@@ -2,10 +2,15 @@ package dev.funes.broker.share;
 
 import static java.util.Objects.requireNonNull;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.QueueAttributes;
+import dev.funes.proto.v1.Author;
+import dev.funes.proto.v1.DeadLetterTopic;
 import dev.funes.proto.v1.QueueSettings;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  *     set before, and outlive it
  * @param configs the explicit values, by key
  * @param idle null unless the coordinator has found the group unused
+ * @param author who set the dead-letter topic; empty if there is none, or no rule applied
  */
 public record ShareGroup(
-    String id, boolean exists, Map<String, String> configs, @Nullable Idle idle) {
+    String id, boolean exists, Map<String, String> configs, @Nullable Idle idle, Author author) {
+  private static final String AUTHOR = "author";
   private static final String EXISTS = "exists";
   private static final String IDLE_SINCE = "idle-since";
   private static final String IDLE_DELIVERIES = "idle-deliveries";
@@ -26,16 +33,12 @@ public record ShareGroup(
   /** When the group was first found unused, and how many deliveries its queues had made by then. */
   public record Idle(long sinceMillis, long deliveries) {}
 
-  public ShareGroup(String id, boolean exists, Map<String, String> configs) {
-    this(id, exists, configs, null);
-  }
-
   public ShareGroup {
     configs = Map.copyOf(configs);
   }
 
   public static ShareGroup absent(String id) {
-    return new ShareGroup(id, false, Map.of());
+    return new ShareGroup(id, false, Map.of(), null, Author.getDefaultInstance());
   }
 
   /** Reads the result of {@link #encode}. */
@@ -47,7 +50,16 @@ public record ShareGroup(
         since == null
             ? null
             : new Idle(Long.parseLong(since), Long.parseLong(lines.remove(IDLE_DELIVERIES)));
-    return new ShareGroup(id, Boolean.parseBoolean(lines.remove(EXISTS)), lines, idle);
+    Author author = decodeAuthor(id, Objects.requireNonNullElse(lines.remove(AUTHOR), ""));
+    return new ShareGroup(id, Boolean.parseBoolean(lines.remove(EXISTS)), lines, idle, author);
+  }
+
+  private static Author decodeAuthor(String id, String base64) {
+    try {
+      return Author.parseFrom(Base64.getDecoder().decode(base64));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the definition of share group " + id + " is corrupt", e);
+    }
   }
 
   /** One {@code key=value} on each line. No valid value has a line break. */
@@ -57,6 +69,9 @@ public record ShareGroup(
     if (idle != null) {
       text.append(IDLE_SINCE + "=" + idle.sinceMillis + "\n");
       text.append(IDLE_DELIVERIES + "=" + idle.deliveries + "\n");
+    }
+    if (!author.equals(Author.getDefaultInstance())) {
+      text.append(AUTHOR + "=" + Base64.getEncoder().encodeToString(author.toByteArray()) + "\n");
     }
     return text.toString();
   }
@@ -93,12 +108,35 @@ public record ShareGroup(
         .build();
   }
 
+  /** Null if the group has none. */
+  public @Nullable DeadLetterTopic deadLetterTopic() {
+    String topic = value(GroupConfig.DEAD_LETTER_TOPIC);
+    return topic.isEmpty()
+        ? null
+        : DeadLetterTopic.newBuilder()
+            .setTopic(topic)
+            .setCopiesRecord(Boolean.parseBoolean(value(GroupConfig.DEAD_LETTER_COPIES)))
+            .setAuthor(author)
+            .build();
+  }
+
+  /** The result is not idle. */
+  public ShareGroup withConfigs(Map<String, String> now) {
+    return new ShareGroup(id, exists, now, null, author);
+  }
+
+  /** A group without a dead-letter topic stores no author. */
+  public ShareGroup withAuthor(Author now) {
+    return new ShareGroup(
+        id, exists, configs, idle, deadLetterTopic() == null ? Author.getDefaultInstance() : now);
+  }
+
   public ShareGroup withIdle(@Nullable Idle now) {
-    return new ShareGroup(id, exists, configs, now);
+    return new ShareGroup(id, exists, configs, now, author);
   }
 
   /** The result is not idle. */
   public ShareGroup withExists(boolean now) {
-    return new ShareGroup(id, now, configs);
+    return new ShareGroup(id, now, configs, null, author);
   }
 }

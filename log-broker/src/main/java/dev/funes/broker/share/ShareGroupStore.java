@@ -32,7 +32,11 @@ public final class ShareGroupStore {
 
   /** Reads this node's copy of the catalog. */
   public ShareGroup cached(String id) {
-    return decode(id, broker.catalog().current().get(CatalogKind.SHARE_GROUP, id));
+    return read(broker.catalog().current(), id);
+  }
+
+  public static ShareGroup read(Catalog catalog, String id) {
+    return decode(id, catalog.get(CatalogKind.SHARE_GROUP, id));
   }
 
   public List<String> ids() {

@@ -6,9 +6,12 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.RequestContext;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.CreateQueueRequest;
+import dev.funes.proto.v1.DeadLetterPolicy;
+import dev.funes.proto.v1.DeadLetterTopic;
 import dev.funes.proto.v1.Queue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -28,12 +31,10 @@ public final class ShareQueues {
   private ShareQueues() {}
 
   /** In order of preference. The last is for when the others are taken or not valid. */
-  private static List<String> names(String group, Topic topic) {
-    byte[] identity = (topic.topicId() + ":" + group).getBytes(StandardCharsets.UTF_8);
+  private static List<String> names(String group, String topic, long topicId) {
+    byte[] identity = (topicId + ":" + group).getBytes(StandardCharsets.UTF_8);
     return Stream.of(
-            group,
-            group + "." + topic.name(),
-            prefix(group) + "." + UUID.nameUUIDFromBytes(identity))
+            group, group + "." + topic, prefix(group) + "." + UUID.nameUUIDFromBytes(identity))
         .filter(name -> TopicName.problem(name) == null)
         .toList();
   }
@@ -52,10 +53,31 @@ public final class ShareQueues {
     return !queue.getOwnsTopic() && group.equals(queue.getAttributesMap().get(OWNER));
   }
 
+  /**
+   * Adds the dead-letter topic of the group that has created the queue, unless the queue has
+   * another place for its dead letters. The name must be one of the group's, because anybody can
+   * give a queue the attribute.
+   */
+  public static Queue withDeadLetterTopic(Queue queue, Catalog catalog) {
+    String id = queue.getAttributesMap().get(OWNER);
+    if (id == null || !owns(id, queue) || !keepsDeadLetters(queue)) {
+      return queue;
+    }
+    DeadLetterTopic target = ShareGroupStore.read(catalog, id).deadLetterTopic();
+    return target != null
+            && names(id, queue.getTopic(), queue.getTopicId()).contains(queue.getName())
+        ? queue.toBuilder().setDeadLetterTopic(target).build()
+        : queue;
+  }
+
+  public static boolean keepsDeadLetters(Queue queue) {
+    return queue.getSettings().getDeadLetters().getAction() == DeadLetterPolicy.Action.KEEP;
+  }
+
   /** The group's own queue goes first. A queue that another group owns is never joined. */
   public static @Nullable Queue select(QueueLookup queues, String group, Topic topic) {
     Queue joined = null;
-    for (String name : names(group, topic)) {
+    for (String name : names(group, topic.name(), topic.topicId())) {
       Queue queue = queues.byName(name);
       if (queue == null || queue.getTopicId() != topic.topicId()) {
         continue;
@@ -75,7 +97,7 @@ public final class ShareQueues {
       QueueLookup queues, ShareGroup group, Topic topic) {
     // A queue named like a dead-letter target would let a reader of its topic write to it.
     String name =
-        names(group.id(), topic).stream()
+        names(group.id(), topic.name(), topic.topicId()).stream()
             .filter(each -> queues.byName(each) == null && !queues.isDeadLetterTarget(each))
             .findFirst()
             .orElse(null);

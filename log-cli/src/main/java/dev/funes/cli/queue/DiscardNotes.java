@@ -40,6 +40,10 @@ final class DiscardNotes {
     if (policy == null) {
       return Optional.empty();
     }
+    String topic = queue.info().deadLetterTopic();
+    if (topic != null) {
+      return Optional.of("queue %s forwards its dead letters to topic %s".formatted(name, topic));
+    }
     long discarded =
         REASONS.stream()
             .mapToLong(reason -> queue.figures().droppedTotal().getOrDefault(reason, 0L))

@@ -52,6 +52,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
   private static final long BINDING_WAIT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final DeadLetterTargets targets;
+  private final DeadLetterTopics topics;
   private final ForwardContext node;
   private final ForwardMeters meters;
   private final Semaphore pages;
@@ -83,6 +84,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
       ForwardContext node, ForwardMeters meters, Semaphore pages, long queueId, int partition) {
     this.node = node;
     this.targets = new DeadLetterTargets(node);
+    this.topics = new DeadLetterTopics(node);
     this.meters = meters;
     this.pages = pages;
     this.queueId = queueId;
@@ -172,13 +174,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     }
     boolean awaitsBinding = System.nanoTime() - bindingDeadlineNanos < 0;
     List<CompletableFuture<DeadLetterResult>> results =
-        letters.stream()
-            .map(
-                letter ->
-                    letter.hasRecord()
-                        ? targets.forward(source, letter, awaitsBinding, owedQueues(source, letter))
-                        : completedFuture(DeadLetterResult.LOST))
-            .toList();
+        letters.stream().map(letter -> forward(source, letter, awaitsBinding)).toList();
     Map<DiscardReason, List<QueuePosition>> done = new EnumMap<>(DiscardReason.class);
     GatewayException failure = null;
     for (int i = 0; i < letters.size(); i++) {
@@ -220,6 +216,16 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     }
   }
 
+  private CompletableFuture<DeadLetterResult> forward(
+      DeclaredQueue source, DeadLetter letter, boolean awaitsBinding) {
+    if (source.queue().hasDeadLetterTopic()) {
+      return topics.forward(source.queue(), letter);
+    }
+    return letter.hasRecord()
+        ? targets.forward(source, letter, awaitsBinding, owedQueues(source, letter))
+        : completedFuture(DeadLetterResult.LOST);
+  }
+
   private @Nullable Set<String> owedQueues(DeclaredQueue source, DeadLetter letter) {
     return source.queue().getSettings().getKeepUnroutable()
         ? owed.computeIfAbsent(offset(letter), _ -> ConcurrentHashMap.newKeySet())
@@ -232,7 +238,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
 
   private static DiscardReason discardReason(DeadLetterResult result) {
     return switch (result) {
-      case FORWARDED -> DiscardReason.DISCARD_REASON_FORWARDED;
+      case FORWARDED, OMITTED -> DiscardReason.DISCARD_REASON_FORWARDED;
       case UNROUTABLE -> DiscardReason.DISCARD_REASON_UNROUTABLE;
       case CYCLE -> DiscardReason.DISCARD_REASON_CYCLE;
       case LOST -> DiscardReason.DISCARD_REASON_REMOVED;
@@ -242,10 +248,12 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
 
   /** Returns false if the policy names no target, or one that does not exist. */
   private boolean hasTarget(DeclaredQueue source) throws InterruptedException {
-    if (!DeadLetterTargets.isNamedBy(source)) {
+    boolean hasTopic = source.queue().hasDeadLetterTopic();
+    if (!hasTopic && !DeadLetterTargets.isNamedBy(source)) {
       return false;
     }
-    Optional<String> problem = await(targets.problem(source));
+    Optional<String> problem =
+        hasTopic ? topics.problem(source.queue()) : await(targets.problem(source));
     if (problem.isPresent()) {
       bindingDeadlineNanos = System.nanoTime() + BINDING_WAIT_NANOS;
       warn(source, problem.get());

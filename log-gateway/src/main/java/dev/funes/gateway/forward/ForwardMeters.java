@@ -12,6 +12,8 @@ public final class ForwardMeters {
   /** What became of a dead letter. */
   enum DeadLetterResult {
     FORWARDED,
+    /** A dead-letter topic got its headers, but not the key and value. */
+    OMITTED,
     /** No binding of the target exchange matched. */
     UNROUTABLE,
     /** The message would have circled forever, and reached no other queue. */

@@ -81,7 +81,7 @@ record MessageCopy(Topic topic, PublishRecord record, long bytes, DeduplicationW
       key = PublisherIds.of(record.headers(), window.usesMessageId());
     }
     key = key != null ? key : record.deduplicationId();
-    return key == null
+    return key == null || sender.ignoresKeys()
         ? Math.floorMod(sender.number(), topic.partitionCount())
         : Murmur2.partition(key, topic.partitionCount());
   }

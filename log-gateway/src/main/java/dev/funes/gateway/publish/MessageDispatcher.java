@@ -69,6 +69,17 @@ public final class MessageDispatcher implements AutoCloseable {
     public void pauseUntil(CompletableFuture<Void> room) {}
   }
 
+  /** The forwarders that choose a partition of a topic themselves. */
+  private record ToPartition(String topic, int number) implements PublishSource {
+    @Override
+    public boolean ignoresKeys() {
+      return true;
+    }
+
+    @Override
+    public void pauseUntil(CompletableFuture<Void> room) {}
+  }
+
   /**
    * The appends of one message.
    *
@@ -210,6 +221,30 @@ public final class MessageDispatcher implements AutoCloseable {
       byte @Nullable [] value,
       List<Header> headers,
       byte @Nullable [] deduplicationId) {
+    PublishRecord record =
+        new PublishRecord(node.clock().millis(), key, value, headers)
+            .withDeduplicationId(deduplicationId);
+    return transfer(author, new Forwarders("", queue), queue, topic, record);
+  }
+
+  /**
+   * Like {@link #append}, without a length limit.
+   *
+   * @param partition is taken modulo the topic's partition count
+   */
+  public CompletableFuture<Void> appendToPartition(
+      Author author,
+      String topic,
+      int partition,
+      byte @Nullable [] key,
+      byte @Nullable [] value,
+      List<Header> headers) {
+    var record = new PublishRecord(node.clock().millis(), key, value, headers);
+    return transfer(author, new ToPartition(topic, partition), "", topic, record);
+  }
+
+  private CompletableFuture<Void> transfer(
+      Author author, PublishSource sender, String queue, String topic, PublishRecord record) {
     return Futures.call(
         () -> {
           authors.requireWrite(author, topic);
@@ -217,10 +252,7 @@ public final class MessageDispatcher implements AutoCloseable {
           if (found == null) {
             throw new BrokerException(BrokerErrors.unknownTopic(topic));
           }
-          PublishRecord record =
-              new PublishRecord(node.clock().millis(), key, value, headers)
-                  .withDeduplicationId(deduplicationId);
-          return appender.transfer(new Forwarders("", queue), queue, found, record);
+          return appender.transfer(sender, queue, found, record);
         });
   }
 

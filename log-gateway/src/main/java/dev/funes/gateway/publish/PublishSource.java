@@ -8,6 +8,11 @@ interface PublishSource {
   /** Selects the partition of the records without a key, which therefore keep their order. */
   int number();
 
+  /** True if {@link #number} also selects the partition of the records with a key. */
+  default boolean ignoresKeys() {
+    return false;
+  }
+
   /** Asks the sender to add no records until the future completes. Must not block. */
   void pauseUntil(CompletableFuture<Void> room);
 

@@ -33,7 +33,7 @@ public final class GroupApis {
         KafkaApi.of(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, fetches::fetch),
         KafkaApi.of(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, listings::list),
         KafkaApi.of(
-            ApiKeys.DELETE_GROUPS, 0, 2, DeleteGroupsRequestData.class, deletions::deleteGroups),
+            ApiKeys.DELETE_GROUPS, 0, 3, DeleteGroupsRequestData.class, deletions::deleteGroups),
         KafkaApi.of(
             ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class, deletions::deleteOffsets));
   }

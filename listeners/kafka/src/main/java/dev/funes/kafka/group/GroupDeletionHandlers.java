@@ -68,13 +68,17 @@ final class GroupDeletionHandlers {
     if (shares.isShareGroup(request.context(), group)) {
       return shares
           .delete(request.context(), group)
-          .thenApply(error -> result.setErrorCode(error.code()));
+          .thenApply(
+              error -> result.setErrorCode(error.error().code()).setErrorMessage(error.message()));
     }
     DeleteGroupRequest delete = DeleteGroupRequest.newBuilder().setGroup(group).build();
     return CoordinatorCalls.call(
         request,
         context -> groups.delete(context, delete).thenApply(_ -> result),
-        error -> result.setErrorCode(KafkaErrors.ofGroup(error).code()));
+        error ->
+            result
+                .setErrorCode(KafkaErrors.ofGroup(error).code())
+                .setErrorMessage(error.message()));
   }
 
   private static OffsetDeleteResponseData response(

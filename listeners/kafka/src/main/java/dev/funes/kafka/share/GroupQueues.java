@@ -17,7 +17,9 @@ import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.proto.v1.CreateQueueResponse;
 import dev.funes.proto.v1.DeleteQueueRequest;
+import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueuePartition;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.time.InstantSource;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Finds and creates the queues of share groups: one for each group and topic. A group owns the
@@ -92,6 +95,32 @@ final class GroupQueues {
         .queues()
         .alter(ShareQueues.authorized(context), mark.build())
         .thenApply(AlterQueueResponse::getQueue);
+  }
+
+  /** Fails while the queue has dead letters that its deletion would keep from their topic. */
+  CompletableFuture<Void> requireForwarded(RequestContext context, Queue queue) {
+    if (!queue.hasDeadLetterTopic()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    var request = DescribeQueueRequest.newBuilder().setName(queue.getName()).build();
+    return broker
+        .queues()
+        .describe(ShareQueues.authorized(context), request)
+        .thenAccept(
+            state -> {
+              for (QueuePartition partition : state.getPartitionsList()) {
+                if (!partition.getForwardingProblem().isEmpty()) {
+                  throw Errors.NON_EMPTY_GROUP.exception(
+                      "dead letters wait for the group's dead-letter topic; repair it, or remove "
+                          + GroupConfig.DEAD_LETTER_TOPIC.key());
+                }
+              }
+              if (state.getSummary().getIncomplete()
+                  || state.getSummary().getFigures().getDead() > 0) {
+                throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(
+                    "dead letters are still being written; repeat the request");
+              }
+            });
   }
 
   CompletableFuture<?> delete(RequestContext context, Queue queue) {

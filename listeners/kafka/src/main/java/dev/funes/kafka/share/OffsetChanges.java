@@ -175,12 +175,16 @@ final class OffsetChanges {
                                 Operation.DELETE,
                                 group,
                                 "topic " + name,
-                                queues.delete(context, requireOwned(group, queue))))
+                                deleteQueue(context, requireOwned(group, queue))))
                     .thenApply(
                         _ ->
                             new DeleteShareGroupOffsetsResponseTopic()
                                 .setTopicName(name)
                                 .setTopicId(uuid(topic))));
+  }
+
+  private CompletableFuture<?> deleteQueue(RequestContext context, Queue queue) {
+    return queues.requireForwarded(context, queue).thenCompose(_ -> queues.delete(context, queue));
   }
 
   private static Queue requireOwned(String group, Optional<Queue> found) {

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 
 /** What the APIs for all kinds of groups and configs do with share groups. Thread-safe. */
 public final class ShareAdmin {
@@ -31,12 +32,14 @@ public final class ShareAdmin {
   private final ShareGroups groups;
   private final GroupQueues queues;
   private final ShareGroupMembers members;
+  private final DeadLetterConfigs deadLetters;
 
   ShareAdmin(Broker broker, ShareGroups groups, GroupQueues queues, ShareGroupMembers members) {
     this.broker = broker;
     this.groups = groups;
     this.queues = queues;
     this.members = members;
+    this.deadLetters = new DeadLetterConfigs(broker, queues);
   }
 
   /** True if a share group has this id, and the principal may describe it. */
@@ -69,11 +72,12 @@ public final class ShareAdmin {
   }
 
   /** Deletes a group without members, and the queues that it has created. Never fails. */
-  public CompletableFuture<Errors> delete(RequestContext context, String id) {
+  public CompletableFuture<ApiError> delete(RequestContext context, String id) {
     return groups
         .coordinate(context, Operation.DELETE, id)
         .thenCompose(_ -> groups.require(id))
         .thenRun(() -> members.requireEmpty(id))
+        .thenCompose(_ -> forOwnedQueues(id, queue -> queues.requireForwarded(context, queue)))
         .thenCompose(
             _ ->
                 groups.audited(
@@ -85,8 +89,7 @@ public final class ShareAdmin {
                     forOwnedQueues(id, queue -> queues.delete(context, queue))
                         .thenCompose(
                             _ -> groups.store().update(id, group -> group.withExists(false)))))
-        .handle(
-            (_, failure) -> failure == null ? Errors.NONE : ShareErrors.ofGroup(failure).error());
+        .handle((_, failure) -> failure == null ? ApiError.NONE : ShareErrors.ofGroup(failure));
   }
 
   /** Returns the explicit configs of a group, which need not exist. */
@@ -120,6 +123,10 @@ public final class ShareAdmin {
               ShareGroup after = changed(before, request);
               requireFeatureLevels(request);
               requireOwnQueues(before, after);
+              return deadLetters.check(context, request, before, after).thenApply(_ -> after);
+            })
+        .thenCompose(
+            after -> {
               if (request.getDryRun()) {
                 return CompletableFuture.completedFuture(null);
               }
@@ -131,7 +138,10 @@ public final class ShareAdmin {
                   new TreeMap<>(after.configs()).toString(),
                   groups
                       .store()
-                      .update(id, group -> changed(group, request))
+                      .update(
+                          id,
+                          group ->
+                              deadLetters.withAuthor(context, request, changed(group, request)))
                       .thenCompose(_ -> groups.store().current(id))
                       .thenCompose(group -> applySettings(context, group, request)));
             });
@@ -150,7 +160,7 @@ public final class ShareAdmin {
         configs.remove(config.key());
       }
     }
-    return new ShareGroup(group.id(), group.exists(), configs);
+    return group.withConfigs(configs);
   }
 
   private void requireFeatureLevels(AlterTopicConfigsRequest request) {

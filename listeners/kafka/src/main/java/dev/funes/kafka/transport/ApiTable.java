@@ -30,6 +30,9 @@ final class ApiTable {
   private static final String SHARE_FEATURE = "share.version";
   private static final short SHARE_VERSION = 1;
 
+  /** Adds dead-letter topics (KIP-1191). */
+  private static final short DEAD_LETTERS_SHARE_VERSION = 2;
+
   private static final String METADATA_FEATURE = "metadata.version";
 
   /** 4.0-IV3, the release of the transaction protocol above. Tools show it as Kafka's version. */
@@ -108,7 +111,10 @@ final class ApiTable {
       addFeature(response, METADATA_FEATURE, METADATA_VERSION);
     }
     if (level >= FeatureLevel.QUEUES) {
-      addFeature(response, SHARE_FEATURE, SHARE_VERSION);
+      addFeature(
+          response,
+          SHARE_FEATURE,
+          level >= FeatureLevel.KAFKA_4_4 ? DEAD_LETTERS_SHARE_VERSION : SHARE_VERSION);
     }
     return CompletableFuture.completedFuture(response);
   }

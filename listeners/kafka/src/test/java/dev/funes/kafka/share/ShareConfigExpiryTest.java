@@ -9,6 +9,7 @@ import dev.funes.broker.share.ShareGroupStore;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.kafka.TestBroker;
+import dev.funes.proto.v1.Author;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
@@ -76,7 +77,8 @@ final class ShareConfigExpiryTest {
             id,
             false,
             Map.of("share.auto.offset.reset", "earliest"),
-            new ShareGroup.Idle(sinceMillis, 0));
+            new ShareGroup.Idle(sinceMillis, 0),
+            Author.getDefaultInstance());
     return change.put(
         CatalogKind.SHARE_GROUP.key(id), CatalogChange.ABSENT, group.encode().getBytes(UTF_8));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.share.ShareGroup;
 import dev.funes.kafka.TestBroker;
+import dev.funes.proto.v1.Author;
 import dev.funes.replication.GroupLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.server.testing.FunesCluster;
@@ -51,7 +52,13 @@ final class ShareExpiryTest {
 
   @Test
   void theIdleMarkIsStoredAndIsNotAConfig() {
-    ShareGroup group = new ShareGroup("g", true, Map.of("k", "v"), new ShareGroup.Idle(5, 7));
+    ShareGroup group =
+        new ShareGroup(
+            "g",
+            true,
+            Map.of("k", "v"),
+            new ShareGroup.Idle(5, 7),
+            Author.newBuilder().setPrincipal("CN=a\nb").build());
 
     assertThat(ShareGroup.decode("g", group.encode())).isEqualTo(group);
   }

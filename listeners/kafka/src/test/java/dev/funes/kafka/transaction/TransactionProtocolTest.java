@@ -63,7 +63,8 @@ final class TransactionProtocolTest {
     var versions = RawProducer.introduce(socket);
 
     assertThat(versions.finalizedFeaturesEpoch()).isNotNegative();
-    assertThat(versions.finalizedFeatures().find("share.version").maxVersionLevel()).isOne();
+    assertThat(versions.finalizedFeatures().find("share.version").maxVersionLevel())
+        .isEqualTo((short) 2);
     assertThat(versions.finalizedFeatures().find("transaction.version").maxVersionLevel())
         .isEqualTo((short) 2);
     TestBroker.onlyFunes("Kafka announces the metadata version of its own release");

@@ -10,6 +10,8 @@ import dev.funes.broker.QueueLookup;
 import dev.funes.broker.dependants.Referrers;
 import dev.funes.broker.policy.PolicyQueues;
 import dev.funes.broker.policy.PolicySet;
+import dev.funes.broker.share.ShareGroupStore;
+import dev.funes.broker.share.ShareQueues;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
@@ -23,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decodes the queues of the catalog and applies the policies to them, when either changes. */
+/**
+ * Decodes the queues of the catalog, and applies the policies and the dead-letter topics of share
+ * groups to them, when any of these changes.
+ */
 final class QueueCache implements QueueLookup {
   private static final Logger LOG = LoggerFactory.getLogger(QueueCache.class);
 
@@ -82,6 +88,7 @@ final class QueueCache implements QueueLookup {
         .clearQueueId()
         .clearTopicId()
         .clearOwnsTopic()
+        .clearDeadLetterTopic()
         .build()
         .toByteArray();
   }
@@ -96,7 +103,15 @@ final class QueueCache implements QueueLookup {
     for (CatalogKey key : update.keys()) {
       if (key.kind() == CatalogKind.QUEUE) {
         CatalogEntry entry = update.after().get(key);
-        update(key.name(), entry == null ? null : policies.applyTo(decode(entry)));
+        update(key.name(), entry == null ? null : inEffect(entry, update.after()));
+      }
+    }
+    for (CatalogKey key : update.keys()) {
+      if (key.kind() == CatalogKind.SHARE_GROUP && changesDeadLetterTopic(update, key.name())) {
+        String prefix = ShareQueues.prefix(key.name());
+        reapply(
+            List.copyOf(sorted.subMap(prefix, prefix + Character.MAX_VALUE).values()),
+            update.after());
       }
     }
     if (!policies.equals(earlier)) {
@@ -104,10 +119,20 @@ final class QueueCache implements QueueLookup {
     }
   }
 
+  private static boolean changesDeadLetterTopic(CatalogUpdate update, String group) {
+    return !Objects.equals(
+        ShareGroupStore.read(update.before(), group).deadLetterTopic(),
+        ShareGroupStore.read(update.after(), group).deadLetterTopic());
+  }
+
+  private Queue inEffect(CatalogEntry entry, Catalog current) {
+    return ShareQueues.withDeadLetterTopic(policies.applyTo(decode(entry)), current);
+  }
+
   private void reapply(List<Queue> affected, Catalog current) {
     for (Queue queue : affected) {
       CatalogEntry entry = current.get(queue.getQueueId());
-      Queue after = entry == null ? queue : policies.applyTo(decode(entry));
+      Queue after = entry == null ? queue : inEffect(entry, current);
       if (!after.equals(queue)) {
         update(queue.getName(), after);
       }

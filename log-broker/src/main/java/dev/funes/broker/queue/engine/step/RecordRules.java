@@ -198,7 +198,12 @@ public final class RecordRules {
   }
 
   public boolean hasDeadLetterTarget() {
-    return hasTarget(settings.getDeadLetters());
+    return hasTarget(settings.getDeadLetters()) || queue().hasDeadLetterTopic();
+  }
+
+  /** True if dead letters wait for their target without a limit on their age or number. */
+  public boolean keepsUntilForwarded() {
+    return queue().hasDeadLetterTopic() || (settings.getKeepUnroutable() && hasDeadLetterTarget());
   }
 
   /** The time to live starts when the record's delay ends. A router leaves both to its targets. */

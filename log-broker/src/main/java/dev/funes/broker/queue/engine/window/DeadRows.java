@@ -83,7 +83,7 @@ public final class DeadRows {
 
   /** Deletes the dead letters that have been kept long enough, and returns their number. */
   public long expire(QueueStep step) {
-    if (step.rules().settings().getKeepUnroutable() && step.rules().hasDeadLetterTarget()) {
+    if (step.rules().keepsUntilForwarded()) {
       return 0;
     }
     long before = count();
@@ -123,8 +123,8 @@ public final class DeadRows {
     QueueSettings settings = step.rules().settings();
     long max = settings.hasDeadLettersMax() ? settings.getDeadLettersMax() : -1;
     if (max < 0
-        || (step.rules().hasDeadLetterTarget()
-            && (settings.getKeepUnroutable() || forwardingProblem.isEmpty()))) {
+        || step.rules().keepsUntilForwarded()
+        || (step.rules().hasDeadLetterTarget() && forwardingProblem.isEmpty())) {
       return 0;
     }
     long before = count();
