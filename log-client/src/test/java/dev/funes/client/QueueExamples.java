@@ -2,7 +2,7 @@ package dev.funes.client;
 
 import java.time.Duration;
 
-/** The examples of docs/guide/queues.md, compiled. */
+/** The examples of the guide's pages about queues, compiled. */
 @SuppressWarnings("FutureReturnValueIgnored") // an unconfirmed record is delivered again
 abstract class QueueExamples {
   volatile boolean running;
@@ -18,6 +18,26 @@ abstract class QueueExamples {
         }
       }
     }
+  }
+
+  QueueConsumer openForSlowJobs(ClientConfig config) {
+    QueueOptions options = QueueOptions.DEFAULTS.withPrefetch(1).withAutoExtend(true);
+    QueueConsumer jobs = QueueConsumer.open(config, "jobs", options);
+    return jobs;
+  }
+
+  void retryLater(QueueRecord job) {
+    try {
+      process(job.value());
+      job.ack();
+    } catch (RuntimeException e) {
+      job.nack(Duration.ofMinutes(5));
+    }
+  }
+
+  void backOff(QueueRecord job) {
+    long seconds = 1L << Math.min(job.deliveryCount(), 10);
+    job.nack(Duration.ofSeconds(seconds));
   }
 
   void cancel(Admin admin, byte[] key) {
