@@ -1,3 +1,22 @@
+{{/*
+Not empty if the release was installed by chart 1.1.0 or earlier, and its pods are on fewer machines than it has nodes.
+Those charts left tainted machines out of the spread. If they counted, an empty control plane would keep a pod pending.
+The machines themselves cannot be counted, because `lookup` fails for an installer who may not list them.
+*/}}
+{{- define "funes.keepsFormerSpread" -}}
+{{- $name := include "funes.name" . -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- range dig "spec" "template" "spec" "topologySpreadConstraints" list $set -}}
+  {{- if and (eq .topologyKey "kubernetes.io/hostname") (eq (get . "nodeTaintsPolicy") "Honor") -}}
+    {{- $machines := list -}}
+    {{- range until (int $set.spec.replicas) -}}
+      {{- $machines = lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .) | dig "spec" "nodeName" "" | append $machines -}}
+    {{- end -}}
+    {{- if lt (compact $machines | uniq | len) (int $.Values.replicas) }}true{{ end -}}
+  {{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Where the pods of the nodes may run. With --reuse-values, a release of an earlier chart has no `placement`. */}}
 {{- define "funes.placement" -}}
 {{- $placement := .Values.placement | default dict -}}
@@ -17,7 +36,7 @@ topologySpreadConstraints:
   {{- /* With Honor, a cordoned machine would not count, and its pod would join another one for good. */}}
   - topologyKey: kubernetes.io/hostname
     whenUnsatisfiable: {{ eq $machines "shared" | ternary "ScheduleAnyway" "DoNotSchedule" }}
-    nodeTaintsPolicy: Ignore
+    nodeTaintsPolicy: {{ if and (eq $machines "auto") (include "funes.keepsFormerSpread" .) }}Honor{{ else }}Ignore{{ end }}
     maxSkew: 1
     labelSelector: {{ toJson $nodes }}
   {{- /* The default is a preference, because a machine without this label could otherwise take no pod. */}}
