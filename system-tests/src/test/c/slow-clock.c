@@ -2,7 +2,7 @@
  * An LD_PRELOAD library that makes the clocks of JVMs run at half speed. Rates, timeouts and limits
  * keep their values, but each process has twice the CPU time in each of its seconds. Fsyncs are
  * slowed too, so that the disk does not seem faster. See "Overload" in
- * docs/development/fault-injection.md.
+ * docs/development/fault-injection-limits.md.
  *
  * All processes must agree on the time, so both clocks are slowed from fixed origins: the monotonic
  * one from zero, and the wall clock from SLOW_CLOCK_START, in seconds since 1970.
