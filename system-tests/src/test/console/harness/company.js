@@ -11,18 +11,17 @@ import { AUDIENCE, CLI_CLIENT, CONSOLE_CLIENT, CONSOLE_SECRET, IdentityProvider 
 import { PASSWORD } from "./secure.js";
 import { eventually } from "./wait.js";
 
-const NODES = [1, 2, 3];
-
 /**
- * Starts three nodes with single sign-on behind a round-robin balancer. The provider is on another site than the
+ * Starts nodes with single sign-on behind a round-robin balancer. The provider is on another site than the
  * console. The nodes also accept plaintext with full access, which the harness and the setup use.
  */
-export async function startCompany() {
+export async function startCompany(size = 3) {
+  const ids = Array.from({ length: size }, (_, index) => index + 1);
   const cluster = new Cluster("company");
   const file = (name) => join(cluster.directory, name);
   const env = { ...process.env, FUNES_PROFILES_FILE: file("profiles.json") };
   const run = (...words) => promisify(execFile)(FUNES, words, { cwd: cluster.directory, env });
-  const nodes = NODES.map((id) => ({ id, host: "127.0.0.1", port: 7070 + id, "raft-port": 7170 + id }));
+  const nodes = ids.map((id) => ({ id, host: "127.0.0.1", port: 7070 + id, "raft-port": 7170 + id }));
   writeFileSync(file("init.yaml"), stringify({ cluster: "company", data: "unused-{id}", nodes }));
   writeFileSync(file("client-secret"), `${CONSOLE_SECRET}\n`);
   writeFileSync(file("password"), PASSWORD);
@@ -33,10 +32,10 @@ export async function startCompany() {
   const origin = `https://console.localhost:${port}`;
   const redirectUris = [`${origin}/sso/callback`];
   const provider = await new IdentityProvider({ port: await freePort(), tls: { key, cert }, redirectUris }).start();
-  await cluster.start(NODES.length, { security: security(provider.issuer, origin) });
+  await cluster.start(size, { security: security(provider.issuer, origin) });
   const balancer = await new Balancer().start(port, { key, cert, ca });
   const node = (id) => cluster.url(id).replace("http:", "https:");
-  balancer.targets = NODES.map(node);
+  balancer.targets = ids.map(node);
 
   const { address } = (await cluster.api("GET", "/cluster")).nodes[0];
   const admin = ["--tls-cert", "security-admin/user-admin.pem", "--tls-key", "security-admin/user-admin.key"];

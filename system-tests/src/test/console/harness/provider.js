@@ -19,6 +19,8 @@ export class IdentityProvider {
   users = new Map();
   /** Claims that replace those of the next ID tokens, which keep a valid signature. */
   wrongClaims = {};
+  /** The lifetime of the next access tokens and ID tokens. */
+  tokenSeconds;
   /** The lifetime of the next refresh tokens. */
   refreshTokenSeconds = DAY_SECONDS;
   /** The number of successful refreshes. */
@@ -31,8 +33,9 @@ export class IdentityProvider {
   /** `tls` has the `key` and `cert` of an HTTPS server; without it, the provider serves plaintext. */
   constructor({ port, tls, redirectUris = [], tokenSeconds = 300 }) {
     this.#port = port;
+    this.tokenSeconds = tokenSeconds;
     this.issuer = `${tls ? "https" : "http"}://127.0.0.1:${port}`;
-    const provider = new Provider(this.issuer, this.#configuration(redirectUris, tokenSeconds));
+    const provider = new Provider(this.issuer, this.#configuration(redirectUris));
     provider.use((context, next) => this.#serve(provider, context, next));
     this.#server = tls ? https.createServer(tls, provider.callback()) : http.createServer(provider.callback());
   }
@@ -49,7 +52,7 @@ export class IdentityProvider {
     await closed;
   }
 
-  #configuration(redirectUris, tokenSeconds) {
+  #configuration(redirectUris) {
     const consoleClient = {
       client_id: CONSOLE_CLIENT,
       client_secret: CONSOLE_SECRET,
@@ -75,8 +78,8 @@ export class IdentityProvider {
       issueRefreshToken: () => true,
       rotateRefreshToken: true,
       ttl: {
-        AccessToken: tokenSeconds,
-        IdToken: tokenSeconds,
+        AccessToken: () => this.tokenSeconds,
+        IdToken: () => this.tokenSeconds,
         DeviceCode: 600,
         Interaction: 600,
         RefreshToken: () => this.refreshTokenSeconds,

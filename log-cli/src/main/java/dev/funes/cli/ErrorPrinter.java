@@ -5,6 +5,8 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,7 @@ final class ErrorPrinter {
     if (thrown instanceof ParameterException usageError) {
       return printUsageError(usageError, new String[0]);
     }
-    CommandFailure failure = CommandFailures.explain(thrown);
+    CommandFailure failure = withLoginFailure(CommandFailures.explain(thrown), thrown);
     ClientNames names = ClientNames.of(command.getCommandSpec());
     String hint = failure.hint();
     print(
@@ -46,6 +48,26 @@ final class ErrorPrinter {
         hint == null ? null : names.inHint(hint),
         root.isVerbose() ? thrown : null);
     return failure.exitCode();
+  }
+
+  /** A client can only say that its token was rejected or missing, and the login knows why. */
+  private CommandFailure withLoginFailure(CommandFailure failure, Throwable thrown) {
+    CommandFailure reason = root.loginFailure();
+    if (reason == null || failure.equals(reason)) {
+      return failure;
+    }
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      if (cause instanceof FunesException rejected
+          && rejected.code() == ErrorCode.UNAUTHENTICATED) {
+        // The rest of the message may say how far the command got.
+        String message =
+            String.valueOf(failure.getMessage())
+                .replace(
+                    String.valueOf(rejected.getMessage()), String.valueOf(reason.getMessage()));
+        return new CommandFailure(reason.exitCode(), message, null, thrown);
+      }
+    }
+    return failure;
   }
 
   private static void print(

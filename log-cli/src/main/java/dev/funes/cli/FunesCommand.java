@@ -1,11 +1,17 @@
 package dev.funes.cli;
 
+import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.ConnectionTarget;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Invocation;
+import dev.funes.cli.common.ProfileFile;
+import dev.funes.cli.login.ActiveLogin;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +41,8 @@ import picocli.CommandLine.Spec;
 final class FunesCommand implements Callable<Integer>, Invocation {
   private final Map<String, String> environment;
   private final InputStream standardInput;
+
+  private @Nullable ActiveLogin login;
 
   @Spec private CommandSpec spec;
 
@@ -76,6 +84,26 @@ final class FunesCommand implements Callable<Integer>, Invocation {
   @Override
   public InputStream standardInput() {
     return standardInput;
+  }
+
+  @Override
+  public synchronized @Nullable Supplier<String> login(ConnectionTarget target) {
+    if (login == null && target.profile() != null) {
+      login = ActiveLogin.open(ProfileFile.of(environment), target);
+    }
+    return login;
+  }
+
+  /** Returns why the login's token could not be refreshed, or null. */
+  synchronized @Nullable CommandFailure loginFailure() {
+    return login == null ? null : login.failure();
+  }
+
+  /** Called when the command has ended. */
+  synchronized void finish() {
+    if (login != null) {
+      login.close();
+    }
   }
 
   @Override

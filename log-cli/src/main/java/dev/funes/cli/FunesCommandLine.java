@@ -22,6 +22,9 @@ import dev.funes.cli.definitions.ExportDefinitionsCommand;
 import dev.funes.cli.diagnose.DoctorCommand;
 import dev.funes.cli.diagnose.ExplainCommand;
 import dev.funes.cli.group.GroupCommand;
+import dev.funes.cli.login.LoginCommand;
+import dev.funes.cli.login.LogoutCommand;
+import dev.funes.cli.login.TokenCommand;
 import dev.funes.cli.mirror.MirrorCommand;
 import dev.funes.cli.node.DevCommand;
 import dev.funes.cli.node.NodeLog;
@@ -87,7 +90,7 @@ public final class FunesCommandLine {
         // Otherwise picocli treats a value such as -100 as an unknown option.
         .setUnmatchedOptionsAllowedAsOptionParameters(true)
         .setUsageHelpAutoWidth(true)
-        .setExecutionStrategy(FunesCommandLine::execute)
+        .setExecutionStrategy(parsed -> execute(root, parsed))
         .setParameterExceptionHandler(ErrorPrinter::printUsageError)
         .setExecutionExceptionHandler(new ErrorPrinter(root)::printFailure)
         .setOut(new PrintWriter(new OutputStreamWriter(streams.out(), StandardCharsets.UTF_8)));
@@ -110,7 +113,7 @@ public final class FunesCommandLine {
     }
   }
 
-  private static int execute(ParseResult parsed) {
+  private static int execute(FunesCommand root, ParseResult parsed) {
     ParseResult command = parsed.subcommand();
     if (command != null) {
       rejectConnectionOptions(parsed, command.commandSpec());
@@ -119,7 +122,11 @@ public final class FunesCommandLine {
       }
     }
     ClientNames.resolve(parsed.asCommandLineList().getLast().getCommandSpec());
-    return new RunLast().execute(parsed);
+    try {
+      return new RunLast().execute(parsed);
+    } finally {
+      root.finish();
+    }
   }
 
   /** Ignoring these options would suggest that a node uses the given address or certificate. */
@@ -181,6 +188,9 @@ public final class FunesCommandLine {
     commands.put("acl", AclCommand::new);
     commands.put("role", RoleCommand::new);
     commands.put("quota", QuotaCommand::new);
+    commands.put("login", LoginCommand::new);
+    commands.put("logout", LogoutCommand::new);
+    commands.put("token", TokenCommand::new);
     commands.put("profile", ProfileCommand::new);
     commands.put("security", SecurityCommand::new);
     commands.put("perf", PerfCommand::new);

@@ -9,19 +9,23 @@ import dev.funes.proto.v1.CreateAccessKeyRequest;
 import dev.funes.proto.v1.CreateAccessKeyResponse;
 import dev.funes.proto.v1.DeleteAccessKeyRequest;
 import dev.funes.proto.v1.DeleteUserRequest;
+import dev.funes.proto.v1.DescribeLoginRequest;
 import dev.funes.proto.v1.ListAccessKeysRequest;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListQuotasRequest;
 import dev.funes.proto.v1.ListUsersRequest;
 import dev.funes.proto.v1.ListUsersResponse;
+import dev.funes.proto.v1.LoginServiceGrpc;
 import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.UserCondition;
 import dev.funes.proto.v1.UserInfo;
+import io.grpc.Status;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -42,6 +46,26 @@ public final class SecurityAdmin {
   SecurityAdmin(UnaryCalls calls, boolean usesTls) {
     this.calls = calls;
     this.usesTls = usesTls;
+  }
+
+  /**
+   * Returns the provider of the cluster's single sign-on. This needs no credentials. The result is
+   * empty if the contacted node has none, or is of an older version.
+   */
+  public Optional<LoginProvider> loginProvider() {
+    try {
+      return Optional.of(
+              calls.call(
+                  LoginServiceGrpc.getDescribeLoginMethod(),
+                  DescribeLoginRequest.getDefaultInstance()))
+          .filter(response -> !response.getIssuer().isEmpty())
+          .map(LoginProvider::new);
+    } catch (FunesException e) {
+      if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.funes.client;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
+import dev.funes.proto.v1.LoginServiceGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
@@ -188,7 +189,10 @@ final class UnaryCalls {
         Optional<CallFailure> transientFailure = findTransient.apply(value);
         if (transientFailure.isEmpty()) {
           connections.succeeded(address);
-          discoverNodes(channel);
+          // Without credentials, the node would count a discovery as a failed login.
+          if (!LoginServiceGrpc.SERVICE_NAME.equals(method.getServiceName())) {
+            discoverNodes(channel);
+          }
           return new Result<>(value, null, maybeApplied);
         }
         failure = transientFailure.get();

@@ -54,12 +54,23 @@ public final class ConnectionOptions {
    * A configuration for these nodes, for the command to complete and open with {@link #waiting}.
    */
   public synchronized ClientConfig.Builder config() {
-    // The client's libraries would log connection failures that are retried anyway.
-    Logger.getLogger("").setLevel(Level.OFF);
+    silenceLibraries();
     if (resolved == null) { // Only once, because it can prompt for a password.
-      resolved = TargetConfig.of(target(), Invocation.of(spec).standardInput());
+      resolved = TargetConfig.of(target(), Invocation.of(spec));
     }
     return resolved.toBuilder().requestTimeout(timeout(DEFAULT_TIMEOUT));
+  }
+
+  /** Like {@link #config}, for another target, whose credentials and login are not used. */
+  public ClientConfig.Builder configWithoutCredentials(ConnectionTarget target) {
+    silenceLibraries();
+    return TargetConfig.withoutSecrets(target.withoutCredentials())
+        .requestTimeout(timeout(DEFAULT_TIMEOUT));
+  }
+
+  /** The client's libraries would log connection failures that are retried anyway. */
+  private static void silenceLibraries() {
+    Logger.getLogger("").setLevel(Level.OFF);
   }
 
   /** Returns the listener that prints what this command and its clients are waiting for. */
@@ -100,6 +111,19 @@ public final class ConnectionOptions {
   public ConnectionTarget target() {
     return ConnectionTarget.of(
         options(), given("--profile", String.class), Invocation.of(spec).environment());
+  }
+
+  /** The settings that the options and the environment give. */
+  public ConnectionTarget targetWithoutProfile() {
+    return ConnectionTarget.of(options(), "", Invocation.of(spec).environment());
+  }
+
+  /** The value of {@code --profile} or its variable; null if neither is set. */
+  public @Nullable String namedProfile() {
+    String option = given("--profile", String.class);
+    return option != null
+        ? option
+        : Invocation.of(spec).environment().get(ConnectionTarget.PROFILE_VARIABLE);
   }
 
   /** The value of an option, which may also have been given before the command. */

@@ -32,9 +32,15 @@ public final class ConnectionTarget {
 
   private final Map<ConnectionSetting, Value> values = new EnumMap<>(ConnectionSetting.class);
   private final List<ConnectionSettings> sources;
+  private final @Nullable String profile;
 
   private ConnectionTarget(List<ConnectionSettings> sources) {
+    this(sources, null);
+  }
+
+  private ConnectionTarget(List<ConnectionSettings> sources, @Nullable String profile) {
     this.sources = sources;
+    this.profile = profile;
     values.put(ConnectionSetting.SERVER, new Value(DEFAULT_SERVER, "default"));
     take(List.of(ConnectionSetting.SERVER), sources);
     take(List.of(ConnectionSetting.TLS), sources);
@@ -47,6 +53,11 @@ public final class ConnectionTarget {
   /** Returns the settings of one profile, whatever the options and the environment say. */
   public static ConnectionTarget of(ConnectionSettings profile) {
     return new ConnectionTarget(List.of(profile));
+  }
+
+  /** Like the other method, for a saved profile, which may have a login. */
+  public static ConnectionTarget of(String name, ConnectionSettings profile) {
+    return new ConnectionTarget(List.of(profile), name);
   }
 
   /**
@@ -72,7 +83,7 @@ public final class ConnectionTarget {
     }
     Optional<ServerAddress> foreign = foreignServer(sources, profile);
     if (foreign.isEmpty()) {
-      return new ConnectionTarget(sources);
+      return new ConnectionTarget(sources, name);
     }
     if (named == null) {
       return new ConnectionTarget(List.of(options, variables));
@@ -89,7 +100,27 @@ public final class ConnectionTarget {
     return Collections.unmodifiableMap(values);
   }
 
-  @Nullable String get(ConnectionSetting setting) {
+  /** The name of the profile that applies; null if none does. */
+  public @Nullable String profile() {
+    return profile;
+  }
+
+  /** False if the servers are only the default. */
+  public boolean hasServers() {
+    return sources.stream().anyMatch(source -> source.get(ConnectionSetting.SERVER) != null);
+  }
+
+  public boolean hasCredentials() {
+    return ConnectionSetting.IDENTITY.stream().anyMatch(values::containsKey);
+  }
+
+  public ConnectionTarget withoutCredentials() {
+    var kept = List.of(ConnectionSetting.SERVER, ConnectionSetting.TLS, ConnectionSetting.TLS_CA);
+    return new ConnectionTarget(
+        sources.stream().map(source -> source.only(kept)).toList(), profile);
+  }
+
+  public @Nullable String get(ConnectionSetting setting) {
     Value value = values.get(setting);
     return value == null ? null : value.text();
   }

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,9 @@ public final class TargetConfig {
     return config;
   }
 
-  /** Can prompt for a password, or read it from standard input. */
-  static ClientConfig of(ConnectionTarget target, InputStream standardInput) {
+  /** Can prompt for a password, or read it from standard input. Can refresh a login. */
+  static ClientConfig of(ConnectionTarget target, Invocation invocation) {
+    InputStream standardInput = invocation.standardInput();
     ClientConfig.Builder config = withoutSecrets(target);
     String user = target.get(ConnectionSetting.AUTH_USER);
     String token = target.get(ConnectionSetting.AUTH_TOKEN);
@@ -48,6 +50,8 @@ public final class TargetConfig {
         config.token(() -> token);
       } else if (tokenFile != null) {
         config.token(SecretReader.follow(tokenFile, standardInput));
+      } else {
+        Optional.ofNullable(invocation.login(target)).ifPresent(config::token);
       }
     } catch (NoSuchFileException e) {
       // The name is not repeated, because it can be a secret that was mistaken for a file name.

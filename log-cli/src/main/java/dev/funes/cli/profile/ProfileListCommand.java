@@ -9,6 +9,7 @@ import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.OutputFormat;
 import dev.funes.cli.common.Profiles;
 import dev.funes.cli.common.TextTable;
+import dev.funes.cli.login.Logins;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,7 +39,7 @@ final class ProfileListCommand implements Callable<Integer> {
             (name, profile) -> {
               boolean isDefault = name.equals(profiles.defaultName());
               String servers = String.valueOf(profile.get(ConnectionSetting.SERVER));
-              table.row(name, isDefault ? "yes" : "no", servers, credentials(profile));
+              table.row(name, isDefault ? "yes" : "no", servers, credentials(name, profile));
               if (format.value() == OutputFormat.JSON) {
                 JsonOut.print(
                     out,
@@ -46,7 +47,7 @@ final class ProfileListCommand implements Callable<Integer> {
                       json.writeStringField("name", name);
                       json.writeBooleanField("default", isDefault);
                       json.writeStringField("servers", servers);
-                      json.writeStringField("credentials", credentials(profile));
+                      json.writeStringField("credentials", credentials(name, profile));
                     });
               }
             });
@@ -59,13 +60,16 @@ final class ProfileListCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static String credentials(ConnectionSettings profile) {
+  private String credentials(String name, ConnectionSettings profile) {
     if (profile.get(ConnectionSetting.AUTH_USER) != null) {
       return "user " + profile.get(ConnectionSetting.AUTH_USER);
     }
     if (profile.hasAny(List.of(ConnectionSetting.AUTH_TOKEN, ConnectionSetting.AUTH_TOKEN_FILE))) {
       return "token";
     }
-    return profile.get(ConnectionSetting.TLS_CERT) != null ? "certificate" : "none";
+    if (profile.get(ConnectionSetting.TLS_CERT) != null) {
+      return "certificate";
+    }
+    return Logins.exists(ProfileCommand.file(spec), name) ? "login" : "none";
   }
 }

@@ -6,8 +6,9 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.ProfileFile;
 import dev.funes.cli.common.TextTable;
-import java.io.PrintWriter;
+import dev.funes.cli.login.Logins;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Spec;
     footer = {"%nExamples:", "  funes profile show prod", "  funes profile show -s node-2:7070"})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ProfileShowCommand implements Callable<Integer> {
+  private static final String HIDDEN = "(hidden)";
+
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
@@ -34,32 +37,39 @@ final class ProfileShowCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    ProfileFile file = ProfileCommand.file(spec);
     ConnectionTarget target =
-        name == null
-            ? connection.target()
-            : ConnectionTarget.of(ProfileCommand.file(spec).read().get(name));
-    PrintWriter out = spec.commandLine().getOut();
+        name == null ? connection.target() : ConnectionTarget.of(name, file.read().get(name));
     TextTable table = new TextTable("SETTING", "VALUE", "SOURCE");
     target
         .values()
         .forEach(
-            (setting, value) -> {
-              String shown = setting.isSecret() ? "(hidden)" : value.text();
-              String source = value.origin().replace(setting.key() + " of ", "");
-              table.row(setting.key(), shown, source);
-              if (format.value() == OutputFormat.JSON) {
-                JsonOut.print(
-                    out,
-                    json -> {
-                      json.writeStringField("setting", setting.key());
-                      json.writeStringField("value", shown);
-                      json.writeStringField("source", source);
-                    });
-              }
-            });
+            (setting, value) ->
+                show(
+                    table,
+                    setting.key(),
+                    setting.isSecret() ? HIDDEN : value.text(),
+                    value.origin().replace(setting.key() + " of ", "")));
+    String loggedIn = Logins.usedBy(file, target);
+    if (loggedIn != null) {
+      show(table, "login", HIDDEN, "profile " + loggedIn);
+    }
     if (format.value() == OutputFormat.TABLE) {
-      table.print(out);
+      table.print(spec.commandLine().getOut());
     }
     return ExitCode.OK;
+  }
+
+  private void show(TextTable table, String setting, String value, String source) {
+    table.row(setting, value, source);
+    if (format.value() == OutputFormat.JSON) {
+      JsonOut.print(
+          spec.commandLine().getOut(),
+          json -> {
+            json.writeStringField("setting", setting);
+            json.writeStringField("value", value);
+            json.writeStringField("source", source);
+          });
+    }
   }
 }

@@ -12,6 +12,7 @@ import dev.funes.cli.common.ProfileFile;
 import dev.funes.cli.common.Profiles;
 import dev.funes.cli.common.SecretReader;
 import dev.funes.cli.common.TargetConfig;
+import dev.funes.cli.login.Logins;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -75,6 +76,9 @@ final class SetCommand implements Callable<Integer> {
     Map<ConnectionSetting, String> checked = values(file.read(), null);
     String password = savePassword ? password(checked.get(ConnectionSetting.AUTH_USER)) : null;
     Profiles saved = file.update(profiles -> profiles.with(name, values(profiles, password)));
+    if (saved.get(name).hasAny(ConnectionSetting.IDENTITY)) {
+      Logins.endOrWarn(file, name, spec.commandLine().getErr());
+    }
     PrintWriter out = spec.commandLine().getOut();
     out.printf("saved profile %s in %s%n", name, file.path());
     out.flush();

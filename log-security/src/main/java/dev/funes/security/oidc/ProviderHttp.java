@@ -16,11 +16,14 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
@@ -30,10 +33,16 @@ import org.jspecify.annotations.Nullable;
  * Sends the SDK's requests, within limits of time and size that its own client lacks. It follows no
  * redirect. Thread-safe.
  *
- * @param ca the authorities of the provider's certificate; null for those of the JVM
+ * @param authorities those of the provider's certificate; none for those of the JVM
  */
-public record ProviderHttp(@Nullable Path ca, Duration timeout) implements HTTPRequestSender {
+public record ProviderHttp(Supplier<List<X509Certificate>> authorities, Duration timeout)
+    implements HTTPRequestSender {
   private static final int RESPONSE_BYTES_MAX = 256 << 10;
+
+  /** Trusts the authorities in a file, or those of the JVM if it is null. */
+  public ProviderHttp(@Nullable Path ca, Duration timeout) {
+    this(() -> ca == null ? List.of() : Pem.certificates(ca), timeout);
+  }
 
   /**
    * Blocks. Requests are rare, so each has its own connection and reads the CA file again.
@@ -85,9 +94,10 @@ public record ProviderHttp(@Nullable Path ca, Duration timeout) implements HTTPR
   private HttpClient newClient() throws IOException {
     HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
     try {
-      if (ca != null) {
+      List<X509Certificate> trusted = authorities.get();
+      if (!trusted.isEmpty()) {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {Authorities.trusting(Pem.certificates(ca))}, null);
+        tls.init(null, new TrustManager[] {Authorities.trusting(trusted)}, null);
         builder.sslContext(tls);
       }
       return builder.build();

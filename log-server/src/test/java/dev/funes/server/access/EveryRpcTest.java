@@ -275,7 +275,8 @@ final class EveryRpcTest {
   void everyRpcDeclaresWhoMayCallIt() {
     assertThat(served().map(MethodDescriptor::getFullMethodName))
         .isSubsetOf(RpcAccess.DECLARED.keySet());
-    assertThat(rpcs(RpcAccess.ANYONE)).isEmpty();
+    assertThat(rpcs(RpcAccess.ANYONE).map(MethodDescriptor::getBareMethodName))
+        .containsExactly("DescribeLogin");
     assertThat(rpcs(RpcAccess.CLIENTS).map(MethodDescriptor::getBareMethodName))
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(FILTERED, DEFINITIONS, PERMISSIONS.keySet(), OPEN)

@@ -93,12 +93,15 @@ final class AuthenticationTest {
   }
 
   @Test
-  void exactlyTheServedRpcsAreDeclaredAndOnlyHealthChecksAreOpen() {
+  void exactlyTheServedRpcsAreDeclaredAndOnlyHealthChecksAndTheLoginAreOpen() {
     assertThat(served)
         .map(ServedRpc::name)
         .containsExactlyInAnyOrderElementsOf(RpcAccess.DECLARED.keySet());
     assertThat(call(rpc -> access(rpc) == RpcAccess.ANYONE, noCertificate, new Metadata()))
-        .containsOnlyKeys("grpc.health.v1.Health/Check", "grpc.health.v1.Health/Watch")
+        .containsOnlyKeys(
+            "grpc.health.v1.Health/Check",
+            "grpc.health.v1.Health/Watch",
+            "funes.v1.LoginService/DescribeLogin")
         .allSatisfy((_, status) -> assertThat(status.getCode()).isEqualTo(Code.OK));
   }
 

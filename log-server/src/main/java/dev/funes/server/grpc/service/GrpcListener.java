@@ -108,6 +108,7 @@ public final class GrpcListener implements Listener {
             .intercept(new IdentityGate(identity))
             .intercept(new CallGate(broker, context.executor()))
             .addService(parsing.checking(health.service()))
+            .addService(parsing.checking(new LoginService(security)))
             .addService(ReflectionService.create())
             .addService(parsing.checking(IdentityService.of(identity)))
             .addService(parsing.checking(clocks))

@@ -2,6 +2,7 @@ package dev.funes.server.grpc.transport;
 
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
+import dev.funes.proto.v1.LoginServiceGrpc;
 import dev.funes.proto.v1.SharedAppendPeerServiceGrpc;
 import dev.funes.record.RecordBatch;
 import io.grpc.Metadata;
@@ -42,7 +43,9 @@ public final class RequestSizes extends ServerStreamTracer.Factory {
   @Override
   public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
     if (RpcAccess.DECLARED.get(method) == RpcAccess.ANYONE) {
-      return new Limited("a health request", ANONYMOUS_BYTES_MAX);
+      return new Limited(
+          method.startsWith(LoginServiceGrpc.SERVICE_NAME) ? "a login request" : "a health request",
+          ANONYMOUS_BYTES_MAX);
     }
     if (method.startsWith(ServerReflectionGrpc.SERVICE_NAME)) {
       return new Limited("a reflection request", REFLECTION_BYTES_MAX);

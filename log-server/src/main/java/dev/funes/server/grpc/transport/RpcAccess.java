@@ -17,6 +17,7 @@ import dev.funes.proto.v1.GroupServiceGrpc;
 import dev.funes.proto.v1.IdentityServiceGrpc;
 import dev.funes.proto.v1.ImpactServiceGrpc;
 import dev.funes.proto.v1.LogServiceGrpc;
+import dev.funes.proto.v1.LoginServiceGrpc;
 import dev.funes.proto.v1.MirrorServiceGrpc;
 import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
@@ -58,6 +59,7 @@ public enum RpcAccess {
   public static final Map<String, RpcAccess> DECLARED =
       Stream.of(
               ANYONE.to(HealthGrpc.SERVICE_NAME, "Check", "Watch"),
+              ANYONE.to(LoginServiceGrpc.SERVICE_NAME, "DescribeLogin"),
               CLIENTS.to(ServerReflectionGrpc.SERVICE_NAME, "ServerReflectionInfo"),
               CLIENTS.to(
                   LogServiceGrpc.SERVICE_NAME,
