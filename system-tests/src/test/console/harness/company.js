@@ -44,7 +44,7 @@ export async function startCompany(size = 3) {
   const stop = () => Promise.all([balancer.stop(), provider.stop(), cluster.stop()]);
   const awaitReady = async () => {
     await cluster.awaitPreferredLeaders();
-    await Promise.all(NODES.map((id) => eventually(() => hasKeys(cluster.url(id)))));
+    await Promise.all(ids.map((id) => eventually(() => hasKeys(cluster.url(id)))));
   };
   await awaitReady();
   return { cluster, provider, origin, node, funes, file, awaitReady, stop };
