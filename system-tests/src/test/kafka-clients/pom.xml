@@ -55,6 +55,16 @@
       </dependencies>
     </profile>
     <profile>
+      <id>java-4</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-clients</artifactId>
+          <version>4.3.1</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>spring</id>
       <dependencies>
         <dependency>
@@ -67,16 +77,10 @@
     <profile>
       <id>tools</id>
       <dependencies>
-        <!-- For kafka-configs.sh, whose main class is in the server's jar. -->
-        <dependency>
-          <groupId>org.apache.kafka</groupId>
-          <artifactId>kafka_2.13</artifactId>
-          <version>4.3.1</version>
-        </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-tools</artifactId>
-          <version>4.3.1</version>
+          <version>4.4.0</version>
           <exclusions>
             <exclusion>
               <groupId>org.apache.kafka</groupId>

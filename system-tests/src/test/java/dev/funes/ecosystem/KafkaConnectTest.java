@@ -117,7 +117,8 @@ final class KafkaConnectTest {
         scheduled.rebalance.max.delay.ms=0
         """
             .formatted(funes.servers(), port);
-    return new KafkaProcess(
+    return KafkaProcess.withLibrariesOf(
+        KafkaProcess.CONNECT,
         directory.resolve("worker-" + port + ".log"),
         "org.apache.kafka.connect.cli.ConnectDistributed",
         Files.writeString(directory.resolve("worker-" + port + ".properties"), config));

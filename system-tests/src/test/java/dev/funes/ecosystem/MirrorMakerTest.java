@@ -191,7 +191,8 @@ final class MirrorMakerTest {
         source.status.storage.replication.factor = 1
         """
             .formatted(source.servers(), target.servers(), FreePorts.pick(1).getFirst());
-    return new KafkaProcess(
+    return KafkaProcess.withLibrariesOf(
+        KafkaProcess.CONNECT,
         directory.resolve("mirror.log"),
         "org.apache.kafka.connect.mirror.MirrorMaker",
         Files.writeString(

@@ -48,7 +48,8 @@ final class KafkaClientsTest {
   private static final String TOOLS = "org.apache.kafka.tools.";
   private static final String TOPICS = TOOLS + "TopicCommand";
   private static final String GROUPS = TOOLS + "consumer.group.ConsumerGroupCommand";
-  private static final String CONFIGS = "kafka.admin.ConfigCommand";
+  private static final String CONFIGS = TOOLS + "ConfigCommand";
+  private static final String SHARE_GROUPS = TOOLS + "consumer.group.ShareGroupCommand";
 
   private static final List<Compression> ALL_CODECS = List.of(Compression.values());
 
@@ -67,7 +68,8 @@ final class KafkaClientsTest {
     ClientConfig config = ClientConfig.builder().servers(CLUSTER.addresses()).build();
     admin = Admin.open(config);
     try (Producer producer = Producer.open(config)) {
-      for (String name : List.of("java-2-tx", "java-3-tx", "librdkafka-tx", "kafkajs-tx")) {
+      for (String name :
+          List.of("java-2-tx", "java-3-tx", "java-4-tx", "librdkafka-tx", "kafkajs-tx")) {
         compacted(name).create(admin, producer);
       }
     }
@@ -108,6 +110,22 @@ final class KafkaClientsTest {
   }
 
   @Test
+  void java4ProducesAndResumesInAGroup() throws Exception {
+    roundTrip(Client.jvm("java-4"), "JavaRoundTrip.java", "java-4");
+  }
+
+  @Test
+  void java4RejectsInAShareGroupAndReadsTheDeadLetter() throws Exception {
+    createShareTopics("java-4-share");
+
+    assertThat(
+            shell.run(
+                Client.jvm("java-4").require() + " JavaShareGroup.java $BROKERS java-4-share"))
+        .containsExactly("bad");
+    assertThat(committed("dlq.java-4-share")).isOne();
+  }
+
+  @Test
   void springProducesAndResumesInAGroup() throws Exception {
     roundTrip(Client.jvm("spring"), "SpringRoundTrip.java", "spring");
   }
@@ -123,7 +141,7 @@ final class KafkaClientsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"java-2", "java-3"})
+  @ValueSource(strings = {"java-2", "java-3", "java-4"})
   void javaCommitsAndAbortsWhileItsCoordinatorMoves(String profile) throws Exception {
     transactions(Client.jvm(profile), "JavaTransactions.java", profile + "-tx");
   }
@@ -262,6 +280,40 @@ final class KafkaClientsTest {
     assertThat(committed("console")).isEqualTo(3);
     shell.run("funes offsets undo console --yes");
     assertThat(committed("console")).isEqualTo(1);
+  }
+
+  @Test
+  void kafkasToolsGiveAShareGroupADeadLetterTopicAndResetIt() throws Exception {
+    createShareTopics("jobs");
+    tool(
+        CONFIGS,
+        "--alter --group jobs --add-config share.auto.offset.reset=earliest,errors.deadletterqueue.topic.name=dlq.jobs");
+
+    assertThat(
+            tool(
+                TOOLS + "consumer.ConsoleShareConsumer",
+                "--topic jobs --group jobs --reject --max-messages 1"))
+        .containsExactly("bad");
+    eventually(
+        () ->
+            assertThat(shell.run("funes consume dlq.jobs -e -f '%h\\n'"))
+                .anyMatch(line -> line.contains("__dlq.errors.group=jobs")));
+
+    assertThat(
+            tool(SHARE_GROUPS, "--reset-offsets --group jobs --topic jobs --to-offset 0 --execute"))
+        .anyMatch(line -> line.matches("jobs +jobs +0 +0 *"));
+    assertThat(tool(TOOLS + "FeatureCommand", "describe"))
+        .anyMatch(line -> line.matches("Feature: share.version.*FinalizedVersionLevel: 2.*"));
+  }
+
+  /** Creates a topic with the record "bad", and a dead-letter topic for it. */
+  private void createShareTopics(String name) throws Exception {
+    shell.run("funes topic create %s --partitions 1".formatted(name));
+    shell.run("echo bad | funes produce " + name);
+    shell.run("funes topic create dlq." + name);
+    shell.run(
+        "funes topic alter dlq.%s --config errors.deadletterqueue.group.enable=true"
+            .formatted(name));
   }
 
   /**
