@@ -57,6 +57,9 @@ public interface TransactionApi {
    */
   CompletableFuture<RaftGroupId> locate(RequestContext context, String transactionalId);
 
+  /** True if this node presumably coordinates the id, so that requests for it stay on this node. */
+  boolean coordinates(String transactionalId);
+
   /** Completes once every participant knows how the previous transaction ended. */
   CompletableFuture<InitTransactionsResponse> init(
       RequestContext context, InitTransactionsRequest request);

@@ -44,6 +44,11 @@ final class AuthorizedTransactions implements TransactionApi {
   }
 
   @Override
+  public boolean coordinates(String transactionalId) {
+    return api.coordinates(transactionalId);
+  }
+
+  @Override
   public CompletableFuture<InitTransactionsResponse> init(
       RequestContext context, InitTransactionsRequest request) {
     return guard.call(

@@ -64,6 +64,12 @@ final class TransactionOperations implements TransactionApi {
   }
 
   @Override
+  public boolean coordinates(String transactionalId) {
+    CoordinatorNode.Group group = node.group(calls.coordinating(transactionalId));
+    return group != null && group.leads();
+  }
+
+  @Override
   public CompletableFuture<InitTransactionsResponse> init(
       RequestContext context, InitTransactionsRequest request) {
     String id = TransactionRequests.id(request.getTransactionalId());

@@ -25,6 +25,9 @@ interface CommitNode {
 
   int transactionTimeoutMillisMax();
 
+  /** True if this node presumably coordinates the id. */
+  boolean coordinates(String transactionalId);
+
   CompletableFuture<InitTransactionsResponse> init(InitTransactionsRequest request);
 
   CompletableFuture<SettleResponse> stage(StageSettlementsRequest request);

@@ -28,6 +28,11 @@ record LiveCommitNode(ListenerContext node, RequestContext own, NodeId self) imp
   }
 
   @Override
+  public boolean coordinates(String transactionalId) {
+    return node.broker().transactions().coordinates(transactionalId);
+  }
+
+  @Override
   public CompletableFuture<InitTransactionsResponse> init(InitTransactionsRequest request) {
     return node.broker().transactions().init(own, request);
   }

@@ -243,6 +243,11 @@ final class SimulatedNode implements CoordinatorNode, CommitNode, TaskClock, Exe
   }
 
   @Override
+  public boolean coordinates(String transactionalId) {
+    return coordinator.operations().coordinates(transactionalId);
+  }
+
+  @Override
   public CompletableFuture<InitTransactionsResponse> init(InitTransactionsRequest request) {
     return coordinator.operations().init(CLIENT, request);
   }
