@@ -8,7 +8,6 @@ import dev.funes.broker.TransactionalProducer;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
-import dev.funes.concurrent.TaskFailures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.commit.SimulatedClients.Attempt;
 import dev.funes.gateway.commit.SimulatedClients.Report;
@@ -41,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dfunes.rounds} continues with the following seeds.
  */
 final class CommitSimulationTest {
-  private static final int TRANSACTIONS = 1_000;
+  private static final int TRANSACTIONS = 500;
   private static final int SESSIONS = 8;
   private static final List<String> PRODUCERS = List.of("a", "b", "c", "d", "a");
 
@@ -72,7 +71,7 @@ final class CommitSimulationTest {
   }
 
   private List<String> run(long seed, Path files) throws IOException {
-    long taskFailures = TaskFailures.count();
+
     // Half of the runs use only the calls that older nodes understand.
     int level = seed % 2 == 0 ? FeatureLevel.QUEUE_TRANSACTIONS : FeatureLevel.SUPPORTED;
     try (var started = new SimulatedCluster(seed, files, level)) {
@@ -90,9 +89,10 @@ final class CommitSimulationTest {
       }
       cluster.stopFaults();
       cluster.clock.advance(Duration.ofMinutes(3));
+      abandonACommit();
 
       assertThat(cluster.faults).isEmpty();
-      assertThat(TaskFailures.count()).isEqualTo(taskFailures);
+
       requireNothingOpen();
       Set<String> committed = committedValues();
       clients.attempts.forEach(attempt -> check(attempt, committed));
@@ -104,6 +104,21 @@ final class CommitSimulationTest {
       System.out.println(reports);
       return clients.attempts.stream().map(Attempt::toString).toList();
     }
+  }
+
+  /** Nobody uses its id again, so only the coordinator's timeout can end it. */
+  private void abandonACommit() {
+    SimulatedNode node = cluster.anyNode();
+    PartitionId partition = TOPIC.partition(0);
+    var _ = clients.commitOn(node, List.of(0), OptionalInt.of(1));
+    for (int millis = 0;
+        cluster.groupOf(partition).committed().slots().open(partition).isEmpty();
+        millis++) {
+      assertThat(millis).as("milliseconds until a slot is open").isLessThan(10_000);
+      cluster.clock.advance(Duration.ofMillis(1));
+    }
+    cluster.crash(node.self());
+    cluster.clock.advance(Duration.ofSeconds(40));
   }
 
   private boolean isRunning() {

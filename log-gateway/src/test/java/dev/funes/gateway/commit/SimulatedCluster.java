@@ -195,16 +195,12 @@ final class SimulatedCluster implements AutoCloseable {
     if (!isFaulty) {
       return;
     }
-    SimulatedNode victim = anyNode();
-    NodeId id = victim.self();
+    NodeId id = anyNode().self();
     boolean isHealthy =
         isolated.isEmpty() && nodes.values().stream().allMatch(each -> each.isAlive);
     int kind = random.nextInt(10);
     if (kind == 0 && isHealthy) {
-      victim.crash();
-      replaceLeader(id);
-      groups.forEach(group -> group.on(id).stepDown());
-      afterMillis(outageMillis(), () -> nodes.put(id, new SimulatedNode(this, id)));
+      crash(id);
     } else if (kind == 1 && isHealthy) {
       isolated.add(id);
       replaceLeader(id);
@@ -215,6 +211,14 @@ final class SimulatedCluster implements AutoCloseable {
           kind == 2 ? outageMillis() : random.nextInt(300));
     }
     afterMillis(random.nextInt(6_000), this::injectNext);
+  }
+
+  /** The node restarts by itself. */
+  void crash(NodeId id) {
+    node(id).crash();
+    replaceLeader(id);
+    groups.forEach(group -> group.on(id).stepDown());
+    afterMillis(outageMillis(), () -> nodes.put(id, new SimulatedNode(this, id)));
   }
 
   private int outageMillis() {
