@@ -37,6 +37,7 @@ public final class OpenApiRoutes {
           "cluster.yaml",
           "partition-moves.yaml",
           "access.yaml",
+          "roles.yaml",
           "connections.yaml",
           "backups.yaml",
           "monitoring.yaml");

@@ -65,6 +65,43 @@ class OperatorRoutesTest {
   }
 
   @Test
+  void aRoleGivesItsMembersAccessUntilTheyAreRemoved() {
+    String describe = "{'effect':'allow','operation':'describe','resourceType':'cluster'}";
+    String read = "{" + READ + ",'resourceName':'orders'}";
+    Api carol = as("carol");
+    JsonNode created =
+        admin.post(
+            "/roles",
+            "{'name':'ops','users':['carol'],'tokenGroups':['staff:a/b'],'rules':[%s]}"
+                .formatted(describe));
+
+    assertThat(row(created, "name", "users", "tokenGroups")).isEqualTo("ops [carol] [staff:a/b]");
+    assertThat(carol.get("/roles/ops")).isEqualTo(created);
+    assertThat(
+            rows(
+                carol.get("/roles?search=STAFF:").get("roles"), "name", "memberCount", "ruleCount"))
+        .containsExactly("ops 2 1");
+    assertThat(admin.problem("POST", "/roles", "{'name':'ops'}")).startsWith("409 ROLE_EXISTS");
+    assertThat(
+            List.of(
+                carol.problem("POST", "/roles", "{'name':'own'}"),
+                carol.problem("PATCH", "/roles/ops", "{'add':{'users':['dave']}}"),
+                carol.problem("DELETE", "/roles/ops", "")))
+        .allMatch(problem -> problem.startsWith("403"));
+
+    String change =
+        "{'add':{'rules':[%s,%s]},'remove':{'users':['carol','dave']}}".formatted(describe, read);
+    JsonNode changed = admin.send("PATCH", "/roles/ops", change).ok();
+
+    assertThat(rows(changed.at("/added/rules"), "operation")).containsExactly("read");
+    assertThat(row(changed.get("removed"), "users", "rules")).isEqualTo("[carol] []");
+    assertThat(carol.problem("GET", "/roles", "")).startsWith("403");
+    assertThat(carol.problem("GET", "/roles/ops", "")).startsWith("403");
+    admin.delete("/roles/ops");
+    assertThat(admin.problem("GET", "/roles/ops", "")).startsWith("404 UNKNOWN_ROLE");
+  }
+
+  @Test
   void badInputNamesItsFieldAndChangesNothing() {
     admin.assertProblems(
         """
@@ -79,6 +116,15 @@ class OperatorRoutesTest {
         POST /access-rules/remove {'rules':[{}]} | 400 INVALID_ARGUMENT principal
         POST /access-rules/remove {'rules':[{RULE:'a','pattern':'match'}]} | 400 INVALID_ARGUMENT pattern
         GET /access-rules/test?resourceType=unspecified | 400 INVALID_ARGUMENT resourceType
+        POST /roles {} | 400 INVALID_ARGUMENT name
+        POST /roles {'name':'eve!'} | 400 INVALID_ARGUMENT name
+        POST /roles {'name':'eve','users':[null]} | 400 INVALID_ARGUMENT users[0]
+        POST /roles {'name':'eve','users':['User:eve']} | 400 INVALID_ARGUMENT users[0]
+        POST /roles {'name':'eve','users':['*']} | 400 INVALID_ARGUMENT users
+        POST /roles {'name':'eve','tokenGroups':['']} | 400 INVALID_ARGUMENT tokenGroups
+        POST /roles {'name':'eve','rules':[{}]} | 400 INVALID_ARGUMENT resourceType
+        PATCH /roles/eve {'add':{'users':['eve']}} | 404 UNKNOWN_ROLE name
+        DELETE /roles/eve | 404 UNKNOWN_ROLE name
         GET /connections?node=9 | 400 INVALID_ARGUMENT node
         GET /connections?after=x | 400 INVALID_ARGUMENT after
         GET /connections?limit=1001 | 400 INVALID_ARGUMENT limit
@@ -89,7 +135,7 @@ class OperatorRoutesTest {
         DELETE /subjects/eve/versions/latest | 400 INVALID_ARGUMENT version
         """
             .replace("RULE", "'principal':'eve'," + READ + ",'resourceName'"));
-    for (String list : List.of("/users", "/access-rules", "/subjects")) {
+    for (String list : List.of("/users", "/access-rules", "/roles", "/subjects")) {
       assertThat(row(admin.get(list + "?search=eve"), "total")).isEqualTo("0");
     }
   }
