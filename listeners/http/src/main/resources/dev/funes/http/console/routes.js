@@ -16,7 +16,7 @@ export const navigation = [
   { label: "Schemas", path: "/schemas", icon: "schema", sections: ["schemas"] },
   { label: "Transactions", path: "/transactions", icon: "transaction", sections: ["transactions"] },
   { label: "Connections", path: "/connections", icon: "connection", sections: ["connections"] },
-  { label: "Access", path: "/users", icon: "lock", sections: ["users", "rules", "quotas"] },
+  { label: "Access", path: "/users", icon: "lock", sections: ["users", "roles", "rules", "quotas"] },
   { label: "Mirrors", path: "/mirrors", icon: "copy", sections: ["mirrors"] },
 ];
 
@@ -40,6 +40,8 @@ export const routes = [
   { path: "/transactions", load: () => import("./transactions/list.js") },
   { path: "/connections", load: () => import("./connections/list.js") },
   { path: "/users", load: () => import("./access/users.js") },
+  { path: "/roles", load: () => import("./access/roles.js") },
+  { path: "/roles/:name", load: () => import("./access/role.js") },
   { path: "/rules", load: () => import("./access/rules.js") },
   { path: "/quotas", load: () => import("./access/quotas.js") },
   { path: "/mirrors", load: () => import("./mirrors/list.js") },

@@ -4,12 +4,12 @@ import { pageHeader } from "../ui/layout.js";
 import { notice } from "../ui/states.js";
 
 /**
- * The heading that the pages of users, rules and quotas share.
- * @param {"Users" | "Rules" | "Quotas"} current
+ * The heading that the pages of users, roles, rules and quotas share.
+ * @param {"Users" | "Roles" | "Rules" | "Quotas"} current
  * @param {unknown} actions
  */
 export function accessHeader(current, actions) {
-  const links = ["Users", "Rules", "Quotas"].map(
+  const links = ["Users", "Roles", "Rules", "Quotas"].map(
     (name) => html`<a href="#/${name.toLowerCase()}" aria-current=${name === current ? "page" : nothing}>${name}</a>`,
   );
   return html`${pageHeader({ title: "Access", actions })}

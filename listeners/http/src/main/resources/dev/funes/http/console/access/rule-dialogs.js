@@ -1,5 +1,6 @@
 // The dialogs that add, remove and test access rules.
 import { get, request } from "../app/api.js";
+import { path } from "../app/location.js";
 import { html, nothing, repeat } from "../lib.js";
 import { visible } from "../records/content.js";
 import { confirmAction, field, formText, openDialog, options } from "../ui/dialog.js";
@@ -41,8 +42,11 @@ export const RESOURCES = {
   },
 };
 
-/** @param {Page} page */
-export function addRules(page) {
+/**
+ * @param {Page} page
+ * @param {string} [role] gets the rules, instead of a principal
+ */
+export function addRules(page, role) {
   const checkbox = (/** @type {string} */ operation) =>
     html`<label class="check"><input type="checkbox" name="operation" value=${operation} />${operation}</label>`;
   void openDialog({
@@ -50,7 +54,7 @@ export function addRules(page) {
     submit: "Add",
     body: (form) =>
       html`<div class="fields">
-          ${principalField(page, "A name, or * for every user.")}
+          ${role ? nothing : principalField(page, "A name, or * for every user.")}
           ${field("Effect", select(form, "effect", Object.entries({ allow: "Allow", deny: "Deny" })), "Deny overrides allow.")}
         </div>
         ${resourceFields(form, typeOf(form) === "mqtt-topic" ? "A filter, such as sensors/%u/#." : "A name, or * for all.")}
@@ -63,7 +67,10 @@ export function addRules(page) {
     onSubmit: async (form) => {
       const rules = form.getAll("operation").map((operation) => ({ ...filled(form), operation }));
       if (rules.length === 0) throw new Error("select at least one operation");
-      const added = (await request("POST", "/access-rules", { json: { rules } })).rules.length;
+      const changed = role
+        ? (await request("PATCH", path`/roles/${role}`, { json: { add: { rules } } })).added
+        : await request("POST", "/access-rules", { json: { rules } });
+      const added = changed.rules.length;
       toast(added > 0 ? `Added ${plural(added, "rule")}.` : "These rules already exist.");
       await page.refresh();
     },
@@ -72,15 +79,17 @@ export function addRules(page) {
 
 /**
  * @param {Page} page
- * @param {Api.AccessRule} rule
+ * @param {Api.AccessRule | Api.RoleRule} rule
+ * @param {string} [role] the role that has the rule
  */
-export function removeRule(page, rule) {
+export function removeRule(page, rule, role) {
   void confirmAction({
     title: "Remove the rule",
-    text: html`This removes ${ruleText(rule)}. The change also applies to open connections.`,
+    text: html`This removes ${ruleText(rule, role)}. The change also applies to open connections.`,
     submit: "Remove rule",
     action: async () => {
-      await request("POST", "/access-rules/remove", { json: { rules: [rule] } });
+      if (role) await request("PATCH", path`/roles/${role}`, { json: { remove: { rules: [rule] } } });
+      else await request("POST", "/access-rules/remove", { json: { rules: [rule] } });
       toast("Removed the rule.");
       await page.refresh();
     },
@@ -96,6 +105,11 @@ export function testAccess(page) {
     submit: "Test",
     body: (form) => [
       principalField(page),
+      field(
+        "Token groups",
+        html`<textarea name="tokenGroup" rows="2" spellcheck="false" autocapitalize="off"></textarea>`,
+        "One on each line, with the issuer's prefix. Optional.",
+      ),
       resourceFields(form),
       field(
         "Operation",
@@ -110,26 +124,33 @@ export function testAccess(page) {
       tested?.input === JSON.stringify(filled(form)) ? decisionNotice(tested.decision) : nothing,
     ],
     onSubmit: async (form) => {
-      tested = { input: JSON.stringify(filled(form)), decision: await get("/access-rules/test", filled(form)) };
+      const tokenGroup = formText(form, "tokenGroup")
+        .split("\n")
+        .map((line) => line.trim());
+      const decision = await get("/access-rules/test", { ...filled(form), tokenGroup });
+      tested = { input: JSON.stringify(filled(form)), decision };
       return false;
     },
   });
 }
 
 /** @param {Api.AccessDecision} decision */
-function decisionNotice({ allowed, rule, superUser, enforced }) {
+function decisionNotice({ allowed, rule, role, superUser, enforced }) {
   const withoutRule = superUser ? "as a super-user" : "because no rule allows it";
   return notice(
     allowed ? "ok" : "warning",
-    html`${allowed ? "Allowed" : "Denied"} ${rule ? html`by ${ruleText(rule)}` : withoutRule}.
+    html`${allowed ? "Allowed" : "Denied"} ${rule ? html`by ${ruleText(rule, role)}` : withoutRule}.
     ${enforced ? nothing : "This node also accepts plaintext clients, to which no rule applies."}`,
   );
 }
 
-/** @param {Api.AccessRule} rule */
-function ruleText({ principal, effect, operation, resourceType, resourceName, pattern, host }) {
+/**
+ * @param {Api.RoleRule & {principal?: string}} rule
+ * @param {string | null} [role]
+ */
+function ruleText({ principal, effect, operation, resourceType, resourceName, pattern, host }, role) {
   const name = resourceType === "cluster" ? "" : ` ${pattern === "prefix" ? "prefix " : ""}${resourceName}`;
-  const text = `${effect} ${principal} ${operation} on ${resourceType}${name}${host === "*" ? "" : ` from ${host}`}`;
+  const text = `${effect} ${role ? `role ${role}` : principal} ${operation} on ${resourceType}${name}${host === "*" ? "" : ` from ${host}`}`;
   return html`<strong>${visible(text)}</strong>`;
 }
 

@@ -1,15 +1,14 @@
 // The access rules. The address holds `search`, and `principal` for the rules of one user.
 import { get } from "../app/api.js";
 import { html, nothing } from "../lib.js";
-import { visible } from "../records/content.js";
 import { plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
-import { status } from "../ui/layout.js";
 import { ListState } from "../ui/list.js";
 import { empty, show } from "../ui/states.js";
 import { table } from "../ui/table.js";
 import { accessHeader } from "./header.js";
-import { RESOURCES, addRules, removeRule, testAccess } from "./rule-dialogs.js";
+import { RULE_COLUMNS, name, removeColumn } from "./rule-columns.js";
+import { addRules, removeRule, testAccess } from "./rule-dialogs.js";
 
 /** @type {import("../app/page.js").PageFunction} */
 export default function ruleList(page) {
@@ -60,34 +59,8 @@ function ruleTable(page, rows) {
     key: (rule) => JSON.stringify(rule),
     columns: [
       { title: "Principal", cell: (rule) => name(rule.principal) },
-      {
-        title: "Effect",
-        cell: (rule) => (rule.effect === "allow" ? status("Allow", "ok") : status("Deny", "problem")),
-      },
-      { title: "Operation", cell: (rule) => rule.operation },
-      { title: "Resource", cell: (rule) => RESOURCES[rule.resourceType].label },
-      {
-        title: "Name",
-        cell: (rule) => [
-          name(rule.resourceName),
-          rule.pattern === "prefix" ? html`<span class="aside">prefix</span>` : nothing,
-        ],
-      },
-      { title: "Host", cell: (rule) => name(rule.host) },
-      {
-        title: "Action",
-        numeric: true,
-        cell: (rule) =>
-          html`<button type="button" class="button small destructive" @click=${() => removeRule(page, rule)}>
-            Remove
-          </button>`,
-      },
+      ...RULE_COLUMNS,
+      removeColumn((rule) => removeRule(page, rule)),
     ],
   });
-}
-
-function name(text = "*") {
-  return text === "*"
-    ? html`<span class="muted">any</span>`
-    : html`<span class="name" title=${text}>${visible(text)}</span>`;
 }
