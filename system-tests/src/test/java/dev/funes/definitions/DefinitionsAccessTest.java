@@ -11,6 +11,7 @@ import dev.funes.client.NewBinding;
 import dev.funes.client.NewExchange;
 import dev.funes.server.testing.FunesCluster;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,8 +33,11 @@ class DefinitionsAccessTest {
   @Test
   void aStrangerSeesAndChangesNothing() {
     grant("");
+    try (var admin = DefinitionsClient.as(CLUSTER, "admin")) {
+      admin.apply("roles: [{name: empty}]", false);
+    }
     try (var stranger = DefinitionsClient.as(CLUSTER, "stranger")) {
-      assertThat(stranger.export()).doesNotContain("- ", "access-rules", "quotas");
+      assertThat(stranger.export()).doesNotContain("- ", "access-rules", "roles", "quotas");
       assertThat(stranger.plan(stranger.export(), true).changes()).isEmpty();
       for (String file :
           List.of(
@@ -43,6 +47,8 @@ class DefinitionsAccessTest {
               "schemas: [{subject: place}]",
               "registry: {}",
               "access-rules: []",
+              "roles: []",
+              "roles: [{name: empty}]",
               "quotas: []")) {
         assertDenied(() -> stranger.plan(file, true));
       }
@@ -126,6 +132,80 @@ class DefinitionsAccessTest {
           .contains("not pruned");
       assertThat(ops.export()).contains("principal: ops").doesNotContain("other");
     }
+  }
+
+  @Test
+  void anEntryReplacesItsRoleAndOnlyPruningDeletesOne() {
+    try (var admin = DefinitionsClient.as(CLUSTER, "admin")) {
+      assertThat(
+              details(
+                  admin.apply(
+                      "roles: [{name: a, users: ann, rules: [{topic: t, allow: read}]}, {name: b}]",
+                      false)))
+          .containsExactly("user ann", "rule on topic t: allow read");
+
+      String changed =
+          "roles: [{name: a, users: [], token-groups: ['staff:x'], rules: [{topic: t, allow: [read, write]}]}]";
+      assertThat(details(admin.apply(changed, false)))
+          .containsExactly(
+              "add token group staff:x", "add rule on topic t: allow write", "remove user ann");
+      assertThat(admin.plan(changed, false).changes()).isEmpty();
+      assertThat(admin.export()).contains("- name: b\n");
+
+      admin.apply("roles: []", true);
+      assertThat(admin.export()).doesNotContain("roles:");
+    }
+  }
+
+  @Test
+  void anInvalidRoleNamesItsLineAndChangesNothing() {
+    Map<String, String> problems =
+        Map.of(
+            "{name: 'a b'}", "a role name must have",
+            "{name: a, users: ['*']}", "are reserved",
+            "{name: a, users: ['User:ann']}", "Kafka's prefix",
+            "{name: a, token-group: [x]}", "did you mean 'token-groups'?",
+            "{name: a, rules: [{principal: ann, topic: t, allow: read}]}",
+                "unknown key 'roles[1].rules[0].principal'",
+            "{name: first, users: [ann]}", "already defined on line 2");
+    try (var admin = DefinitionsClient.as(CLUSTER, "admin")) {
+      problems.forEach(
+          (entry, problem) ->
+              assertThatThrownBy(() -> admin.apply("roles:\n- {name: first}\n- " + entry, false))
+                  .hasMessageContainingAll("f:3: ", problem));
+      assertThat(admin.export()).doesNotContain("name: first");
+    }
+  }
+
+  @Test
+  void theCallerMovesItsAccessBetweenRulesAndRolesButCannotDropIt() {
+    String alter = "rules: [{cluster: true, allow: alter}]";
+    grant("{principal: '*', cluster: true, allow: alter}");
+    try (var lead = DefinitionsClient.as(CLUSTER, "lead")) {
+      lead.apply(
+          "{access-rules: [], roles: [{name: a, users: lead, %s}, {name: z, %s}]}"
+              .formatted(alter, alter),
+          true);
+      lead.apply(
+          "roles: [{name: a, %s}, {name: z, users: lead, %s}]".formatted(alter, alter), true);
+
+      for (String file :
+          List.of(
+              "roles: []",
+              "roles: [{name: z, users: lead}]",
+              "roles: [{name: z, users: lead, %s}, {name: d, users: lead, rules: [{cluster: true, deny: all}]}]"
+                  .formatted(alter))) {
+        assertThatThrownBy(() -> lead.plan(file, true))
+            .hasMessageContaining("lead would lose ALTER");
+      }
+      lead.apply(
+          "{roles: [], access-rules: [{principal: lead, cluster: true, allow: alter}]}", true);
+      assertThat(lead.export()).contains("principal: lead").doesNotContain("roles:");
+    }
+  }
+
+  private static List<String> details(DefinitionsPlan plan) {
+    return plan.changes().stream().flatMap(change -> change.details().stream()).toList();
   }
 
   private static void assertDenied(Runnable call) {

@@ -41,7 +41,7 @@ class DefinitionsRoundTripTest {
       FunesCluster.ofNodes(3).withListener("amqp").withListener("aws");
 
   private static final String NOTHING =
-      "{topics: [], queues: [], exchanges: [], bindings: [], subscriptions: [], schemas: [], access-rules: [], quotas: []}";
+      "{topics: [], queues: [], exchanges: [], bindings: [], subscriptions: [], schemas: [], access-rules: [], roles: [], quotas: []}";
 
   @Test
   void anExportIsNoChangeAtHomeAndReproducesEverythingElsewhere() throws Exception {
@@ -60,7 +60,7 @@ class DefinitionsRoundTripTest {
               "exchange in: put in vhost eu/west: its alternate exchange rest in vhost eu/west is neither in the file nor in the cluster");
       assertThat(target.export())
           .isEqualTo(exported)
-          .contains("id: 40", "sqs.tag.team", "claim-topic");
+          .contains("id: 40", "sqs.tag.team", "claim-topic", "staff:site admins");
       assertThat(
               target
                   .plan(Files.readString(DefinitionsClient.file("everything.yaml")), false)

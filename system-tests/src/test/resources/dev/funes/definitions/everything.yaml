@@ -39,5 +39,13 @@ access-rules:
   - {principal: '*', topic-prefix: secret., deny: all, host: '::1'}
   - {principal: sensor, mqtt-topic: 'devices/%c/#', allow: [read, write]}
   - {principal: ops, cluster: true, allow: describe-configs}
+roles:
+  - name: support
+    users: ['007', 'zoë: #1']
+    token-groups: ['staff:site admins']
+    rules:
+      - {topic-prefix: orders., allow: [read, describe]}
+      - {topic: orders.cards, deny: all, host: '::1'}
+  - {name: empty}
 quotas:
   - {principal: '*', fetch: 1.5MiB/s, connections: 100}

@@ -69,6 +69,11 @@ record ClusterAccess(
     return broker.nodeSecurity().filter(each -> each.superUsers().contains(name)).isPresent();
   }
 
+  /** True if access rules apply to the principal. */
+  boolean isRestricted() {
+    return !context.principal().isUnrestricted() && !isSuperUser(context.principal().name());
+  }
+
   /** The access for one entry, whose queues and exchanges may not exist yet. */
   ClusterAccess in(String host, HostIntent intent) {
     return authority != null && authority.inHost(host) instanceof HostAccess access

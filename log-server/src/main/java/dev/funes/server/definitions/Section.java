@@ -75,6 +75,11 @@ abstract class Section<T> {
     return first.equals(second) ? first : null;
   }
 
+  /** The details of a resource that is created. */
+  List<String> settings(T value) {
+    return fields(value).settings();
+  }
+
   List<String> differences(T before, T after) {
     return fields(after).differencesFrom(fields(before));
   }
@@ -152,7 +157,7 @@ abstract class Section<T> {
     check(value);
     T before = find(id(value));
     if (before == null) {
-      plan.change("create", kind, name(value), fields(value).settings());
+      plan.change("create", kind, name(value), settings(value));
       create(value);
       return;
     }

@@ -24,6 +24,7 @@ final class Sections {
   private final PolicySection policies;
   private final List<Section<?>> lists;
   private final AccessRuleSection rules;
+  private final AccessSteps access;
 
   Sections(ClusterAccess cluster, Plan plan) {
     this.cluster = cluster;
@@ -37,6 +38,7 @@ final class Sections {
     queues = new QueueSection(cluster, plan, topics, policies);
     bindings = new BindingSection(cluster, plan, exchanges, queues);
     subscriptions = new SubscriptionSection(cluster, plan, exchanges, queues);
+    access = new AccessSteps(cluster, plan);
 
     lists =
         List.of(
@@ -46,7 +48,8 @@ final class Sections {
             bindings,
             subscriptions,
             policies,
-            new QuotaSection(cluster, plan));
+            new QuotaSection(cluster, plan),
+            new RoleSection(cluster, plan, access));
     rules = new AccessRuleSection(cluster, plan);
   }
 
@@ -91,7 +94,8 @@ final class Sections {
       schemas.prune(topics.subjectsInUse(), subjects);
     }
     schemas.lock();
-    rules.plan(file, prune);
+    rules.plan(file, prune, access);
+    access.addToPlan();
   }
 
   private void planLists() {
