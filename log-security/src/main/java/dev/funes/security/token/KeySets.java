@@ -3,6 +3,7 @@ package dev.funes.security.token;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +56,16 @@ final class KeySets {
   /** Returns the usable keys. The result is empty only if the set lists no key at all. */
   static List<SigningKey> parse(String text, String origin, KeySettings settings)
       throws KeySetException {
+    return parse(text, origin, settings, LOG::warn);
+  }
+
+  /** Keys for encryption get no warning, because every realm of Keycloak publishes one. */
+  static List<SigningKey> parse(
+      String text, String origin, KeySettings settings, Consumer<String> warnings)
+      throws KeySetException {
     List<SigningKey> usable = new ArrayList<>();
     int listed;
+    int forEncryption = 0;
     try {
       Map<String, Object> json = JSONObjectUtils.parse(text);
       for (JWK key : JWKSet.parse(json).getKeys()) { // Without the keys of unknown types.
@@ -63,6 +73,9 @@ final class KeySets {
           throw new KeySetException("must hold only public keys, but has a secret one");
         }
         SigningKey.of(key, settings.algorithms()).ifPresent(usable::add);
+        if (KeyUse.ENCRYPTION.equals(key.getKeyUse())) {
+          forEncryption++;
+        }
       }
       listed = JSONObjectUtils.getJSONArray(json, "keys").size();
 
@@ -70,16 +83,14 @@ final class KeySets {
       throw new KeySetException(
           "is not a JSON Web Key Set of the form {\"keys\": [...]}: " + e.getMessage());
     }
-    if (usable.size() < listed) {
-      if (usable.isEmpty()) {
-        throw noUsableKey(settings);
-      }
-      LOG.warn(
-          "ignoring {} of the {} keys in {}: each must be {}",
-          listed - usable.size(),
-          listed,
-          origin,
-          requirement(settings));
+    if (usable.isEmpty() && listed > 0) {
+      throw noUsableKey(settings);
+    }
+    int unusable = listed - forEncryption - usable.size();
+    if (unusable > 0) {
+      warnings.accept(
+          "ignoring %d of the %d keys in %s: each must be %s"
+              .formatted(unusable, listed, origin, requirement(settings)));
     }
     return List.copyOf(usable);
   }

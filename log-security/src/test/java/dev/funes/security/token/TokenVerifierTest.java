@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,6 +101,22 @@ final class TokenVerifierTest {
     Files.writeString(file(), "{\"keys\": []}");
     verifier.reloadIfChanged();
     assertThat(verifier.hasKeyOf(principal)).isFalse();
+  }
+
+  @Test
+  void aWeakKeyGetsAWarningButAKeyForEncryptionDoesNot() throws Exception {
+    KeySettings settings = load(set(key)).settings().keys();
+    JWK forEncryption = new RSAKey.Builder(key).keyUse(KeyUse.ENCRYPTION).build();
+    JWK weak = new RSAKeyGenerator(1024, true).generate();
+    List<String> warnings = new ArrayList<>();
+
+    String usual = new JWKSet(List.of(key, forEncryption)).toString();
+    assertThat(KeySets.parse(usual, "certs", settings, warnings::add)).hasSize(1);
+    assertThat(warnings).isEmpty();
+
+    String withWeakKey = new JWKSet(List.of(key, forEncryption, weak)).toString();
+    assertThat(KeySets.parse(withWeakKey, "certs", settings, warnings::add)).hasSize(1);
+    assertThat(warnings).singleElement().asString().startsWith("ignoring 1 of the 3 keys in certs");
   }
 
   @Test
