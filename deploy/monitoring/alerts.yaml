@@ -1,4 +1,4 @@
-# Alert rules for Funes. docs/operations/monitoring.md explains each alert.
+# Alert rules for Funes. docs/operations/alerts.md explains each alert.
 # Give each cluster its own job, with a name that starts with "funes".
 groups:
   - name: funes-availability
@@ -171,7 +171,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A transaction that {{ $labels.instance }} coordinates has been open for more than 2 minutes."
-      # The longest timeout is 15 minutes.
+      # Raise the threshold if producers ask for timeouts above 15 minutes.
       - alert: FunesTransactionNotCompleting
         expr: funes_transactions_oldest_open_seconds > 16 * 60
         for: 1m

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when this node gives up its leaderships, and when its clients. Each row of the table in
- * docs/operations/cluster.md needs a fault of this node, and other nodes that are better off. So
+ * docs/operations/slow-nodes.md needs a fault of this node, and other nodes that are better off. So
  * nothing moves if all nodes have the fault.
  *
  * <p>It depends only on its arguments and on its earlier calls. Not thread-safe.

@@ -67,7 +67,9 @@ final class MonitoringFiles {
   }
 
   static String reference() throws IOException {
-    return read("docs/reference/metrics.md") + read("docs/operations/monitoring.md");
+    return read("docs/reference/metrics.md")
+        + read("docs/operations/monitoring.md")
+        + read("docs/operations/alerts.md");
   }
 
   /** Returns the first group of every match. */

@@ -183,7 +183,7 @@ class MonitoringTest {
     List<String> alerts =
         MonitoringFiles.alerts().stream().map(rule -> rule.get("alert").asText()).toList();
 
-    assertThat(find("(?m)^\\| `(Funes\\w+)`", MonitoringFiles.reference())).isEqualTo(alerts);
+    assertThat(find("(?m)^### (Funes\\w+)$", MonitoringFiles.reference())).isEqualTo(alerts);
     assertThat(
             find("alertname: (\\w+)", MonitoringFiles.read("deploy/monitoring/alerts-test.yaml")))
         .containsAll(alerts);
