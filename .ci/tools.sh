@@ -101,7 +101,7 @@ install_tools() {
     install_one_of golang-github-rabbitmq-amqp091-go-dev || missing amqp091-go
   mvn -B -ntp -q -f "$tutorials/java" clean dependency:copy-dependencies
   local module
-  for module in kafka confluent_kafka pika celery boto3 paho.mqtt stomp; do
+  for module in kafka confluent_kafka pika celery boto3 paho.mqtt stomp cryptography; do
     /usr/bin/python3 -c "import $module" 2>/dev/null || install_one_of "python3-${module/[_.]/-}" ||
       echo "No python3-${module/[_.]/-} here, and it cannot be installed."
   done

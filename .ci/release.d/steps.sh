@@ -27,6 +27,7 @@ define mosquitto "$tests|listeners/mqtt/" against-mosquitto
 define kafka "$tests|listeners/kafka/" against-kafka
 define kafka-ecosystem "$tests|system-tests/" kafka-ecosystem
 define jms-frameworks "$product|system-tests/src/test/jms-frameworks/" jms-frameworks
+define keycloak "$product|system-tests/src/test/(keycloak|console/harness)/" keycloak
 
 # With all workloads, one step checks safety at full load, and three check the waits.
 define overload "$faults" faults safety run overload
