@@ -21,10 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The README's tour runs as written and has the effects that it describes. */
+/** The tour and the README's example run as written and have the effects that they describe. */
 class ReadmeTourTest {
   private static final Path REPOSITORY = Path.of("..");
   private static final Path README = REPOSITORY.resolve("README.md");
+  private static final Path TOUR = REPOSITORY.resolve("docs/guide/tour.md");
 
   /**
    * {@code funes dev} uses three ports from {@code --port} on, and three more ten above them. The
@@ -35,7 +36,7 @@ class ReadmeTourTest {
   /** The tour test has no terminal, so it cannot see that a command is a dry run in one. */
   @Test
   void commandsThatMoveOffsetsAreNotDryRunsInATerminal() throws IOException {
-    assertThat(TourStep.readAll(README))
+    assertThat(TourStep.readAll(TOUR))
         .flatMap(TourStep::commands)
         .filteredOn(line -> line.matches(".*(offsets (reset|undo|import|copy)|replay .*--group).*"))
         .isNotEmpty()
@@ -63,7 +64,7 @@ class ReadmeTourTest {
             "no_proxy",
             "localhost");
     try (ShellSession shell = new ShellSession(home, directory, environment)) {
-      Tour tour = new Tour(shell, new ArrayDeque<>(TourStep.readAll(README)), port);
+      Tour tour = new Tour(shell, new ArrayDeque<>(TourStep.readAll(TOUR)), port);
 
       tour.startCluster();
       tour.keysSelectPartitions();
@@ -182,7 +183,7 @@ class ReadmeTourTest {
     }
 
     /**
-     * Runs the next step, which must contain the fragment. If the README shows output, the step's
+     * Runs the next step, which must contain the fragment. If the page shows output, the step's
      * output must consist of those lines, in any order because partitions are read concurrently.
      */
     TourStep runNext(String fragment) throws Exception {
@@ -195,7 +196,7 @@ class ReadmeTourTest {
                 command
                     .replace("localhost:7090", "localhost:" + httpPort())
                     .replace("localhost:9092", "localhost:" + kafkaPort()));
-        // The README leaves out the confirmations that these two print.
+        // The pages leave out the confirmations that these two print.
         if (!command.matches(".*funes (topic create|produce) .*")) {
           lines.forEach(line -> output.add(line.strip()));
         }

@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * One {@code sh} block of the README's tour.
+ * One {@code sh} block of the tour or of the README.
  *
  * @param commands one for each line of the block
  * @param shownOutput the lines of the {@code text} block that follows it directly, if any
@@ -17,11 +17,9 @@ record TourStep(List<String> commands, List<String> shownOutput) {
   private static final Pattern BLOCK =
       Pattern.compile("```sh\n(.*?)```\n(?:\n```text\n(.*?)```)?", Pattern.DOTALL);
 
-  /** Returns the steps of the section "Tour", in order. */
-  static List<TourStep> readAll(Path readme) throws IOException {
-    String text = Files.readString(readme);
-    int start = text.indexOf("\n## Tour\n");
-    return parse(text.substring(start, text.indexOf("\n## ", start + 1)));
+  /** Returns the steps of a page, in order. */
+  static List<TourStep> readAll(Path page) throws IOException {
+    return parse(Files.readString(page));
   }
 
   /** Returns the last block before the first section. */

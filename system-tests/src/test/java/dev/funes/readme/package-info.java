@@ -1,4 +1,4 @@
-/** Tests of the documentation: its links, and the README's commands. */
+/** Tests of the documentation: its links, and the commands of the README and the tour. */
 @NullMarked
 package dev.funes.readme;
 
