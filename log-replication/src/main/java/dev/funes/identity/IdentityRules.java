@@ -23,6 +23,46 @@ public record IdentityRules(PeerIdentity self, Set<NodeId> members, Set<NodeId> 
     RUNNING
   }
 
+  /**
+   * Decides whether this node may run, given the peers that have responded.
+   *
+   * <ul>
+   *   <li>The <i>allies</i> are this node and the peers that agree with it. They are <i>a
+   *       majority</i> if they are at least two, and more than half of the members. Otherwise the
+   *       disk of a single-node cluster would be a majority wherever it is mounted.
+   *   <li>An <i>opponent</i> disagrees with this node, and is not outvoted by the allies. An
+   *       outvoted peer is ignored, so one wrong disk cannot stop a healthy cluster.
+   *   <li>A <i>rival</i> is an opponent that has registered, and so has a history to lose.
+   * </ul>
+   *
+   * <p>The first row that applies decides. Rows 2 and 3 are tested together for each opponent.
+   *
+   * <pre>
+   *    Condition                                  Verdict  Reason
+   * 1  An opponent's cluster was recovered from   Stop     The operator has replaced this
+   *    this one, and this node is not running              cluster
+   *    with a majority
+   * 2  An opponent saw this directory in use      Stop     This is an older copy, which has
+   *    during one of its downtimes                         forgotten votes and entries
+   * 3  This node yields to an opponent            Stop     It has no history to lose, or its
+   *                                                        own cluster rejects its directory
+   * 4  Rivals that agree with each other are      Stop     The other history has a majority
+   *    a) most configured nodes, and know this
+   *       node with another directory, or
+   *    b) most members, and the allies are no
+   *       majority
+   * 5  This node is running                       Run      Nothing shows that it is wrong
+   * 6  There is a rival, the allies are no        Wait     Only further nodes can tell which
+   *    majority, and this cluster was not                  side is right
+   *    recovered from the rival's
+   * 7  The founding needs all configured nodes,   Wait     That node may have the data of an
+   *    and one of them is not an ally                      existing cluster
+   * 8  Otherwise                                  Run
+   * </pre>
+   *
+   * <p>A stop is {@linkplain Verdict.Stop#isFinal final} in row 2, in row 3 if this node is running
+   * and has the opponent's UUID, and in row 4 if the rival runs on an older copy of its directory.
+   */
   public Verdict decide(List<PeerIdentity> responses, Phase phase) {
     List<PeerIdentity> allies =
         Stream.concat(Stream.of(self), responses.stream().filter(self::agreesWith)).toList();
