@@ -70,7 +70,8 @@ public final class TransactionLoad {
     for (long i = 0; i < records; i++) {
       producer.send(new ProducerRecord<>(topic, value));
     }
-    producer.flush(); // Otherwise the client can send EndTxn first; see docs/protocols/kafka.md.
+    // Otherwise the client can send EndTxn first; see docs/protocols/kafka-transactions.md.
+    producer.flush();
     producer.commitTransaction();
     // The root damps the effect of one slow commit.
     double factor = Math.sqrt((double) periodNanos / (System.nanoTime() - start));

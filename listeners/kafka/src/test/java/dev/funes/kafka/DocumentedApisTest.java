@@ -23,7 +23,7 @@ final class DocumentedApisTest {
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(1).withListener("kafka");
 
-  private static final Path MANUAL = Path.of("../../docs/protocols/kafka.md");
+  private static final Path MANUAL = Path.of("../../docs/protocols/kafka-apis.md");
 
   /** The first three cells of a row: key, name and versions. */
   private static final Pattern ROW = Pattern.compile("(?m)^\\| \\d+ \\| \\w+ \\| [\\d–]+ \\|");
