@@ -37,10 +37,10 @@ class DefinitionsCommandsTest {
 
     assertThat(apply(file, "--dry-run").succeeded().lines())
         .contains("+ topic orders")
-        .endsWith("dry run: 10 to create, 0 to alter, 0 to delete");
+        .endsWith("dry run: 11 to create, 0 to alter, 0 to delete");
     apply(file, "--prune").failedWith(ExitCode.USAGE, "requires --yes");
     apply(file + "  - {principal: x}", "--yes")
-        .failedWith(ExitCode.USAGE, "standard input:30: quota x");
+        .failedWith(ExitCode.USAGE, "standard input:34: quota x");
     assertThat(run("export").text()).doesNotContain("order");
 
     apply(file, "--yes").succeeded();
