@@ -98,10 +98,8 @@ class ClusterJsonTest {
 
   @Test
   void everyFieldIsDocumented() throws IOException {
-    String manual = Files.readString(Path.of("..", "docs", "reference", "cli.md"));
-    String section =
-        manual.substring(
-            manual.indexOf("### The cluster as JSON"), manual.indexOf("## Exit codes"));
+    String manual = Files.readString(Path.of("..", "docs", "reference", "cli-json.md"));
+    String section = manual.substring(manual.indexOf("## The cluster as JSON"));
     Set<String> names = new TreeSet<>();
     collect(described(COPYING), names);
 
