@@ -359,7 +359,7 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Returns only records that match an expression from now on; docs/guide/replay.md describes the
+   * Returns only records that match an expression from now on; docs/guide/filters.md describes the
    * syntax. The nodes evaluate the filter. Positions, and therefore commits, advance past records
    * that do not match. An invalid expression makes the next {@link #poll} fail with
    * INVALID_ARGUMENT.

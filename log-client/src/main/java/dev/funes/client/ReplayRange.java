@@ -6,7 +6,8 @@ package dev.funes.client;
  * @param from the first offset to read in each partition
  * @param to the exclusive end offset in each partition
  * @param order the order of records across partitions
- * @param filter an expression that records must match (see docs/guide/replay.md); empty matches all
+ * @param filter an expression that records must match (see docs/guide/filters.md); empty matches
+ *     all
  */
 public record ReplayRange(Cut from, Cut to, Order order, String filter) {
   /** The order of records across partitions. Records of one partition are in offset order. */

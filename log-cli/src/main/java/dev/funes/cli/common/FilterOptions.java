@@ -32,7 +32,7 @@ public final class FilterOptions {
         paramLabel = "EXPR",
         description =
             "Read only records that match this expression, such as 'json.total > 100 &&"
-                + " headers.source == \"web\"'. The server evaluates the filter. See docs/guide/replay.md.")
+                + " headers.source == \"web\"'. The server evaluates the filter. See docs/guide/filters.md.")
     private @Nullable String filter;
 
     @Option(

@@ -87,7 +87,7 @@ final class QueueSettingOptions {
       names = "--filter",
       paramLabel = "EXPR",
       description =
-          "Deliver only records that match this expression; '' selects all. See docs/guide/replay.md.")
+          "Deliver only records that match this expression; '' selects all. See docs/guide/filters.md.")
   private @Nullable String filter;
 
   @Option(

@@ -61,7 +61,7 @@ abstract class RemovalCommand implements Callable<Integer> {
   @Option(
       names = "--filter",
       paramLabel = "EXPR",
-      description = "Remove the messages that match this expression. See docs/guide/replay.md.")
+      description = "Remove the messages that match this expression. See docs/guide/filters.md.")
   private @Nullable String filter;
 
   @Option(names = "--dry-run", description = "Show what would be removed, and change nothing.")

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
       "Replaying the same offset range always yields the same records in the same order."
     },
     footer = {
-      "%nSee 'funes consume --help' for formats and docs/guide/replay.md for expressions.",
+      "%nSee 'funes consume --help' for formats and docs/guide/filters.md for expressions.",
       "%nExamples:",
       "  funes replay orders payments --from @2026-11-01 --to @2026-11-02 -f json",
       "  funes replay orders --from @-1h --speed 10x",
