@@ -163,7 +163,8 @@ public final class SsoSessions {
 
   /**
    * For an event stream, which keeps its session renewed by calling this. True once the session has
-   * ended, cannot be renewed, or has lost a group of the stream's principal. Never blocks.
+   * ended, cannot be renewed, or has other groups than the stream's principal: a new group can have
+   * a role that denies. Never blocks.
    */
   public boolean isRevoked(BrowserSecret secret, Principal principal, BrokerConnection connection) {
     Stored stored = store.local(secret);
@@ -172,7 +173,7 @@ public final class SsoSessions {
     }
     renewals.startIfDue(stored, connection);
     return renewals.hasLapsed(stored.session())
-        || !stored.session().principal().groups().containsAll(principal.groups());
+        || !stored.session().principal().groups().equals(principal.groups());
   }
 
   /** Ends the session on all nodes. */

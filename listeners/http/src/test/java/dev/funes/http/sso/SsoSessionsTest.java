@@ -153,6 +153,45 @@ class SsoSessionsTest {
   }
 
   @Test
+  void aNewGroupEndsStreamsBecauseItsRolesMayDeny() throws SignOnException {
+    Opened session = logIn();
+    provider.groups = List.of("dev", "ops", "suspended");
+
+    pass(RECHECK);
+    eventually(() -> assertThat(find(first, session).groups()).contains("corp:suspended"));
+
+    assertThat(first.isRevoked(session.secret(), session.principal(), CONNECTION)).isTrue();
+    assertThat(first.isRevoked(session.secret(), find(first, session), CONNECTION)).isFalse();
+  }
+
+  @Test
+  void aNodeRunsAtMost32RenewalsAtOnce() throws SignOnException {
+    SessionStore store = store();
+    List<BrowserSecret> sessions = new ArrayList<>();
+    for (int i = 0; i < 33; i++) {
+      sessions.add(add(store, "user-" + i));
+    }
+    provider.status = 503;
+    pass(RECHECK.dividedBy(2));
+
+    synchronized (catalog) { // No renewal can store its claim, so none ends.
+      for (BrowserSecret each : sessions) {
+        assertThat(first.find(each, CONNECTION)).isNotNull();
+      }
+    }
+
+    eventually(() -> assertThat(count("sso.renewals", "unavailable")).isEqualTo(32));
+    assertThat(sessions)
+        .filteredOn(each -> store.local(each).session().pausedUntilMillis() == 0)
+        .containsExactly(sessions.getLast());
+    eventually(
+        () -> {
+          assertThat(first.find(sessions.getLast(), CONNECTION)).isNotNull();
+          assertThat(count("sso.renewals", "unavailable")).isEqualTo(33);
+        });
+  }
+
+  @Test
   void aRenewalDoesNotUndoALogout() throws SignOnException {
     Opened session = logIn();
     SessionStore store = store();
