@@ -258,6 +258,24 @@ class AccessCommandsTest {
   }
 
   @Test
+  void aTokenGroupWithoutAPrefixIsAcceptedWithAWarning() {
+    String groups = " --token-group sales --token-group staff:legal";
+    for (String command :
+        List.of(
+            "role create sellers",
+            "role add-member sellers",
+            "role list",
+            "acl test admin alter --cluster")) {
+      assertThat(admin(command + groups).succeeded().err())
+          .containsOnlyOnce("warning: token group 'sales' lacks an issuer's prefix")
+          .doesNotContain("legal");
+    }
+    assertThat(admin("role remove-member sellers" + groups).succeeded().err())
+        .doesNotContain("warning");
+    admin("role delete sellers --yes").succeeded();
+  }
+
+  @Test
   void aCopyKeepsTheDenialOfARole() {
     admin("topic create wages").succeeded();
     admin("topic create wages-open").succeeded();

@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes acl test alice write --topic orders",
       "  funes acl test billing read --group billing --host 10.0.0.7",
-      "  funes acl test bob read --topic orders --token-group finance",
+      "  funes acl test staff:bob read --topic orders --token-group staff:finance",
       "  funes acl test ops alter --cluster -f json"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -147,6 +147,7 @@ final class AclTestCommand implements Callable<Integer> {
           JsonOut.print(spec.commandLine().getOut(), json -> write(decision, result.role(), json));
       case TABLE -> explain(decision, result.role());
     }
+    NotePrinter.warnOfMissingPrefixes(spec, tokenGroups);
     if (!decision.enforced()) {
       NotePrinter.print(
           spec, "warning: the node also serves plaintext clients, to which no rule applies");

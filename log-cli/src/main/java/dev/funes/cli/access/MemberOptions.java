@@ -30,6 +30,10 @@ final class MemberOptions {
         .toList();
   }
 
+  List<String> tokenGroups() {
+    return tokenGroups;
+  }
+
   List<RoleMember> atLeastOne() {
     List<RoleMember> members = members();
     if (members.isEmpty()) {

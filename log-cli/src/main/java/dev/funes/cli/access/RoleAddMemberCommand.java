@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "  funes role add-member billing --user alice --user bob",
-      "  funes role add-member billing --token-group finance"
+      "  funes role add-member billing --token-group staff:finance"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class RoleAddMemberCommand implements Callable<Integer> {
@@ -42,6 +42,7 @@ final class RoleAddMemberCommand implements Callable<Integer> {
       RoleOutput.members(spec, format.value(), name, added);
     }
     NotePrinter.added(spec, NotePrinter.members(added.size()), members.size() - added.size());
+    NotePrinter.warnOfMissingPrefixes(spec, options.tokenGroups());
     return ExitCode.OK;
   }
 }

@@ -20,9 +20,9 @@ import picocli.CommandLine.Command;
     footer = {
       "%nA member has the role's rules beside its own. A rule that denies wins, whatever its source.",
       "%nExamples:",
-      "  funes role create billing --user alice --token-group finance",
+      "  funes role create billing --user alice --token-group staff:finance",
       "  funes role add-rule billing --consumer --topic-prefix orders. --group billing",
-      "  funes acl test bob read --topic orders.eu --token-group finance",
+      "  funes acl test staff:bob read --topic orders.eu --token-group staff:finance",
       "  funes role remove-member billing --user alice"
     })
 public final class RoleCommand extends CommandGroup {}

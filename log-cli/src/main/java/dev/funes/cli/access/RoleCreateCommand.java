@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "  funes role create auditors",
-      "  funes role create billing --user alice --token-group finance"
+      "  funes role create billing --user alice --token-group staff:finance"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class RoleCreateCommand implements Callable<Integer> {
@@ -41,6 +41,7 @@ final class RoleCreateCommand implements Callable<Integer> {
       admin.roles().create(role);
     }
     RoleOutput.done(spec, format.value(), "created", name);
+    NotePrinter.warnOfMissingPrefixes(spec, options.tokenGroups());
     return ExitCode.OK;
   }
 }

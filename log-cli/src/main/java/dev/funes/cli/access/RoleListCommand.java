@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "  funes role list",
-      "  funes role list --user alice --token-group finance"
+      "  funes role list --user alice --token-group staff:finance"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class RoleListCommand implements Callable<Integer> {
@@ -47,6 +47,7 @@ final class RoleListCommand implements Callable<Integer> {
                   .toList();
     }
     RoleOutput.list(spec, format.value(), roles);
+    NotePrinter.warnOfMissingPrefixes(spec, options.tokenGroups());
     return ExitCode.OK;
   }
 }
