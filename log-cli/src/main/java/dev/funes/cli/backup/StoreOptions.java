@@ -116,7 +116,7 @@ final class StoreOptions {
     return config != null;
   }
 
-  private StoreSettings settings() {
+  StoreSettings settings() {
     if (store != null && store.contains("://")) {
       return encrypted(s3(store));
     }

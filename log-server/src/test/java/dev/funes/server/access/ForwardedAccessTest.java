@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.ECKey;
 import dev.funes.client.AccessRule;
 import dev.funes.client.Admin;
 import dev.funes.client.Consumer;
@@ -26,7 +28,9 @@ import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.LogServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.ProducerEpoch;
+import dev.funes.security.Principal;
 import dev.funes.server.grpc.RawTransactions;
+import dev.funes.server.grpc.TestTokens;
 import dev.funes.server.testing.FunesCluster;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -37,6 +41,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -50,9 +55,16 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("slow")
 final class ForwardedAccessTest {
+  private static final ECKey KEY = TestTokens.newKey("k");
+
+  /** The longest name, which precedes each group. */
+  private static final String ISSUER = "i".repeat(31);
+
   @RegisterExtension
   static final FunesCluster CLUSTER =
-      FunesCluster.ofNodes(2).withReplicationFactor(1).withSecurity();
+      FunesCluster.ofNodes(2)
+          .withReplicationFactor(1)
+          .withIssuer(ISSUER, TestTokens.accepting(KEY), "groups");
 
   private static final List<Integer> NODES = List.of(1, 2);
   private static final String PASSWORD = "first-password";
@@ -141,6 +153,20 @@ final class ForwardedAccessTest {
         assertThat(fetches)
             .allSatisfy(each -> assertThat(each.end()).contains("PERMISSION_DENIED"));
       }
+    }
+  }
+
+  @Test
+  void theCoordinatorGetsAllGroupsOfALargeToken() throws JOSEException {
+    List<String> groups =
+        IntStream.range(0, Principal.GROUPS_MAX).mapToObj("%030d"::formatted).toList();
+    giveRead(groups.getFirst(), AccessRule.ResourceType.TOPIC, "orders");
+    giveRead(groups.getLast(), AccessRule.ResourceType.GROUP, "crowd");
+
+    for (int node : NODES) {
+      assertThat(member(withGroups(groups, node), "crowd").next()).contains("joined");
+      assertThat(member(withGroups(groups.subList(1, groups.size()), node), "crowd").next())
+          .contains("PERMISSION_DENIED");
     }
   }
 
@@ -257,16 +283,27 @@ final class ForwardedAccessTest {
     }
   }
 
-  private static Stream<RawStream> openStreams(String user, int node) {
+  private static void giveRead(String tokenGroup, AccessRule.ResourceType type, String name) {
+    AccessRule rule = AccessRule.allow("*", AccessRule.Operation.READ, type, name);
+    RoleMember member = RoleMember.tokenGroup(ISSUER + ":" + tokenGroup);
+    clients.admin().roles().create(new Role("reads-" + name, List.of(rule), List.of(member)));
+  }
+
+  private static Channel withGroups(List<String> groups, int node) throws JOSEException {
+    String token = TestTokens.sign(KEY, TestTokens.validClaims().claim("groups", groups));
+    return authorized("Bearer " + token, node);
+  }
+
+  private static Channel authorized(String authorization, int node) {
     Metadata headers = new Metadata();
-    headers.put(
-        Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER),
-        "Basic "
-            + Base64.getEncoder()
-                .encodeToString((user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8)));
-    Channel channel =
-        ClientInterceptors.intercept(
-            clients.channel("", node), MetadataUtils.newAttachHeadersInterceptor(headers));
+    headers.put(Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), authorization);
+    return ClientInterceptors.intercept(
+        clients.channel("", node), MetadataUtils.newAttachHeadersInterceptor(headers));
+  }
+
+  private static Stream<RawStream> openStreams(String user, int node) {
+    byte[] credentials = (user + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8);
+    Channel channel = authorized("Basic " + Base64.getEncoder().encodeToString(credentials), node);
     RawStream fetch = new RawStream(channel, LogServiceGrpc.getFetchMethod(), FETCH);
     RawStream produce = new RawStream(channel, LogServiceGrpc.getProduceMethod(), PRODUCE);
     RawStream member = member(channel, user);

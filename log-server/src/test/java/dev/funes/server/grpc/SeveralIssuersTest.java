@@ -10,23 +10,36 @@ import static org.awaitility.Awaitility.await;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jwt.JWTClaimsSet;
 import com.sun.net.httpserver.HttpServer;
+import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
+import dev.funes.broker.RequestContext;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Finding;
 import dev.funes.client.Severity;
+import dev.funes.proto.v1.AccountSettings;
+import dev.funes.proto.v1.AlterAccountsRequest;
+import dev.funes.security.Principal;
+import dev.funes.security.SecurityView;
+import dev.funes.security.token.IssuerSettings;
 import dev.funes.server.HostCheck;
 import dev.funes.server.NodeConfig;
+import dev.funes.server.NodeInternals;
 import dev.funes.server.security.SecureNodes;
+import io.micrometer.core.instrument.search.RequiredSearch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -148,6 +161,46 @@ final class SeveralIssuersTest {
   }
 
   @Test
+  void anImportSetsNoPasswordUnderAPrefix() {
+    String hash = Base64.getEncoder().encodeToString(new byte[36]);
+    for (var password :
+        List.of(
+            AccountSettings.newBuilder().setPassword(PASSWORD),
+            AccountSettings.newBuilder().setPasswordHash(hash))) {
+      assertThatThrownBy(() -> putAccount("staff:ida", password)).hasMessageContaining(RESERVED);
+    }
+    assertThat(broker().view().security().users()).doesNotContainKey("staff:ida");
+
+    putAccount("staff:ida", AccountSettings.newBuilder().addTags("monitoring"));
+    putAccount("ida", AccountSettings.newBuilder().setPasswordHash(hash));
+
+    SecurityView view = broker().view().security();
+    assertThat(view.users()).containsKey("staff:ida");
+    assertThat(List.of("staff:ida", "ida")).filteredOn(view::hasCredential).containsExactly("ida");
+  }
+
+  @Test
+  void eachIssuerHasItsOwnMetrics() throws Exception {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              assertThat(gauges("funes.token.issuer.keys")).containsExactly(1.0, 0.0, 1.0);
+              assertThat(gauges("funes.token.issuer.failing")).containsExactly(0.0, 1.0, 0.0);
+            });
+    List<Double> accepted = logins("accepted");
+    List<Double> rejected = logins("rejected");
+
+    assertThat(logsIn(STAFF_KEY, validClaims().issuer("staff").claim("email", "ann"))).isTrue();
+    assertThat(logsIn(STAFF_KEY, validClaims().issuer("staff").claim("email", "cy"))).isTrue();
+    assertThat(logsIn(STAFF_KEY, validClaims().issuer("staff").claim("email", "bob"))).isFalse();
+    assertThat(logsIn(OLD_KEY, validClaims().audience("other"))).isFalse();
+
+    assertThat(logins("accepted")).containsExactly(accepted.get(0), 0.0, accepted.get(2) + 2);
+    assertThat(logins("rejected")).containsExactly(rejected.get(0) + 1, 0.0, rejected.get(2) + 1);
+  }
+
+  @Test
   void doctorWarnsOfRiskySettings() {
     List<String> risks =
         List.of(
@@ -163,6 +216,46 @@ final class SeveralIssuersTest {
     assertThat(HostCheck.run(config))
         .filteredOn(check -> check.getCode().equals("tokens"))
         .zipSatisfy(risks, (check, risk) -> assertThat(check.getText()).startsWith(risk));
+  }
+
+  private static Broker broker() {
+    return NodeInternals.broker(nodes.node(1));
+  }
+
+  private static void putAccount(String user, AccountSettings.Builder settings) {
+    var request = AlterAccountsRequest.newBuilder();
+    request.addUpdatesBuilder().setUser(user).setPut(settings);
+    var importer = new Principal("admin", Principal.Kind.CERTIFICATE, Principal.NEVER, 0);
+    try (BrokerConnection connection = broker().connect("grpc", "127.0.0.1")) {
+      RequestContext context = RequestContext.ofClient(importer, connection);
+      var _ = broker().security().alterAccounts(context, request.build()).join();
+    }
+  }
+
+  private static boolean logsIn(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
+    try (BrokerConnection connection = broker().connect("grpc", "127.0.0.1")) {
+      return broker()
+          .authenticator()
+          .token(connection, "bearer", "", sign(key, claims))
+          .handle((_, failure) -> failure == null)
+          .join();
+    }
+  }
+
+  private static List<Double> gauges(String name) {
+    return meters(name).map(each -> each.gauge().value()).toList();
+  }
+
+  private static List<Double> logins(String result) {
+    return meters("funes.token.issuer.logins")
+        .map(each -> each.tag("result", result).functionCounter().count())
+        .toList();
+  }
+
+  /** In the order of the configuration. */
+  private static Stream<RequiredSearch> meters(String name) {
+    return Stream.of(IssuerSettings.TOKENS, "silent", "staff")
+        .map(issuer -> broker().metrics().registry().get(name).tag("issuer", issuer));
   }
 
   private static List<Finding> checks(String code) {

@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Set;
 
 /** Keys and tokens for the user {@code admin}. */
-final class TestTokens {
+public final class TestTokens {
   private TestTokens() {}
 
-  static ECKey newKey(String id) {
+  public static ECKey newKey(String id) {
     try {
       return new ECKeyGenerator(Curve.P_256).keyID(id).generate();
     } catch (JOSEException e) {
@@ -34,7 +34,7 @@ final class TestTokens {
   }
 
   /** Settings that accept the key, from a temporary JWKS file. */
-  static TokenSettings accepting(ECKey key) {
+  public static TokenSettings accepting(ECKey key) {
     try {
       Path file = Files.createTempFile("funes-keys", ".json");
       file.toFile().deleteOnExit();
@@ -49,7 +49,7 @@ final class TestTokens {
     Files.writeString(file, new JWKSet(List.of(keys)).toString());
   }
 
-  static JWTClaimsSet.Builder validClaims() {
+  public static JWTClaimsSet.Builder validClaims() {
     return new JWTClaimsSet.Builder()
         .subject("admin")
         .audience("funes")
@@ -61,7 +61,7 @@ final class TestTokens {
     return Date.from(Instant.now().plusSeconds(seconds));
   }
 
-  static String sign(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
+  public static String sign(ECKey key, JWTClaimsSet.Builder claims) throws JOSEException {
     var header = new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID());
     return sign(new ECDSASigner(key), header, claims);
   }

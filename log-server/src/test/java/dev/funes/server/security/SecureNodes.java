@@ -25,6 +25,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -112,6 +113,10 @@ public final class SecureNodes implements AutoCloseable {
     running.put(
         config.self().value(),
         NodeInternals.start(config, (message, _) -> fatalErrors.add(message), 0));
+  }
+
+  public FunesNode node(int id) {
+    return Objects.requireNonNull(running.get(id));
   }
 
   void startAll(String end) throws IOException {
