@@ -58,7 +58,9 @@ final class ExecOptions {
         concurrency >= 1 && concurrency <= CONCURRENCY_MAX,
         "--concurrency must be between 1 and %d, was %d".formatted(CONCURRENCY_MAX, concurrency));
     require(
-        spec, retryDelay.compareTo(QueueRecord.DELAY_MAX) <= 0, "--retry-delay must be at most 7d");
+        spec,
+        retryDelay.compareTo(QueueRecord.DELAY_MAX) <= 0,
+        "--retry-delay must be at most " + QueueRecord.DELAY_MAX.toDays() + "d");
     require(
         spec,
         rejectCodes.stream().allMatch(code -> code >= 1 && code <= 255),
