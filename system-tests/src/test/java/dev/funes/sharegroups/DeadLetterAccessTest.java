@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Dead letters are written with the current permissions of whoever has set their topic. */
+/** Dead letters are written with the current permissions of the user who set their topic. */
 @Tag("cluster")
 final class DeadLetterAccessTest {
   @RegisterExtension

@@ -50,7 +50,7 @@ public final class IssuerRules {
       findings
           .warning(
               CODE,
-              "%s takes user names from the claim %s, which can change. Whoever gets a name at the provider gets its access."
+              "%s takes user names from the claim %s, which can change. An account that takes a name at the provider gets its access."
                   .formatted(subject, claim))
           .advice(
               "Set 'principal-claim' to a permanent id, such as sub, and give access to groups through roles.");

@@ -164,7 +164,7 @@ public enum GroupConfig {
     return featureLevel;
   }
 
-  /** True for the configs that make nodes write on behalf of whoever has set them. */
+  /** True for the configs that make nodes write on behalf of the user who set them. */
   public boolean hasAuthor() {
     return this == DEAD_LETTER_TOPIC || this == DEAD_LETTER_COPIES;
   }

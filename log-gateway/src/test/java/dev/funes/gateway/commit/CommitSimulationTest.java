@@ -106,7 +106,7 @@ final class CommitSimulationTest {
     }
   }
 
-  /** Nobody uses its id again, so only the coordinator's timeout can end it. */
+  /** No client uses its id again, so only the coordinator's timeout can end it. */
   private void abandonACommit() {
     SimulatedNode node = cluster.anyNode();
     PartitionId partition = TOPIC.partition(0);
