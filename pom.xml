@@ -49,11 +49,11 @@
 
   <properties>
     <!-- The version of every module and package. Scripts read it with deploy/version. -->
-    <revision>1.1.0</revision>
+    <revision>1.2.0</revision>
     <!-- When the POMs are written with the version filled in: before anything publishes them. -->
     <funes.flatten.phase>verify</funes.flatten.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2027-01-02T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2027-01-05T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <!-- The modules that applications depend on: proto, log-record and log-client. -->
     <funes.client.release>17</funes.client.release>

@@ -15,7 +15,7 @@
 
   <properties>
     <aws-sdk.version>2.59.7</aws-sdk.version>
-    <funes.version>1.1.0</funes.version>
+    <funes.version>1.2.0</funes.version>
     <funes.repository>${project.baseUri}../../testkit/target/funes-${funes.version}-maven</funes.repository>
   </properties>
 

@@ -14,7 +14,7 @@
   <version>1.0</version>
 
   <properties>
-    <funes.version>1.1.0</funes.version>
+    <funes.version>1.2.0</funes.version>
     <funes.repository>${project.baseUri}../../../testkit/target/funes-${funes.version}-maven</funes.repository>
   </properties>
 
