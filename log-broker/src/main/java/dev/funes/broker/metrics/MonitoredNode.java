@@ -1,10 +1,8 @@
 package dev.funes.broker.metrics;
 
-import dev.funes.broker.ClusterApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.TopicApi;
-import dev.funes.broker.TopologyApi;
 import dev.funes.broker.quota.NodeLoad;
 import dev.funes.broker.routing.Routing;
 import dev.funes.time.ClusterTime;
@@ -24,7 +22,5 @@ public record MonitoredNode(
     NodeLoad load,
     TopicApi topics,
     GroupApi groups,
-    ClusterApi cluster,
-    TopologyApi topology,
     ClusterTime clock,
     Executor executor) {}

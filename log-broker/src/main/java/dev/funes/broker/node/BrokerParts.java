@@ -359,16 +359,7 @@ public final class BrokerParts {
             new PartitionMoveOperations(routing, mover, loads, queueDefinitions.lookup()));
     this.monitored =
         new MonitoredNode(
-            registry,
-            routing,
-            peers,
-            load,
-            topicAdmin,
-            groupOperations,
-            cluster,
-            reports,
-            clock,
-            threads.requests());
+            registry, routing, peers, load, topicAdmin, groupOperations, clock, threads.requests());
     QueueMeters queueMeters = new QueueMeters(registry, clock);
 
     this.activity =

@@ -6,7 +6,6 @@ import dev.funes.cluster.Placement;
 import dev.funes.replication.CompactionLimits;
 import dev.funes.replication.ReplicaLimits;
 import dev.funes.time.ClusterTime;
-import dev.funes.time.HostClock;
 import java.nio.file.Path;
 import java.time.InstantSource;
 
@@ -74,10 +73,5 @@ public record ReplicaConfig(
 
   public NodeId self() {
     return endpoint.id();
-  }
-
-  /** Configures a founding node with the default limits and the system clock. */
-  public static ReplicaConfig of(NodeId self, Placement placement, Path data) {
-    return new ReplicaConfig(self, placement, data, ReplicaLimits.DEFAULTS, HostClock.SYSTEM);
   }
 }

@@ -92,11 +92,6 @@ public final class Replica implements AutoCloseable {
    * @param fatal is called if this node can no longer be a correct replica
    * @throws IOException with the file or address at fault in its message
    */
-  public static Replica start(ReplicaConfig config, FatalHandler fatal) throws IOException {
-    return start(config, RaftSettings.in(config.data().resolve("raft")), fatal);
-  }
-
-  /** Like {@link #start(ReplicaConfig, FatalHandler)}, with custom Raft settings. */
   public static Replica start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
       throws IOException {
     return start(config, settings, fatal, /* holdsElections= */ false);

@@ -33,11 +33,6 @@ public record DevListener(
     this(name, portOfNode, advertisedFirstPort, settings, null);
   }
 
-  /** Creates a listener without settings. */
-  public DevListener(String name, IntUnaryOperator portOfNode, int advertisedFirstPort) {
-    this(name, portOfNode, advertisedFirstPort, Map.of());
-  }
-
   /** Returns what is wrong with an entry of a listener's setting, or null if it is valid. */
   public static @Nullable String settingProblem(String listener, String setting, String entry) {
     return ListenerSettings.problem(listener, setting, entry);

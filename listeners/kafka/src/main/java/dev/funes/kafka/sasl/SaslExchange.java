@@ -57,10 +57,6 @@ public abstract class SaslExchange {
   /** Never throws. The future fails as the {@link Authenticator} specifies. */
   public abstract CompletableFuture<Step> evaluate(byte[] message);
 
-  public final String mechanism() {
-    return mechanism;
-  }
-
   /** Records a failure that does not depend on any credential, and returns it. */
   public final BrokerException rejection(String user, String reason) {
     broker.audit().rejected(connection, mechanism, user, reason);

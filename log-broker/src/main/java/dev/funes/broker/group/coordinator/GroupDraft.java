@@ -213,10 +213,6 @@ final class GroupDraft {
     return -1;
   }
 
-  GroupRecord before() {
-    return before;
-  }
-
   List<Member> members() {
     return members;
   }

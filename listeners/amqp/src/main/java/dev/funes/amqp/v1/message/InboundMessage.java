@@ -77,10 +77,6 @@ public final class InboundMessage {
     return text(PropertyField.USER_ID);
   }
 
-  public @Nullable String replyTo() {
-    return text(PropertyField.REPLY_TO);
-  }
-
   /** Returns null unless the annotation has a simple value. */
   public @Nullable Object annotation(String name) {
     EncodedValue value = annotations.get(name);

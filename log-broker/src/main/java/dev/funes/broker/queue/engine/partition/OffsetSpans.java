@@ -19,11 +19,6 @@ final class OffsetSpans {
     return spans.isEmpty() ? Long.MAX_VALUE : spans.firstKey();
   }
 
-  /** The offset after the first span. */
-  long firstEnd() {
-    return spans.firstEntry().getValue();
-  }
-
   void add(long from, long to) {
     Map.Entry<Long, Long> before = spans.floorEntry(from);
     long start = before != null && before.getValue() >= from ? before.getKey() : from;
