@@ -25,12 +25,10 @@ final class FakePartition {
   private long startOffset;
   private long endOffset;
 
-  /** An {@link Appended}, or an {@link Error}. */
-  synchronized Object append(ByteBuffer bytes) {
-    return append(bytes, ANYWHERE);
-  }
-
-  /** Checks for a duplicate first, then the sequence, then the expected offset. */
+  /**
+   * Checks for a duplicate first, then the sequence, then the expected offset. Returns an {@link
+   * Appended}, or an {@link Error}.
+   */
   synchronized Object append(ByteBuffer bytes, long expectedOffset) {
     RecordBatch batch = RecordBatch.at(bytes, 0);
     if (!batch.crcMatches() || batch.baseSequence() < 0) {

@@ -74,10 +74,6 @@ final class GroupChecker {
     return processed.size();
   }
 
-  boolean hasProcessed(String value) {
-    return processed.contains(value);
-  }
-
   /** Waits for this many further deliveries. */
   void awaitMore(int count) {
     long enough = deliveries.get() + count;

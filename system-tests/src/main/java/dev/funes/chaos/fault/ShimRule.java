@@ -27,9 +27,6 @@ public record ShimRule(
   /** No space left on device. */
   public static final int ENOSPC = 28;
 
-  /** Read-only file system. */
-  public static final int EROFS = 30;
-
   /** The calls succeed after the delay. */
   public static final int DELAY_ONLY = 0;
 

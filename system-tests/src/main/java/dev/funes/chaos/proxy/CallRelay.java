@@ -18,7 +18,6 @@ final class CallRelay implements ProxyBehavior.Wire {
   private final ServerCall<Message, Message> client;
   private final ClientCall<Message, Message> node;
   private final ProxyRoute route;
-  private final String method;
 
   // Guarded by this.
   private boolean nodeHalfClosed;
@@ -32,8 +31,6 @@ final class CallRelay implements ProxyBehavior.Wire {
     this.client = client;
     this.node = node;
     this.route = route;
-    String name = client.getMethodDescriptor().getFullMethodName();
-    this.method = name.substring(name.lastIndexOf('.') + 1);
   }
 
   static ServerCall.Listener<Message> start(
@@ -45,11 +42,6 @@ final class CallRelay implements ProxyBehavior.Wire {
     node.request(1);
     client.request(1);
     return relay.new FromClient();
-  }
-
-  @Override
-  public String method() {
-    return method;
   }
 
   @Override

@@ -9,9 +9,6 @@ import com.google.protobuf.Message;
 public class ProxyBehavior {
   /** One proxied call. Messages sent after it ends are dropped. Thread-safe. */
   public interface Wire {
-    /** The method, as {@code LogService/Produce}. */
-    String method();
-
     void toNode(Message request);
 
     void toClient(Message response);

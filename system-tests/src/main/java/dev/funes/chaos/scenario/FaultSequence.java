@@ -74,11 +74,6 @@ final class FaultSequence {
     return injected;
   }
 
-  /** Faults that this machine does not allow. */
-  Set<String> skipped() {
-    return skipped;
-  }
-
   /**
    * Injects faults until the count or the duration is reached.
    *

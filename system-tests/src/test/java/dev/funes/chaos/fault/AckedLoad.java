@@ -20,7 +20,6 @@ import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,6 @@ final class AckedLoad implements AutoCloseable {
   private final byte[] filling;
   private final int recordsMax;
   private final Map<Long, String> acked = new ConcurrentHashMap<>();
-  private final AtomicInteger failures = new AtomicInteger();
   private final Semaphore room = new Semaphore(IN_FLIGHT);
   private final Thread thread;
   private volatile Throwable lastFailure = new IllegalStateException("none");
@@ -83,17 +81,12 @@ final class AckedLoad implements AutoCloseable {
     } else {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       lastFailure = cause == null ? failure : cause;
-      failures.incrementAndGet();
     }
     room.release();
   }
 
   int ackedCount() {
     return acked.size();
-  }
-
-  int failureCount() {
-    return failures.get();
   }
 
   Throwable lastFailure() {
