@@ -15,10 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The margins of retention that docs/reference/configuration.md states, with default segment
- * settings.
- */
+/** The margins of retention that docs/guide/topics.md states, with default segment settings. */
 class RetentionTest {
   private static final int MIB = 1 << 20;
   private static final ByteBuffer BATCH = Batches.ofBytes(0, 10_000);

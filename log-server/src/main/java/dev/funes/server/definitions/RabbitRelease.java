@@ -41,7 +41,7 @@ final class RabbitRelease {
     if (!hasWarned) {
       hasWarned = true;
       plan.warn(
-          "unlike in RabbitMQ 4.3, quorum queues have two priorities, and %s; see docs/protocols/amqp.md"
+          "unlike in RabbitMQ 4.3, quorum queues have two priorities, and %s; see docs/protocols/amqp-arguments.md"
               .formatted(
                   isSupported
                       ? "those that this file does not create count nacks towards their delivery limit unless a policy has unlimited-nacks=true"
