@@ -183,7 +183,7 @@ final class PassedSearch {
     if (!examiner.matches(range, offset)) {
       return Result.NONE;
     }
-    Result result = range.key() == 0 ? Result.FOUND : examiner.mayLease(range);
+    Result result = examiner.mayLease(range);
     if (result == Result.FOUND) {
       if (!state.window().hasRoom(step)) {
         return Result.UNFINISHED;

@@ -315,9 +315,14 @@ public final class QueuePartitionState {
     }
   }
 
-  /** Delays records whose lease has ended. A key keeps blocking its successors. */
-  void delay(UnsettledRange range, long dueMillis) {
-    if (range.key() != 0) {
+  /**
+   * Delays records whose lease has ended. A key keeps blocking its successors.
+   *
+   * <p>When a hold ends, the time steps ahead and makes waiting rows due. A delay that begins
+   * during the hold therefore stays in the window, whose deadlines move with the step.
+   */
+  void delay(QueueStep step, UnsettledRange range, long dueMillis) {
+    if (range.key() != 0 || (step.time().isHeld() && step.passesRecords())) {
       window.add(range.delayed(dueMillis));
     } else {
       addWaiting(range, dueMillis);

@@ -33,7 +33,8 @@ public enum RequeueCause {
     if (counts && step.rules().isLastDelivery(range.counted())) {
       state.deadLetter(step, range, DeadLetterReason.DEAD_LETTER_REASON_DELIVERY_LIMIT, "");
     } else if (delayMillis > 0) {
-      state.delay(range, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
+      state.delay(
+          step, range, step.nowMillis() + Math.min(delayMillis, RecordRules.DELAY_MILLIS_MAX));
     } else {
       state.window().add(range);
     }

@@ -189,6 +189,9 @@ final class SelectorSearch {
     public Result mayLease(UnsettledRange range) {
       KeyOrder keys = state.window().keys();
       long key = range.key();
+      if (key == 0) {
+        return range.state() == UnsettledRange.State.READY ? Result.FOUND : Result.NONE;
+      }
       if (PassedSearch.takesOnlyFirsts(step, keys)) {
         boolean isEligible =
             state.window().at(range.from()) == null
@@ -272,8 +275,7 @@ final class SelectorSearch {
     private boolean dropBlocked() {
       for (Candidate first = found.peek(); first != null; first = found.peek()) {
         UnsettledRange range = isCurrent(first) ? candidates.range(first) : null;
-        Result result =
-            range == null ? Result.NONE : range.key() == 0 ? Result.FOUND : mayLease(range);
+        Result result = range == null ? Result.NONE : mayLease(range);
         if (result != Result.NONE) {
           return result == Result.FOUND;
         }

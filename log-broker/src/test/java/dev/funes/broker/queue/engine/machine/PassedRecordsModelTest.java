@@ -126,8 +126,10 @@ final class PassedRecordsModelTest {
     } else if (pick < 90) {
       List<Sent> chosen = leased().stream().filter(_ -> random.nextInt(10) == 0).toList();
       boolean acks = random.nextInt(3) > 0;
+      queue.heldMillis = pick % 2; // A retry that begins during a hold is kept in the window.
       settle(
           chosen, acks ? Settlement.Action.ACK : Settlement.Action.NACK, random.nextInt(2) * 900L);
+      queue.heldMillis = 0;
     } else if (pick < 96) {
       pass(random.nextInt(700));
     } else if (pick < 97) {

@@ -9,6 +9,7 @@ import static dev.funes.record.MessageHeaders.EXPIRES_AT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.queue.engine.rows.WaitingRow;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.QueueSettings;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class WrongClocksTest {
@@ -181,6 +183,53 @@ final class WrongClocksTest {
     queue.jump(isJumpAccepted ? DAYS_20 : 0);
 
     assertDueIn(queue, HOUR, 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 600000", "false, 600000", "true, 0"})
+  void aRetryThatBeginsDuringAHoldKeepsItsDelay(boolean isJumpAccepted, long holdMillis) {
+    QueueFixture queue = queue(settings -> settings);
+    queue.featureLevel = FeatureLevel.PASSED_RECORDS;
+    queue.heldMillis = DAYS_20;
+    queue.holdMillis = holdMillis; // 0 in a new cluster, until its nodes have compared clocks
+    queue.append(1, null);
+    queue.settle(queue.lease("", 1), Settlement.Action.NACK, HOUR);
+    queue.pass(1_000);
+    queue.reload();
+
+    queue.jump(isJumpAccepted ? DAYS_20 : 0);
+    queue.run();
+    queue.reload();
+
+    assertDueIn(queue, HOUR - 1_000, 0);
+  }
+
+  @Test
+  void retriesThatBeginDuringAHoldDoNotFillTheWindow() {
+    QueueFixture queue = queue(settings -> settings);
+    queue.featureLevel = FeatureLevel.PASSED_RECORDS;
+    queue.windowCapacity = 0;
+    queue.heldMillis = DAYS_20;
+    queue.holdMillis = HOLD;
+    int count = 1_000;
+    queue.append(count, null);
+    for (int left = count; left > 0; left--) {
+      List<Delivery> next = queue.lease("", 1);
+      assertThat(next).hasSize(1);
+      queue.settle(next, Settlement.Action.NACK, HOUR);
+    }
+
+    queue.jump(DAYS_20);
+    queue.run();
+    queue.pass(HOUR - 1);
+    assertThat(queue.lease("", 1)).isEmpty();
+    queue.pass(1);
+
+    for (long offset = 0; offset < count; offset++) {
+      List<Delivery> next = queue.lease("", 1);
+      assertThat(offsets(next)).containsExactly(offset);
+      queue.settle(next, Settlement.Action.ACK, 0);
+    }
   }
 
   @Test
