@@ -18,6 +18,7 @@ import dev.funes.server.NodeConfig;
 import dev.funes.server.StartException;
 import dev.funes.server.grpc.ApiLimits;
 import dev.funes.store.StoreSettings;
+import dev.funes.time.ClockStatus;
 import dev.funes.transaction.TransactionLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -200,8 +201,8 @@ public final class DevCluster implements AutoCloseable {
   }
 
   /**
-   * Waits until every Raft group has a leader and, in a new cluster, every running node has applied
-   * the initial feature level.
+   * Waits until every Raft group has a leader, every running node has compared its clock with the
+   * others and, in a new cluster, has applied the initial feature level.
    *
    * @return false if the timeout expired first
    */
@@ -209,8 +210,15 @@ public final class DevCluster implements AutoCloseable {
     return await(
         () ->
             running.values().stream().noneMatch(EmbeddedNodes::isRaisingFeatureLevel)
+                && running.values().stream().allMatch(DevCluster::hasComparedClocks)
                 && DevLeaders.exist(placement, nodes()),
         timeoutMillis);
+  }
+
+  /** Until then, nothing expires or becomes due on the node. */
+  private static boolean hasComparedClocks(FunesNode node) {
+    ClockStatus status = node.replica().time().status();
+    return status.isAgreed() || status.isDisputed();
   }
 
   /**
