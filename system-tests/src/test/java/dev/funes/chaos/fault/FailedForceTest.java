@@ -3,6 +3,7 @@ package dev.funes.chaos.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.chaos.cluster.RaftLogFiles;
 import dev.funes.client.Admin;
 import dev.funes.client.TopicSettings;
 import java.nio.file.Files;
@@ -32,6 +33,10 @@ class FailedForceTest {
   /** Long enough for responses in flight to arrive. */
   private static final int HELD_MILLIS = 2_000;
 
+  /** That of the topic's Raft group. While a call on the metadata's log is held, writes go on. */
+  private static final String RAFT_LOG =
+      RaftLogFiles.of(Path.of(""), "faults", 1).directory() + "/log_inprogress";
+
   @TempDir Path directory;
   private LibcShim shim;
 
@@ -50,9 +55,9 @@ class FailedForceTest {
       try (AckedLoad load =
           AckedLoad.start(
               nodes.clients().deliveryTimeout(Duration.ofMinutes(5)).build(), "events", 1_000)) {
-        fail(nodes, load, "syncs", ShimRule.EIO, "/log_inprogress");
-        fail(nodes, load, "writes", ShimRule.ENOSPC, "/log_inprogress");
-        fail(nodes, load, "writes", ShimRule.HALF_WRITTEN, "/log_inprogress");
+        fail(nodes, load, "syncs", ShimRule.EIO, RAFT_LOG);
+        fail(nodes, load, "writes", ShimRule.ENOSPC, RAFT_LOG);
+        fail(nodes, load, "writes", ShimRule.HALF_WRITTEN, RAFT_LOG);
         fail(nodes, load, "syncs", ShimRule.EIO, "/partitions/"); // of a checkpoint
         fail(nodes, load, "syncs", ShimRule.EIO, "/manifest");
         fail(nodes, load, "syncs", ShimRule.EIO, ".sst");
@@ -98,7 +103,7 @@ class FailedForceTest {
       throws Exception {
     load.awaitMore(ENOUGH);
     int firedBefore = shim.fired().size();
-    boolean isOfTheRaftLog = path.startsWith("/log_");
+    boolean isOfTheRaftLog = path.equals(RAFT_LOG);
     int heldMillis = isOfTheRaftLog ? HELD_MILLIS : 0;
     shim.rules(new ShimRule(operation, error, heldMillis, 0, 1, 1_000, path));
     await().atMost(Duration.ofSeconds(60)).until(() -> shim.fired().size() > firedBefore);
