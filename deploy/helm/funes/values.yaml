@@ -17,9 +17,9 @@ zones: {}
 
 placement:
   # separate: nodes never share a machine. Use it in production.
-  # auto: they share one only if the cluster has too few, counting cordoned and tainted ones.
-  #   A release from chart 1.1.0 or earlier does not count those until each of its nodes has a machine.
-  # shared: they share one whenever no other is available. For tests.
+  # auto: they share one whenever no other is available, also in a drain. That ends with the first
+  #   "helm upgrade" that finds each node on a machine of its own.
+  # shared: they always may share one if no other is available. For tests.
   machines: auto
   # Such as 3: a pod waits rather than leave the nodes in fewer zones. With 0, zones are a preference.
   minZones: 0

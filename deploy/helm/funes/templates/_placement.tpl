@@ -1,18 +1,23 @@
 {{/*
-Not empty if the release was installed by chart 1.1.0 or earlier, and its pods are on fewer machines than it has nodes.
-Those charts left tainted machines out of the spread. If they counted, an empty control plane would keep a pod pending.
+Not empty if the running release shows that each node can have a machine of its own.
+Only then may tainted machines count in the spread, because an empty control plane would otherwise keep a pod pending.
 The machines themselves cannot be counted, because `lookup` fails for an installer who may not list them.
 */}}
-{{- define "funes.keepsFormerSpread" -}}
+{{- define "funes.hasEnoughMachines" -}}
 {{- $name := include "funes.name" . -}}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
 {{- range dig "spec" "template" "spec" "topologySpreadConstraints" list $set -}}
-  {{- if and (eq .topologyKey "kubernetes.io/hostname") (eq (get . "nodeTaintsPolicy") "Honor") -}}
-    {{- $machines := list -}}
-    {{- range until (int $set.spec.replicas) -}}
-      {{- $machines = lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .) | dig "spec" "nodeName" "" | append $machines -}}
+  {{- if eq .topologyKey "kubernetes.io/hostname" -}}
+    {{- /* A pod may be waiting for a drained machine, so an earlier finding holds. */ -}}
+    {{- $count := int $set.spec.replicas -}}
+    {{- if or (ne .whenUnsatisfiable "DoNotSchedule") (eq (get . "nodeTaintsPolicy") "Honor") -}}
+      {{- $machines := list -}}
+      {{- range until $count -}}
+        {{- $machines = lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .) | dig "spec" "nodeName" "" | append $machines -}}
+      {{- end -}}
+      {{- $count = compact $machines | uniq | len -}}
     {{- end -}}
-    {{- if lt (compact $machines | uniq | len) (int $.Values.replicas) }}true{{ end -}}
+    {{- if ge $count (int $.Values.replicas) }}true{{ end -}}
   {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -36,7 +41,7 @@ topologySpreadConstraints:
   {{- /* With Honor, a cordoned machine would not count, and its pod would join another one for good. */}}
   - topologyKey: kubernetes.io/hostname
     whenUnsatisfiable: {{ eq $machines "shared" | ternary "ScheduleAnyway" "DoNotSchedule" }}
-    nodeTaintsPolicy: {{ if and (eq $machines "auto") (include "funes.keepsFormerSpread" .) }}Honor{{ else }}Ignore{{ end }}
+    nodeTaintsPolicy: {{ if and (eq $machines "auto") (not (include "funes.hasEnoughMachines" .)) }}Honor{{ else }}Ignore{{ end }}
     maxSkew: 1
     labelSelector: {{ toJson $nodes }}
   {{- /* The default is a preference, because a machine without this label could otherwise take no pod. */}}
