@@ -242,6 +242,37 @@ final class DeadLetterTopicTest {
   }
 
   @Test
+  void theSourceCannotBeDeletedBeforeItsDeadLettersAreWritten() throws Exception {
+    onlyFunes("Kafka drops what it cannot write");
+    group.configure(TOPIC, target);
+    var consumer = group.join();
+    reject(consumer, "waiting");
+    consumer.close();
+    group.produce("unread");
+
+    assertThatThrownBy(() -> group.admin.deleteTopics(List.of(name)).all().get())
+        .hasMessageContaining("not in its share group's dead-letter topic yet");
+
+    createTarget(target, 1, Map.of());
+    assertThat(read(target, 1)).hasSize(1);
+    eventually().until(() -> figures().dead() == 0);
+    group.admin.deleteTopics(List.of(name)).all().get();
+  }
+
+  @Test
+  void aDeadLetterTopicCannotBecomeCompacted() throws Exception {
+    onlyFunes("Kafka allows it");
+    createTarget(target, 1, Map.of());
+
+    assertThatThrownBy(() -> configureTarget("cleanup.policy", "compact"))
+        .hasCauseInstanceOf(InvalidConfigurationException.class)
+        .hasMessageContaining(ENABLE + "=false");
+
+    configureTarget(ENABLE, "false");
+    configureTarget("cleanup.policy", "compact");
+  }
+
+  @Test
   void aRecordThatExpiresUnseenDoesNotCircle() throws Exception {
     onlyFunes("Kafka's records do not expire");
     configure(name, ENABLE, "true");

@@ -90,7 +90,9 @@ public final class ChangeGuard {
         context,
         topic,
         each -> each.aspect() == TopicAspect.DELETION,
-        queue -> unsettled(queue) + queue.getSummary().getFigures().getDead() > 0);
+        queue ->
+            queue.getSummary().getFigures().getDead() > 0
+                || (unsettled(queue) > 0 && !queue.getSummary().getQueue().hasDeadLetterTopic()));
   }
 
   public CompletableFuture<Void> trim(

@@ -81,9 +81,26 @@ public final class TopicConstraints {
                 DELETION, FIXED, name(ExchangeEntries.exchange(exchange)), null, reason));
       }
     }
+    // A mirror follows the configs of its source.
+    if (topic.acceptsDeadLetters() && catalog.get(CatalogKind.MIRROR, topic.name()) == null) {
+      all.add(
+          new TopicConstraint(
+              COMPACTION,
+              FIXED,
+              "share groups",
+              null,
+              "may write dead letters to it, and compaction would remove some; first set errors.deadletterqueue.group.enable=false"));
+    }
     for (Queue queue : queues.ofTopic(topic.topicId())) {
-      // As in Kafka, a share group does not restrict its topic.
-      if (!queue.getInternal()
+      // As in Kafka, a share group does not restrict its topic. But Kafka keeps no dead letters.
+      if (queue.hasDeadLetterTopic()) {
+        all.add(
+            on(
+                queue,
+                DELETION,
+                FIXED_UNTIL_EMPTY,
+                "has dead letters that are not in its share group's dead-letter topic yet"));
+      } else if (!queue.getInternal()
           && (queue.getOwnsTopic() || !queue.containsAttributes(QueueAttributes.SHARE_GROUP))) {
         all.addAll(ofQueue(queue));
         all.addAll(ofStoredQueue(queue, topic));
