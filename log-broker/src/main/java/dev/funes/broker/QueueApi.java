@@ -78,6 +78,10 @@ public interface QueueApi {
   CompletableFuture<ListDeadLettersResponse> deadLetters(
       RequestContext context, ListDeadLettersRequest request);
 
+  /** Like {@link #deadLetters}, but ends with the partition in which it starts. */
+  CompletableFuture<ListDeadLettersResponse> deadLettersOfPartition(
+      RequestContext context, ListDeadLettersRequest request);
+
   CompletableFuture<RedriveResponse> redrive(RequestContext context, RedriveRequest request);
 
   CompletableFuture<PurgeQueueResponse> purge(RequestContext context, PurgeQueueRequest request);

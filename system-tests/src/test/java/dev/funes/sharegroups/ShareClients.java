@@ -94,6 +94,23 @@ final class ShareClients implements AutoCloseable {
     retrying.untilAsserted(() -> admin.listOffsets(end).all().get());
   }
 
+  int leader(String topic, int partition) {
+    return eventually()
+        .ignoreException(ExecutionException.class)
+        .until(
+            () ->
+                admin
+                    .describeTopics(List.of(topic))
+                    .allTopicNames()
+                    .get()
+                    .get(topic)
+                    .partitions()
+                    .get(partition)
+                    .leader(),
+            node -> node != null && !node.isEmpty())
+        .id();
+  }
+
   void trim(long offset) throws Exception {
     var trim = Map.of(new TopicPartition(name, 0), RecordsToDelete.beforeOffset(offset));
     admin.deleteRecords(trim).all().get();

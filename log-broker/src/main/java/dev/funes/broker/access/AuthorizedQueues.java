@@ -203,6 +203,16 @@ final class AuthorizedQueues implements QueueApi {
   }
 
   @Override
+  public CompletableFuture<ListDeadLettersResponse> deadLettersOfPartition(
+      RequestContext context, ListDeadLettersRequest request) {
+    return call(
+        context,
+        Operation.READ,
+        request.getQueue(),
+        api -> api.deadLettersOfPartition(context, request));
+  }
+
+  @Override
   public CompletableFuture<RedriveResponse> redrive(
       RequestContext context, RedriveRequest request) {
     return change(context, Operation.READ, request.getQueue(), request, QueueApi::redrive);

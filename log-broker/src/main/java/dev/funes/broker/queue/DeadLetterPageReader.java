@@ -18,16 +18,23 @@ final class DeadLetterPageReader {
   private final QueuePeerApi leaders;
   private final Retry retry;
   private final QueueLayout layout;
+  private final int lastPartition;
   private final long startNanos = System.nanoTime();
   private final ListDeadLettersResponse.Builder page = ListDeadLettersResponse.newBuilder();
   private int recordsLeft;
   private int bytesLeft;
 
   DeadLetterPageReader(
-      QueuePeerApi leaders, Retry retry, QueueLayout layout, int recordsMax, int bytesMax) {
+      QueuePeerApi leaders,
+      Retry retry,
+      QueueLayout layout,
+      int lastPartition,
+      int recordsMax,
+      int bytesMax) {
     this.leaders = leaders;
     this.retry = retry;
     this.layout = layout;
+    this.lastPartition = lastPartition;
     this.recordsLeft = recordsMax == 0 ? RECORDS_DEFAULT : recordsMax;
     this.bytesLeft = bytesMax;
   }
@@ -53,7 +60,7 @@ final class DeadLetterPageReader {
     bytesLeft -= response.getSerializedSize();
     if (response.hasNext()) {
       page.setNext(response.getNext());
-    } else if (partition + 1 < layout.partitionCount()) {
+    } else if (partition < lastPartition && partition + 1 < layout.partitionCount()) {
       QueuePosition next = QueuePosition.newBuilder().setPartition(partition + 1).build();
       if (recordsLeft > 0 && bytesLeft > 0 && System.nanoTime() - startNanos < NANOS_MAX) {
         return read(next);

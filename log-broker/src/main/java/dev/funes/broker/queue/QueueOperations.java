@@ -240,6 +240,17 @@ final class QueueOperations implements QueueApi {
   @Override
   public CompletableFuture<ListDeadLettersResponse> deadLetters(
       RequestContext context, ListDeadLettersRequest request) {
+    return deadLetters(context, request, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public CompletableFuture<ListDeadLettersResponse> deadLettersOfPartition(
+      RequestContext context, ListDeadLettersRequest request) {
+    return deadLetters(context, request, request.getFrom().getPartition());
+  }
+
+  private CompletableFuture<ListDeadLettersResponse> deadLetters(
+      RequestContext context, ListDeadLettersRequest request, int lastPartition) {
     QueueRequests.check(request);
     return readPage(
         context,
@@ -247,7 +258,12 @@ final class QueueOperations implements QueueApi {
         request.getFrom(),
         (layout, bytesMax) ->
             new DeadLetterPageReader(
-                    node.leaders, node.retry, layout, request.getRecordsMax(), bytesMax)
+                    node.leaders,
+                    node.retry,
+                    layout,
+                    lastPartition,
+                    request.getRecordsMax(),
+                    bytesMax)
                 .read(request.getFrom()));
   }
 

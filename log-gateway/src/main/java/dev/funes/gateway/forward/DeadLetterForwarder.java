@@ -115,14 +115,14 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
     hasReported = false;
     QueuePosition from =
         QueuePosition.newBuilder().setPartition(partition).setOffset(keptBelow).build();
-    while (from != null && from.getPartition() == partition) {
+    while (from != null) {
       pages.acquire();
       try {
         from = forwardPage(from);
       } finally {
         pages.release();
       }
-      if (from != null && from.getPartition() == partition && kept.size() >= KEPT_MAX) {
+      if (from != null && kept.size() >= KEPT_MAX) {
         keptBelow = from.getOffset();
         kept.clear();
       }
@@ -140,15 +140,9 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
             .setQueue(queue.getName())
             .setFrom(from)
             .setRecordsMax(PAGE_RECORDS_MAX);
-    var page = await(node.broker().queues().deadLetters(node.own(), request.build()));
-    List<DeadLetter> listed =
-        page.getDeadLettersList().stream()
-            .filter(letter -> letter.getPosition().getPartition() == partition)
-            .toList();
-    long end =
-        page.hasNext() && page.getNext().getPartition() == partition
-            ? page.getNext().getOffset()
-            : Long.MAX_VALUE;
+    var page = await(node.broker().queues().deadLettersOfPartition(node.own(), request.build()));
+    List<DeadLetter> listed = page.getDeadLettersList();
+    long end = page.hasNext() ? page.getNext().getOffset() : Long.MAX_VALUE;
     owed.subMap(from.getOffset(), end)
         .keySet()
         .retainAll(listed.stream().map(DeadLetterForwarder::offset).collect(toSet()));
@@ -253,7 +247,7 @@ final class DeadLetterForwarder implements ForwardingWorkers.Task {
       return false;
     }
     Optional<String> problem =
-        hasTopic ? topics.problem(source.queue()) : await(targets.problem(source));
+        hasTopic ? topics.problem(source.queue(), partition) : await(targets.problem(source));
     if (problem.isPresent()) {
       bindingDeadlineNanos = System.nanoTime() + BINDING_WAIT_NANOS;
       warn(source, problem.get());

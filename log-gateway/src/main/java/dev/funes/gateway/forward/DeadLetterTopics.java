@@ -1,9 +1,13 @@
 package dev.funes.gateway.forward;
 
+import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.Topology;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
@@ -36,8 +40,8 @@ final class DeadLetterTopics {
     this.node = node;
   }
 
-  /** Empty if the topic can take dead letters. */
-  Optional<String> problem(Queue source) {
+  /** Empty if the topic can take the dead letters of this partition of the source. */
+  Optional<String> problem(Queue source, int partition) throws InterruptedException {
     String name = source.getDeadLetterTopic().getTopic();
     Topic topic = node.broker().view().topic(name);
     String problem;
@@ -49,10 +53,20 @@ final class DeadLetterTopics {
       problem = "is compacted, so it would remove some";
     } else if (node.broker().catalog().current().get(CatalogKind.MIRROR, name) != null) {
       problem = "is a mirror";
+    } else if (!hasLeader(topic.partition(partition % topic.partitionCount()))) {
+      problem = "has no leader for partition " + partition % topic.partitionCount();
     } else {
       return Optional.empty();
     }
     return Optional.of("its target, topic " + name + ", " + problem);
+  }
+
+  /** A write without a leader would wait for a minute, in memory that all forwarders share. */
+  private boolean hasLeader(PartitionId partition) throws InterruptedException {
+    RaftGroupId raftGroup = node.broker().view().placement().raftGroupOf(partition);
+    Topology.Replicas replicas =
+        await(node.broker().topology().describe(node.own())).raftGroups().get(raftGroup);
+    return replicas != null && replicas.leader() != null;
   }
 
   /**

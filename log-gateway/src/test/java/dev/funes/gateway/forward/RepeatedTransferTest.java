@@ -66,7 +66,7 @@ class RepeatedTransferTest {
             Broker.class,
             client.broker,
             "queues",
-            returning(QueueApi.class, queues, "deadLetters", page));
+            returning(QueueApi.class, queues, "deadLettersOfPartition", page));
     ForwardContext parts = client.parts();
     var former =
         new ForwardContext(
