@@ -66,6 +66,37 @@ public final class EffectiveRules {
         decide(host, operation, MqttTopicAccess.LOG), filters, principal, clientId);
   }
 
+  /** False if no request can match both rules, whoever their principals are. */
+  public static boolean mayOverlap(Acl rule, Acl other) {
+    return mayShareResource(rule, other)
+        && (rule.host().equals(other.host())
+            || rule.host().equals(Acl.ANY)
+            || other.host().equals(Acl.ANY))
+        && Stream.of(Operation.values())
+            .anyMatch(operation -> covers(rule, operation) && covers(other, operation));
+  }
+
+  /** The filters of MQTT topics are not compared. */
+  private static boolean mayShareResource(Acl rule, Acl other) {
+    if (rule.resourceType() == ResourceType.MQTT_TOPIC
+        || other.resourceType() == ResourceType.MQTT_TOPIC) {
+      return concernsMqtt(rule) && concernsMqtt(other);
+    }
+    return rule.resourceType() == other.resourceType()
+        && (matches(rule, other.resourceName()) || matches(other, rule.resourceName()));
+  }
+
+  private static boolean concernsMqtt(Acl rule) {
+    return rule.resourceType() == ResourceType.MQTT_TOPIC
+        || (rule.resourceType() == ResourceType.TOPIC && matches(rule, MqttTopicAccess.LOG.name()));
+  }
+
+  private static boolean matches(Acl rule, String name) {
+    return rule.pattern() == Acl.Pattern.PREFIX
+        ? name.startsWith(rule.resourceName())
+        : rule.resourceName().equals(name) || rule.resourceName().equals(Acl.ANY);
+  }
+
   private Stream<Acl> particular() {
     return Stream.concat(
         direct.ofPrincipal(principal).stream(),

@@ -34,8 +34,12 @@ import java.util.function.Function;
 
 /** Implements {@link RoleApi}. The leader of the metadata Raft group makes all changes. */
 public final class RoleOperations implements RoleApi {
+  public static final int RULES_PER_ROLE_MAX = 1_000;
+  public static final int MEMBERS_PER_ROLE_MAX = 1_000;
+
   /** A whole role fits into one request, and so into one Raft entry. */
-  public static final RoleLimits LIMITS = new RoleLimits(1_000, 20_000, 20_000, 1_000, 1_000, 100);
+  public static final RoleLimits LIMITS =
+      new RoleLimits(1_000, 20_000, 20_000, RULES_PER_ROLE_MAX, MEMBERS_PER_ROLE_MAX, 100);
 
   private static final Map<RoleCondition, Condition> CONDITIONS =
       Map.of(

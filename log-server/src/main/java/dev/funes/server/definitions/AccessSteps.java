@@ -1,10 +1,15 @@
 package dev.funes.server.definitions;
 
+import static dev.funes.broker.security.RoleOperations.MEMBERS_PER_ROLE_MAX;
+import static dev.funes.broker.security.RoleOperations.RULES_PER_ROLE_MAX;
+
 import dev.funes.broker.security.AclMessages;
-import dev.funes.proto.v1.AclEffect;
+import dev.funes.broker.security.RoleMessages;
 import dev.funes.proto.v1.AclFilter;
 import dev.funes.proto.v1.AclRule;
 import dev.funes.proto.v1.AddAclsRequest;
+import dev.funes.proto.v1.AlterRoleRequest;
+import dev.funes.proto.v1.DeleteRoleRequest;
 import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.security.AccessRules;
 import dev.funes.security.Acl;
@@ -14,98 +19,120 @@ import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.Role;
 import dev.funes.security.SecurityView;
+import dev.funes.server.definitions.AccessChange.Edit;
+import dev.funes.server.definitions.AccessChange.RoleEdit;
+import dev.funes.server.definitions.AccessChange.RuleEdit;
+import dev.funes.server.definitions.AccessOrder.Step;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders the changes of access rules and roles, and rejects those that would lock the caller out.
- * Used for one request.
+ * Plans the changes of access rules and roles in a safe {@linkplain AccessOrder order}, and rejects
+ * those that would lock the caller out. Used for one request.
  */
 final class AccessSteps {
   private static final int REQUEST_RULES_MAX = 1_000;
 
-  /** Denials come first and go last, so that a step does not grant what the file withholds. */
-  private enum Stage {
-    NEW_DENYING_RULES,
-    ROLES_THAT_DENY_MORE,
-    NEW_ALLOWING_RULES,
-    ROLES_THAT_ONLY_GROW,
-    OTHER_ROLES,
-    OLD_ALLOWING_RULES,
-    DELETED_ROLES,
-    ROLES_THAT_DENY_LESS,
-    OLD_DENYING_RULES
-  }
-
-  /**
-   * @param effect predicts the result
-   * @param schedule adds the requests to the plan
-   */
-  private record Change(
-      Stage stage,
-      int line,
-      String subject,
-      UnaryOperator<SecurityView> effect,
-      Runnable schedule) {}
-
   private final ClusterAccess cluster;
   private final Plan plan;
-  private final List<Change> changes = new ArrayList<>();
+  private final List<Edit> edits = new ArrayList<>();
+  private int rulesLine;
 
   AccessSteps(ClusterAccess cluster, Plan plan) {
     this.cluster = cluster;
     this.plan = plan;
   }
 
+  /** The request that creates the role, or replaces its rules and members. */
+  static AlterRoleRequest replacement(Role role) {
+    return AlterRoleRequest.newBuilder()
+        .setName(role.name())
+        .addAllAddRules(RuleEntries.sorted(role.rules().all().stream()))
+        .addAllAddMembers(role.members().stream().map(RoleMessages::toProto).toList())
+        .setReplaceRules(true)
+        .setReplaceMembers(true)
+        .build();
+  }
+
   void changeRules(int line, List<AclRule> added, List<AclRule> removed) {
-    changeRules(Stage.NEW_DENYING_RULES, line, only(added, AclEffect.ACL_EFFECT_DENY), true);
-    changeRules(Stage.NEW_ALLOWING_RULES, line, only(added, AclEffect.ACL_EFFECT_ALLOW), true);
-    changeRules(Stage.OLD_ALLOWING_RULES, line, only(removed, AclEffect.ACL_EFFECT_ALLOW), false);
-    changeRules(Stage.OLD_DENYING_RULES, line, only(removed, AclEffect.ACL_EFFECT_DENY), false);
+    rulesLine = line;
+    changeRules(added, true);
+    changeRules(removed, false);
   }
 
   /** A null role stands for its deletion. */
-  void changeRole(Role before, @Nullable Role after, Runnable schedule) {
-    changes.add(
-        new Change(
-            stage(before, after),
-            0,
-            "role " + before.name(),
-            view -> view.withRoles(view.roles().with(before.name(), after)),
-            schedule));
+  void changeRole(Role before, @Nullable Role after) {
+    edits.add(new RoleEdit(before, after));
   }
 
   /** Call this after the last change. */
   void addToPlan() {
-    changes.sort(Comparator.comparing(Change::stage));
+    List<Step> steps = AccessOrder.of(edits);
     if (cluster.isRestricted()) {
-      requireNoLockout();
+      requireNoLockout(steps);
     }
-    changes.forEach(change -> plan.at(change.line(), change.subject(), change.schedule()));
+    for (Step step : steps) {
+      at(step.edit(), () -> schedule(step.edit()));
+      if (step.mayInterrupt()) {
+        plan.note(
+            "%s: some access that the file keeps may be denied until all changes are made"
+                .formatted(subject(step.edit())));
+      }
+    }
   }
 
-  private void changeRules(Stage stage, int line, List<AclRule> rules, boolean adds) {
-    if (rules.isEmpty()) {
-      return;
+  private void changeRules(List<AclRule> rules, boolean adds) {
+    List<Acl> all = rules.stream().map(AclMessages::toAcl).toList();
+    for (Acl.Effect effect : Acl.Effect.values()) {
+      List<Acl> some = AccessChange.only(all, effect).toList();
+      if (!some.isEmpty()) {
+        edits.add(new RuleEdit(some, adds));
+      }
     }
-    UnaryOperator<SecurityView> effect =
-        view -> {
-          Set<Acl> all = new HashSet<>(view.acls());
-          rules.stream().map(AclMessages::toAcl).forEach(adds ? all::add : all::remove);
-          return view.withRules(new AccessRules(all));
-        };
-    Consumer<List<AclRule>> request = adds ? this::add : this::remove;
-    Runnable schedule =
-        () -> rules.stream().gather(Gatherers.windowFixed(REQUEST_RULES_MAX)).forEach(request);
-    changes.add(new Change(stage, line, AccessRuleSection.KEY, effect, schedule));
+  }
+
+  private void at(Edit edit, Runnable work) {
+    plan.at(edit instanceof RuleEdit ? rulesLine : 0, subject(edit), work);
+  }
+
+  private static String subject(Edit edit) {
+    return edit instanceof RoleEdit role ? "role " + role.before().name() : AccessRuleSection.KEY;
+  }
+
+  private void schedule(Edit edit) {
+    switch (edit) {
+      case RuleEdit(List<Acl> rules, boolean adds) ->
+          rules.stream()
+              .map(AclMessages::toProto)
+              .gather(Gatherers.windowFixed(REQUEST_RULES_MAX))
+              .forEach(adds ? this::add : this::remove);
+      case RoleEdit role when role.after() == null -> delete(role.before());
+      case RoleEdit role -> replace(role.result());
+    }
+  }
+
+  private void replace(Role role) {
+    if (!RoleStages.fits(role)) {
+      throw Plan.invalid(
+          "it must keep its old denials until other roles have changed, and would then have more than %d members or %d rules; move the denials to a new role instead"
+              .formatted(MEMBERS_PER_ROLE_MAX, RULES_PER_ROLE_MAX));
+    }
+    var request = replacement(role);
+    plan.step(
+        Plan.Phase.ACCESS_RULES,
+        () -> cluster.broker().roles().alterRole(cluster.context(), request));
+  }
+
+  private void delete(Role role) {
+    var request = DeleteRoleRequest.newBuilder().setName(role.name()).build();
+    plan.step(
+        Plan.Phase.ACCESS_RULES,
+        () -> cluster.broker().roles().deleteRole(cluster.context(), request));
   }
 
   private void add(List<AclRule> rules) {
@@ -126,13 +153,13 @@ final class AccessSteps {
   }
 
   /** Each step needs the caller's permission, so it must also last between the steps. */
-  private void requireNoLockout() {
+  private void requireNoLockout(List<Step> steps) {
     SecurityView view = cluster.view().security();
-    Change losing = null;
-    for (Change change : changes) {
-      view = change.effect().apply(view);
+    Edit losing = null;
+    for (Step step : steps) {
+      view = after(step.edit(), view);
       if (losing == null && missing(view) != null) {
-        losing = change;
+        losing = step.edit();
       }
     }
     if (losing != null) {
@@ -144,9 +171,8 @@ final class AccessSteps {
                   .formatted(caller)
               : "%s would lose %s on the cluster, and could not undo that; keep the permission, or apply the file as a super-user"
                   .formatted(caller, lost);
-      plan.at(
-          losing.line(),
-          losing.subject(),
+      at(
+          losing,
           () -> {
             throw Plan.invalid(problem);
           });
@@ -162,35 +188,15 @@ final class AccessSteps {
         .orElse(null);
   }
 
-  private static Stage stage(Role before, @Nullable Role changed) {
-    Role after = changed == null ? Role.empty(before.name()) : changed;
-    if (deniesMore(before, after)) {
-      return Stage.ROLES_THAT_DENY_LESS;
-    }
-    if (deniesMore(after, before)) {
-      return Stage.ROLES_THAT_DENY_MORE;
-    }
-    if (changed == null) {
-      return Stage.DELETED_ROLES;
-    }
-    boolean onlyGrows =
-        after.members().containsAll(before.members())
-            && after.rules().all().containsAll(before.rules().all());
-    return onlyGrows ? Stage.ROLES_THAT_ONLY_GROW : Stage.OTHER_ROLES;
-  }
-
-  /** True if the first role denies some member something that the second does not. */
-  private static boolean deniesMore(Role role, Role other) {
-    List<Acl> denials =
-        role.rules().all().stream().filter(rule -> rule.effect() == Acl.Effect.DENY).toList();
-    return !denials.isEmpty()
-        && !role.members().isEmpty()
-        && !(other.rules().all().containsAll(denials)
-            && other.members().containsAll(role.members()));
-  }
-
-  private static List<AclRule> only(List<AclRule> rules, AclEffect effect) {
-    return rules.stream().filter(rule -> rule.getEffect() == effect).toList();
+  private static SecurityView after(Edit edit, SecurityView view) {
+    return switch (edit) {
+      case RuleEdit(List<Acl> rules, boolean adds) -> {
+        Set<Acl> all = new HashSet<>(view.acls());
+        rules.forEach(adds ? all::add : all::remove);
+        yield view.withRules(new AccessRules(all));
+      }
+      case RoleEdit role -> view.withRoles(view.roles().with(role.before().name(), role.after()));
+    };
   }
 
   private static AclFilter filter(AclRule rule) {

@@ -1,9 +1,6 @@
 package dev.funes.server.definitions;
 
-import dev.funes.broker.RoleApi;
 import dev.funes.broker.security.RoleMessages;
-import dev.funes.proto.v1.AlterRoleRequest;
-import dev.funes.proto.v1.DeleteRoleRequest;
 import dev.funes.security.AccessRules;
 import dev.funes.security.Acl;
 import dev.funes.security.Operation;
@@ -19,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The roles of a file. An entry replaces all members and rules of its role in one request. */
+/** The roles of a file. An entry replaces all members and rules of its role. */
 final class RoleSection extends Section<Role> {
   private static final String USERS = "users";
   private static final String TOKEN_GROUPS = "token-groups";
@@ -141,33 +138,14 @@ final class RoleSection extends Section<Role> {
 
   @Override
   void alter(Role before, Role after) {
-    var request =
-        AlterRoleRequest.newBuilder()
-            .setName(after.name())
-            .addAllAddRules(RuleEntries.sorted(after.rules().all().stream()))
-            .addAllAddMembers(after.members().stream().map(RoleMessages::toProto).toList())
-            .setReplaceRules(true)
-            .setReplaceMembers(true)
-            .build();
-    RoleApi roles = cluster.broker().roles();
-    ClusterAccess.await(
-        () -> roles.alterRole(cluster.context(), request.toBuilder().setDryRun(true).build()));
-    steps.changeRole(
-        before,
-        after,
-        () ->
-            plan.step(Plan.Phase.ACCESS_RULES, () -> roles.alterRole(cluster.context(), request)));
+    var trial = AccessSteps.replacement(after).toBuilder().setDryRun(true).build();
+    ClusterAccess.await(() -> cluster.broker().roles().alterRole(cluster.context(), trial));
+    steps.changeRole(before, after);
   }
 
   @Override
   void delete(Role role) {
     cluster.require(Operation.ALTER, Resource.CLUSTER);
-    var request = DeleteRoleRequest.newBuilder().setName(role.name()).build();
-    RoleApi roles = cluster.broker().roles();
-    steps.changeRole(
-        role,
-        null,
-        () ->
-            plan.step(Plan.Phase.ACCESS_RULES, () -> roles.deleteRole(cluster.context(), request)));
+    steps.changeRole(role, null);
   }
 }
