@@ -104,6 +104,21 @@ public final class OpenIdClient {
     return settings;
   }
 
+  /** Identifies the provider, the client and the settings that name users and their groups. */
+  public String sessionScope() {
+    return String.join(
+        " ",
+        settings.issuer(),
+        settings.clientId(),
+        settings.issuerName(),
+        idTokens.issuer().nameMapping());
+  }
+
+  /** False if the user, who has logged in within the same scope, could not do so now. */
+  public boolean accepts(SignOnUser user) {
+    return !idTokens.issuer().namesForbiddenSuperUser(user.principal());
+  }
+
   /** Returns the URL at which the browser logs in, and which then sends it back to the console. */
   public URI start(BrowserSecret browser, String consoleUrl) throws SignOnException {
     URI callback = callback(consoleUrl + SingleSignOnSettings.CALLBACK_PATH);

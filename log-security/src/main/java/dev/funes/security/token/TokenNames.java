@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the user and groups of a verified token, and keeps them within the issuer's names. */
@@ -39,7 +41,7 @@ final class TokenNames {
     if (belongsToOther(name)) {
       throw new InvalidTokenException("names a user with the prefix of another issuer");
     }
-    if (!names.allowsSuperUsers() && superUsers.contains(name)) {
+    if (isForbiddenSuperUser(name)) {
       throw new InvalidTokenException("names a super-user, which requires allow-super-users");
     }
     return name;
@@ -70,6 +72,27 @@ final class TokenNames {
               .formatted(groups.size(), path, Principal.GROUPS_MAX));
     }
     return groups;
+  }
+
+  boolean isForbiddenSuperUser(String name) {
+    return !names.allowsSuperUsers() && superUsers.contains(name);
+  }
+
+  /** Identifies the settings that turn claims into a user and groups. */
+  String mapping() {
+    Stream<String> taken =
+        others.stream()
+            .map(other -> other.names().prefix())
+            .filter(prefix -> prefix.startsWith(names.prefix()))
+            .sorted();
+    return Stream.concat(
+            Stream.of(names.prefix(), text(settings.principal()), text(settings.groups())), taken)
+        .map(part -> part.length() + ":" + part)
+        .collect(Collectors.joining());
+  }
+
+  private static String text(@Nullable ClaimPath path) {
+    return path == null ? "" : (path.mayBeNested() ? "nested " : "top ") + path.text();
   }
 
   private static List<?> values(ClaimPath path, Map<String, Object> claims)

@@ -192,6 +192,16 @@ public final class TokenVerifier {
     return false;
   }
 
+  /** A text that is equal for two verifiers only if they give a token the same user and groups. */
+  public String nameMapping() {
+    return names.mapping();
+  }
+
+  /** True if the principal is a super-user, and this issuer may not name one. */
+  public boolean namesForbiddenSuperUser(Principal principal) {
+    return names.isForbiddenSuperUser(principal.name());
+  }
+
   private boolean hasAudience(@Nullable Object claim) {
     return audiences.stream()
         .anyMatch(

@@ -28,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * The stored form of a session: a {@link Header}, an IV, and the rest under AES-GCM. The key
  * follows from the cookie, so the metadata and its backups hold no usable token. Thread-safe.
  *
- * @param client identifies the provider and the client; a session of another one cannot be read
+ * @param scope identifies the provider, the client and the settings that name users; a session of
+ *     another scope cannot be read
  */
-record SessionCodec(String client) {
+record SessionCodec(String scope) {
   private static final byte FORMAT = 1;
   private static final int HEADER_BYTES = 1 + 3 * Long.BYTES;
   private static final int IV_BYTES = 12;
@@ -69,7 +70,7 @@ record SessionCodec(String client) {
     }
   }
 
-  /** Returns null if the session belongs to another secret or client. */
+  /** Returns null if the session belongs to another secret or scope. */
   @Nullable SsoSession decode(byte[] value, BrowserSecret secret) {
     int start = HEADER_BYTES + IV_BYTES;
     try {
@@ -87,7 +88,7 @@ record SessionCodec(String client) {
     Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     cipher.init(
         mode,
-        new SecretKeySpec(secret.derive("key " + client), "AES"),
+        new SecretKeySpec(secret.derive("key " + scope), "AES"),
         new GCMParameterSpec(TAG_BITS, prefix, HEADER_BYTES, IV_BYTES));
     cipher.updateAAD(prefix, 0, HEADER_BYTES);
     return cipher;

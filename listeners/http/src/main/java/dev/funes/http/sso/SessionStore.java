@@ -85,9 +85,12 @@ final class SessionStore {
         : null;
   }
 
-  /** Writes nothing for a secret that has no session, because anyone can send one. */
+  /**
+   * Writes nothing for a secret that has no session, because anyone can send one. A session that
+   * this node cannot read is deleted too, because nodes with other settings may accept it.
+   */
   void delete(BrowserSecret secret) throws SignOnException {
-    if (read(secret) != null) {
+    if (read(secret) != null || catalog.current().get(key(secret)) != null) {
       var _ = await(catalog.change(CatalogChange.NONE.delete(key(secret), CatalogChange.ANY)));
     }
   }

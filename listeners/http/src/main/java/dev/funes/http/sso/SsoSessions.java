@@ -48,10 +48,8 @@ public final class SsoSessions {
       SsoEvents renewalEvents,
       Predicate<Principal> isRevoked,
       ClusterTime clock) {
-    SingleSignOnSettings settings = client.settings();
     this.client = client;
-    this.store =
-        new SessionStore(catalog, new SessionCodec(settings.issuer() + " " + settings.clientId()));
+    this.store = new SessionStore(catalog, new SessionCodec(client.sessionScope()));
     this.renewals = new SessionRenewals(client, store, renewalEvents, clock);
     this.logins = logins;
     this.isRevoked = isRevoked;
@@ -146,7 +144,7 @@ public final class SsoSessions {
       throws SignOnException {
     Stored stored = store.read(secret);
     long deadlineNanos = System.nanoTime() + RENEWAL_WAIT_MAX.toNanos();
-    while (stored != null && !hasExpired(stored.session())) {
+    while (stored != null && !hasEnded(stored.session())) {
       SsoSession session = stored.session();
       renewals.startIfDue(stored, connection);
       if (renewals.isConfirmed(session)) {
@@ -168,7 +166,7 @@ public final class SsoSessions {
    */
   public boolean isRevoked(BrowserSecret secret, Principal principal, BrokerConnection connection) {
     Stored stored = store.local(secret);
-    if (stored == null || hasExpired(stored.session()) || isRevoked.test(principal)) {
+    if (stored == null || hasEnded(stored.session()) || isRevoked.test(principal)) {
       return true;
     }
     renewals.startIfDue(stored, connection);
@@ -181,8 +179,8 @@ public final class SsoSessions {
     store.delete(secret);
   }
 
-  private boolean hasExpired(SsoSession session) {
-    return clock.expiryMillis() >= session.endMillis();
+  private boolean hasEnded(SsoSession session) {
+    return clock.expiryMillis() >= session.endMillis() || !client.accepts(session.user());
   }
 
   /** Another node may have seen a new signing key first. */

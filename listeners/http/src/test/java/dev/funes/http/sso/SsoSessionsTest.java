@@ -15,6 +15,7 @@ import dev.funes.security.oidc.OpenIdClient;
 import dev.funes.security.oidc.SignOnException;
 import dev.funes.security.oidc.SignOnUser;
 import dev.funes.security.oidc.SingleSignOnSettings;
+import dev.funes.security.token.IssuerNames;
 import dev.funes.security.token.IssuerSettings;
 import dev.funes.security.token.TokenIssuers;
 import dev.funes.time.ClusterTime;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two nodes with one catalog, on a clock that the test moves. */
 class SsoSessionsTest {
@@ -53,6 +55,7 @@ class SsoSessionsTest {
   private final BrowserSecret browser = BrowserSecret.random();
   private volatile boolean isRevoked;
   private ScriptedProvider provider;
+  private TokenSettings tokens;
   private TokenIssuers issuers;
   private SsoSessions first;
   private SsoSessions second;
@@ -61,8 +64,7 @@ class SsoSessionsTest {
   void start(@TempDir Path directory) throws Exception {
     provider = new ScriptedProvider(clock);
     Path keys = Files.writeString(directory.resolve("keys.json"), provider.keySet());
-    TokenSettings tokens =
-        new TokenSettings(keys, Set.of("ES256"), "funes", provider.issuer, "sub");
+    tokens = new TokenSettings(keys, Set.of("ES256"), "funes", provider.issuer, "sub");
     issuers = TokenIssuers.load(List.of(IssuerSettings.of("corp", tokens, "groups")), Set.of());
     first = node(ScriptedProvider.CLIENT);
     second = node(ScriptedProvider.CLIENT);
@@ -260,6 +262,51 @@ class SsoSessionsTest {
     assertThatThrownBy(this::logIn).hasMessageContaining("allow-local-users");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"staff:", "corp", ""})
+  void aNodeWithAnotherPrefixRejectsTheSessionAndCanEndIt(String prefix) throws SignOnException {
+    Opened session = logIn();
+
+    SsoSessions changed = restarted(Set.of(), corp(IssuerNames.under(prefix)));
+
+    assertRejected(changed, session);
+    changed.end(session.secret());
+    assertThat(find(first, session)).isNull();
+  }
+
+  @Test
+  void aNodeThatReadsOtherClaimsRejectsTheSession() throws SignOnException {
+    Opened session = logIn();
+    var byMail =
+        new TokenSettings(tokens.keys(), Set.of("ES256"), "funes", provider.issuer, "mail");
+
+    assertRejected(restarted(Set.of(), IssuerSettings.of("corp", byMail, "groups")), session);
+    assertRejected(restarted(Set.of(), IssuerSettings.of("corp", tokens, "teams")), session);
+    assertRejected(restarted(Set.of(), IssuerSettings.of("corp", tokens, null)), session);
+  }
+
+  @Test
+  void aNewIssuerEndsSessionsOnlyIfItTakesSomeOfTheirIssuersNames() throws SignOnException {
+    Opened session = logIn();
+    IssuerSettings corp = corp(IssuerNames.under("corp:"));
+
+    assertRejected(restarted(Set.of(), corp, issuer("k8s", IssuerNames.under("corp:a"))), session);
+    assertThat(
+            find(restarted(Set.of(), corp, issuer("k8s", IssuerNames.under("cluster:"))), session))
+        .isEqualTo(session.principal());
+  }
+
+  @Test
+  void aSuperUserKeepsItsSessionOnlyWhileTheIssuerMayNameOne() throws SignOnException {
+    Opened session = logIn();
+    IssuerSettings allowing = corp(new IssuerNames("corp:", false, true));
+    IssuerSettings forbidding = corp(IssuerNames.under("corp:"));
+
+    assertThat(find(restarted(Set.of("corp:ada"), allowing), session)).isNotNull();
+    assertThat(find(restarted(Set.of("corp:bob"), forbidding), session)).isNotNull();
+    assertRejected(restarted(Set.of("corp:ada"), forbidding), session);
+  }
+
   @Test
   void aLoginWaitsForTheFeatureLevel() {
     catalog.featureLevel = 17;
@@ -308,9 +355,29 @@ class SsoSessionsTest {
     return secret;
   }
 
-  private SessionStore store() {
-    return new SessionStore(
-        catalog, new SessionCodec(provider.issuer + " " + ScriptedProvider.CLIENT));
+  private IssuerSettings corp(IssuerNames names) {
+    return issuer("corp", names);
+  }
+
+  private IssuerSettings issuer(String name, IssuerNames names) {
+    IssuerSettings usual = IssuerSettings.of(name, tokens, "groups");
+    return new IssuerSettings(name, usual.issuer(), usual.keys(), usual.claims(), names);
+  }
+
+  private SsoSessions restarted(Set<String> superUsers, IssuerSettings... settings)
+      throws SignOnException {
+    issuers = TokenIssuers.load(List.of(settings), superUsers);
+    return node(ScriptedProvider.CLIENT);
+  }
+
+  private static void assertRejected(SsoSessions node, Opened session) throws SignOnException {
+    assertThat(find(node, session)).isNull();
+    assertThat(node.isRevoked(session.secret(), session.principal(), CONNECTION)).isTrue();
+  }
+
+  private SessionStore store() throws SignOnException {
+    OpenIdClient client = OpenIdClient.load(first.settings(), issuers, clock);
+    return new SessionStore(catalog, new SessionCodec(client.sessionScope()));
   }
 
   private SsoSessions node(String clientId) throws SignOnException {
