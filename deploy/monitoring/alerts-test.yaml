@@ -357,11 +357,15 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "A transaction that a coordinates has been open for more than 2 minutes."}
 
+  # The timeouts are 15 minutes on a and an hour on b. Node c lacks the gauge of overdue time.
   - name: FunesTransactionNotCompleting
     interval: 1m
     input_series:
       - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="a"}', values: 0+60x30}
-      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="b"}', values: 0+60x15 0x15}
+      - {series: 'funes_transactions_overdue_seconds{job="funes", instance="a"}', values: 0x14 0+60x15}
+      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="b"}', values: 0+60x30}
+      - {series: 'funes_transactions_overdue_seconds{job="funes", instance="b"}', values: 0x30}
+      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="c"}', values: 2400+60x30}
     alert_rule_test:
       - {alertname: FunesTransactionNotCompleting, eval_time: 16m, exp_alerts: []}
       - alertname: FunesTransactionNotCompleting
@@ -369,6 +373,13 @@ tests:
         exp_alerts:
           - exp_labels: {job: funes, instance: a, severity: critical}
             exp_annotations: {summary: "A transaction that a coordinates is incomplete after its timeout."}
+      - alertname: FunesTransactionNotCompleting
+        eval_time: 25m
+        exp_alerts:
+          - exp_labels: {job: funes, instance: a, severity: critical}
+            exp_annotations: {summary: "A transaction that a coordinates is incomplete after its timeout."}
+          - exp_labels: {job: funes, instance: c, severity: critical}
+            exp_annotations: {summary: "A transaction that c coordinates is incomplete after its timeout."}
 
   - name: FunesCompactionFailing
     interval: 1m
@@ -468,13 +479,22 @@ tests:
     input_series:
       - {series: 'funes_backup_last_success_timestamp_seconds{job="funes", instance="a"}', values: 0 60x10 0x2300}
       - {series: 'funes_backup_last_success_timestamp_seconds{job="without", instance="b"}', values: 0x2300}
+      - {series: 'funes_backup_store_configured{job="without", instance="b"}', values: 0x2300}
+      - {series: 'funes_backup_last_success_timestamp_seconds{job="never", instance="c"}', values: 0x2300}
+      - {series: 'funes_backup_store_configured{job="never", instance="c"}', values: 1x2300}
+      - {series: 'funes_backup_last_success_timestamp_seconds{job="recent", instance="d"}', values: 0x1000 60000x100 0x1200}
+      - {series: 'funes_backup_store_configured{job="recent", instance="d"}', values: 1x2300}
+      - {series: 'funes_backup_store_configured{job="new", instance="e"}', values: 0x1000 1x1300}
+      - {series: 'funes_backup_store_configured{job="removed", instance="f"}', values: 1x1000 0x1300}
     alert_rule_test:
       - {alertname: FunesBackupOld, eval_time: 35h, exp_alerts: []}
       - alertname: FunesBackupOld
         eval_time: 37h
         exp_alerts:
           - exp_labels: {job: funes, severity: warning}
-            exp_annotations: {summary: "The newest backup of funes is older than 36 hours."}
+            exp_annotations: {summary: "The cluster funes has no backup from the last 36 hours."}
+          - exp_labels: {job: never, severity: warning}
+            exp_annotations: {summary: "The cluster never has no backup from the last 36 hours."}
 
   - name: FunesMirrorStopped
     interval: 1m

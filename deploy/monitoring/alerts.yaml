@@ -171,9 +171,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A transaction that {{ $labels.instance }} coordinates has been open for more than 2 minutes."
-      # Raise the threshold if producers ask for timeouts above 15 minutes.
+      # Nodes before 1.2.0 lack the first gauge. Their timeouts are at most an hour by default.
       - alert: FunesTransactionNotCompleting
-        expr: funes_transactions_oldest_open_seconds > 16 * 60
+        expr: >-
+          funes_transactions_overdue_seconds > 60
+          or (funes_transactions_oldest_open_seconds > 61 * 60 unless funes_transactions_overdue_seconds)
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -224,11 +226,18 @@ groups:
         annotations:
           summary: "A backup that {{ $labels.instance }} coordinated has failed."
       # The range bridges restarts, after which the gauge is 0. The limit suits daily backups.
+      # The second part is for a cluster that has had an object store for that long, and no backup.
       - alert: FunesBackupOld
-        expr: time() - (max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0) > 36 * 3600
+        expr: >-
+          time() - (max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0) > 36 * 3600
+          or (
+            max by (job) (max_over_time(funes_backup_store_configured[1h])) > 0
+            and max by (job) (max_over_time(funes_backup_store_configured[1d] offset 36h)) > 0
+            unless max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0
+          )
         labels: {severity: warning}
         annotations:
-          summary: "The newest backup of {{ $labels.job }} is older than 36 hours."
+          summary: "The cluster {{ $labels.job }} has no backup from the last 36 hours."
 
   - name: funes-mirrors
     rules:

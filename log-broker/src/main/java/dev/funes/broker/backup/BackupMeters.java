@@ -11,7 +11,7 @@ final class BackupMeters {
   private final Counter failures;
   private final AtomicLong newestMillis = new AtomicLong();
 
-  BackupMeters(MeterRegistry registry) {
+  BackupMeters(MeterRegistry registry, boolean hasStore) {
     this.uploadedBytes =
         Counter.builder("backup.uploaded.bytes")
             .description("Bytes that this node has uploaded for backups")
@@ -20,6 +20,9 @@ final class BackupMeters {
         Counter.builder("backup.failures")
             .description("Failed backups that this node coordinated")
             .register(registry);
+    Gauge.builder("backup.store.configured", () -> hasStore ? 1 : 0)
+        .description("1 if this node has an object store for backups, otherwise 0")
+        .register(registry);
     Gauge.builder("backup.last.success.timestamp.seconds", newestMillis, at -> at.get() / 1e3)
         .description("The time of the last complete backup that this node coordinated, or 0")
         .register(registry);

@@ -74,7 +74,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
       MeterRegistry registry,
       InstantSource clock) {
     NodeStore store = new NodeStore(routing.replica().self(), settings);
-    BackupMeters meters = new BackupMeters(registry);
+    BackupMeters meters = new BackupMeters(registry, store.isConfigured());
     var shared =
         new LocalPart.Shared(
             store,

@@ -44,6 +44,7 @@ final class TransactionDriver implements Runnable {
     final Set<TransactionEnd> owed = new HashSet<>();
     int incomplete;
     long oldestMillis;
+    long overdueMillis;
   }
 
   TransactionDriver(CoordinatorNode node, DecisionDeliveries deliveries, TransactionMeters meters) {
@@ -77,7 +78,7 @@ final class TransactionDriver implements Runnable {
     idle = round.incomplete == 0 && round.owed.isEmpty() && inFlight.isEmpty();
     timers.endRound();
     deliveries.forgetAllBut(round.owed);
-    meters.sampled(round.incomplete, round.oldestMillis);
+    meters.sampled(round.incomplete, round.oldestMillis, round.overdueMillis);
   }
 
   private void drive(Group group, String id, TransactionRecord record, Round round) {
@@ -86,8 +87,9 @@ final class TransactionDriver implements Runnable {
     Long deliveredNanos = deliveries.deliveredNanos(latest);
     if (deliveredNanos == null) {
       round.incomplete++;
-      round.oldestMillis =
-          Math.max(round.oldestMillis, node.time().millis() - latest.startMillis());
+      long ageMillis = node.time().millis() - latest.startMillis();
+      round.oldestMillis = Math.max(round.oldestMillis, ageMillis);
+      round.overdueMillis = Math.max(round.overdueMillis, ageMillis - record.timeoutMillis());
     }
     if (end == null) {
       propose(group, timers.timeout(id, record));

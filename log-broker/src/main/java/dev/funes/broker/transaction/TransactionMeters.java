@@ -17,6 +17,7 @@ final class TransactionMeters {
   private final Map<Result, Counter> ended = new EnumMap<>(Result.class);
   private volatile int open;
   private volatile long oldestMillis;
+  private volatile long overdueMillis;
 
   TransactionMeters(MeterRegistry registry) {
     Gauge.builder("transactions.open", () -> open)
@@ -26,6 +27,10 @@ final class TransactionMeters {
         .baseUnit("seconds")
         .description(
             "Age of the oldest transaction that this node coordinates and that is not complete")
+        .register(registry);
+    Gauge.builder("transactions.overdue", () -> overdueMillis / MILLIS_PER_SECOND)
+        .baseUnit("seconds")
+        .description("The longest time by which an incomplete transaction exceeds its timeout")
         .register(registry);
     for (Result result : EnumSet.complementOf(EnumSet.of(Result.UNDECIDED))) {
       ended.put(
@@ -37,9 +42,10 @@ final class TransactionMeters {
     }
   }
 
-  void sampled(int openCount, long oldestAgeMillis) {
+  void sampled(int openCount, long oldestAgeMillis, long mostOverdueMillis) {
     open = openCount;
     oldestMillis = oldestAgeMillis;
+    overdueMillis = mostOverdueMillis;
   }
 
   void ended(Result result) {

@@ -53,6 +53,7 @@ final class SimulatedNode implements CoordinatorNode, CommitNode, TaskClock, Exe
 
   final TransactionCoordinator coordinator;
   final TransactionalIds ids;
+  final SimpleMeterRegistry meters = new SimpleMeterRegistry();
   final SimulatedParticipants participants;
 
   /** The producers for which a decision may be stored, and no response has said whether it is. */
@@ -76,7 +77,7 @@ final class SimulatedNode implements CoordinatorNode, CommitNode, TaskClock, Exe
             timer,
             participants::closeQueueSlot,
             new BrokerLimits(bytes, bytes, bytes, 1, bytes, bytes, TIMEOUT_MILLIS_MAX),
-            new SimpleMeterRegistry());
+            meters);
     this.ids = new TransactionalIds(this);
     coordinator.start();
   }

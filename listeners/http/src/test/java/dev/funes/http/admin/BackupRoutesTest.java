@@ -37,6 +37,8 @@ class BackupRoutesTest {
     Api api = new Api(TestHttp.of(cluster, 2));
     assertThat(row(api.get("/backups/last"), "configured", "last", "attempt"))
         .isEqualTo("true null null");
+    assertThat(TestHttp.of(cluster, 2).get("/metrics").text())
+        .containsPattern("(?m)^funes_backup_store_configured\\S* 1");
 
     String id;
     try (Admin admin = Admin.open(ClientConfig.builder().servers(cluster.address(1)).build())) {

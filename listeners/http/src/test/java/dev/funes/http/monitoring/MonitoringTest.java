@@ -202,6 +202,7 @@ class MonitoringTest {
               .isEqualTo(CLUSTER.node(1).replica().placement().raftGroups().size());
           assertThat(scrape.sum("funes_checkpoint_seconds_sum")).isPositive();
           assertThat(scrape.sum("funes_ready")).isEqualTo(3);
+          assertThat(scrape.sum("funes_backup_store_configured")).isZero();
           assertThat(scrape.sum("funes_partitions")).isEqualTo(12);
           assertThat(scrape.sum("funes_mirror_lag_offsets")).isEqualTo(3 * 7);
           assertThat(scrape.sum("funes_mirror_stopped_partitions")).isEqualTo(3);
