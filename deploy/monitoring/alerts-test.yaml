@@ -474,7 +474,7 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "A backup that a coordinated has failed."}
 
-  - name: FunesBackupOld
+  - name: FunesBackupOld and FunesBackupMissing
     interval: 1m
     input_series:
       - {series: 'funes_backup_last_success_timestamp_seconds{job="funes", instance="a"}', values: 0 60x10 0x2300}
@@ -492,9 +492,13 @@ tests:
         eval_time: 37h
         exp_alerts:
           - exp_labels: {job: funes, severity: warning}
-            exp_annotations: {summary: "The cluster funes has no backup from the last 36 hours."}
+            exp_annotations: {summary: "The newest backup of funes is older than 36 hours."}
+      - {alertname: FunesBackupMissing, eval_time: 35h, exp_alerts: []}
+      - alertname: FunesBackupMissing
+        eval_time: 37h
+        exp_alerts:
           - exp_labels: {job: never, severity: warning}
-            exp_annotations: {summary: "The cluster never has no backup from the last 36 hours."}
+            exp_annotations: {summary: "The cluster never has an object store, but no recent backup."}
 
   - name: FunesMirrorStopped
     interval: 1m

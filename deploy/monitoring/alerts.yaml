@@ -226,18 +226,19 @@ groups:
         annotations:
           summary: "A backup that {{ $labels.instance }} coordinated has failed."
       # The range bridges restarts, after which the gauge is 0. The limit suits daily backups.
-      # The second part is for a cluster that has had an object store for that long, and no backup.
       - alert: FunesBackupOld
-        expr: >-
-          time() - (max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0) > 36 * 3600
-          or (
-            max by (job) (max_over_time(funes_backup_store_configured[1h])) > 0
-            and max by (job) (max_over_time(funes_backup_store_configured[1d] offset 36h)) > 0
-            unless max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0
-          )
+        expr: time() - (max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0) > 36 * 3600
         labels: {severity: warning}
         annotations:
-          summary: "The cluster {{ $labels.job }} has no backup from the last 36 hours."
+          summary: "The newest backup of {{ $labels.job }} is older than 36 hours."
+      - alert: FunesBackupMissing
+        expr: >-
+          max by (job) (max_over_time(funes_backup_store_configured[1h])) > 0
+          and max by (job) (max_over_time(funes_backup_store_configured[1d] offset 36h)) > 0
+          unless max by (job) (max_over_time(funes_backup_last_success_timestamp_seconds[14d])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster {{ $labels.job }} has an object store, but no recent backup."
 
   - name: funes-mirrors
     rules:
