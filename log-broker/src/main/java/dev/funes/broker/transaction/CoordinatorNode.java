@@ -37,9 +37,6 @@ public interface CoordinatorNode {
     /** Completes on the apply thread, and never fails. */
     CompletableFuture<Outcome> propose(Command command);
 
-    /** Like {@link #propose}, but the command shares its entry with one that follows at once. */
-    CompletableFuture<Outcome> proposeWithNext(Command command);
-
     /** Completes once this replica has applied everything that was committed before the call. */
     CompletableFuture<Void> readBarrier();
   }

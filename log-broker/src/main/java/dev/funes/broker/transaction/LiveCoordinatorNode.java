@@ -55,11 +55,6 @@ public record LiveCoordinatorNode(
     }
 
     @Override
-    public CompletableFuture<Outcome> proposeWithNext(Command command) {
-      return data.proposeWithNext(command);
-    }
-
-    @Override
     public CompletableFuture<Void> readBarrier() {
       return barriers.read(data.id());
     }

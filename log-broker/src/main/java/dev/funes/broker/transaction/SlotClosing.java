@@ -17,7 +17,6 @@ import dev.funes.transaction.Participant;
 import dev.funes.transaction.ProducerPair;
 import dev.funes.transaction.TransactionEnd;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -161,31 +160,26 @@ final class SlotClosing {
                 });
   }
 
-  /**
-   * The commands share one entry. Those of queues come last, because other threads propose them.
-   */
   private CompletableFuture<CloseSlotsResponse> close(
       Group group, TransactionEnd end, List<Participant> participants) {
-    List<Participant> ordered =
-        participants.stream()
-            .sorted(Comparator.comparing(each -> each instanceof Participant.QueuePartition))
-            .toList();
-    List<CompletableFuture<?>> closed = new ArrayList<>();
-    for (Participant participant : ordered) {
-      boolean isLast = closed.size() == ordered.size() - 1;
-      closed.add(
-          switch (participant) {
-            case Participant.Partition(var id) -> propose(group, new CloseSlot(id, end), isLast);
-            case Participant.Group(String name) ->
-                propose(group, new CloseGroupSlot(name, end), isLast);
-            case Participant.QueuePartition queue -> queues.close(group.id(), queue, end);
-          });
-    }
-    return Futures.all(closed).thenApply(_ -> CloseSlotsResponse.getDefaultInstance());
+    return CompletableFuture.allOf(
+            participants.stream()
+                .map(participant -> closeOne(group, end, participant))
+                .toArray(CompletableFuture[]::new))
+        .thenApply(_ -> CloseSlotsResponse.getDefaultInstance());
   }
 
-  private CompletableFuture<Void> propose(Group group, Command command, boolean isLast) {
-    return (isLast ? group.propose(command) : group.proposeWithNext(command))
+  private CompletableFuture<?> closeOne(Group group, TransactionEnd end, Participant participant) {
+    return switch (participant) {
+      case Participant.Partition(var id) -> propose(group, new CloseSlot(id, end));
+      case Participant.Group(String name) -> propose(group, new CloseGroupSlot(name, end));
+      case Participant.QueuePartition queue -> queues.close(group.id(), queue, end);
+    };
+  }
+
+  private CompletableFuture<Void> propose(Group group, Command command) {
+    return group
+        .propose(command)
         .thenAccept(outcome -> OutcomeMapping.requireDone(node.placement(), "", outcome));
   }
 

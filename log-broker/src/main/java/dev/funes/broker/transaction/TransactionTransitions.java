@@ -105,13 +105,12 @@ final class TransactionTransitions {
   }
 
   private CompletableFuture<TransactionRecord> decide(Group group, String id, Command command) {
-    return group.propose(command).thenCompose(outcome -> decided(group, id, outcome));
+    return group
+        .propose(command)
+        .thenComposeAsync(outcome -> decided(group, id, outcome), executor);
   }
 
-  /**
-   * The decision is final, so the request succeeds even if a participant is slow. An apply thread
-   * may call this, because the delivery runs on the executor.
-   */
+  /** The decision is final, so the request succeeds even if a participant is slow. */
   private CompletableFuture<TransactionRecord> decided(Group group, String id, Outcome outcome) {
     TransactionRecord record = accepted(id, outcome);
     return awaitDelivery(group, id, record.latest(), deadline())

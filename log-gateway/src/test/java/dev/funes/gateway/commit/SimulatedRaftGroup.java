@@ -179,12 +179,6 @@ final class SimulatedRaftGroup implements AutoCloseable {
       return propose(command, null);
     }
 
-    /** Commands that one task proposes always share an entry here. */
-    @Override
-    public CompletableFuture<Outcome> proposeWithNext(Command command) {
-      return propose(command);
-    }
-
     /** Runs the change if its entry is committed. */
     CompletableFuture<Outcome> change(Supplier<Outcome> change) {
       return propose(null, change);

@@ -202,11 +202,6 @@ public final class DataGroup {
     return command instanceof RowCommand rows ? rowWindow.propose(rows) : propose(command, false);
   }
 
-  /** Like {@link #propose}, but lets the entry wait briefly for a command that follows at once. */
-  public CompletableFuture<Outcome> proposeWithNext(Command command) {
-    return command instanceof RowCommand ? propose(command) : propose(command, true);
-  }
-
   private CompletableFuture<Outcome> propose(Command command, boolean oneFollows) {
     if (!state.leads()) {
       return CompletableFuture.completedFuture(new NotLeader(raft.leader(id), false));
