@@ -1,7 +1,6 @@
 package dev.funes.broker;
 
 import dev.funes.cluster.PartitionId;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -15,15 +14,8 @@ import java.util.concurrent.CompletableFuture;
  * If it is false, the participant must have been added before.
  */
 public interface TransactionEnlister {
-  /** Keeps a request below 64 KiB, which every node accepts. */
-  int PARTITIONS_MAX = 1_000;
-
-  /**
-   * Returns a future for each of up to {@link #PARTITIONS_MAX} partitions, which share one call and
-   * one Raft command.
-   */
-  List<CompletableFuture<Long>> enlist(
-      TransactionalProducer producer, List<PartitionId> partitions, boolean adds);
+  CompletableFuture<Long> enlist(
+      TransactionalProducer producer, PartitionId partition, boolean adds);
 
   CompletableFuture<Long> enlist(TransactionalProducer producer, String group, boolean adds);
 

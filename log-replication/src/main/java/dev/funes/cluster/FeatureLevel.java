@@ -234,9 +234,6 @@ public final class FeatureLevel {
   /** Adds the command with which a member stages offsets of partitions that no member holds. */
   public static final int UNOWNED_OFFSETS = 18;
 
-  /** Adds one call that enlists several partitions in a transaction. */
-  public static final int SHARED_ENLISTMENTS = 18;
-
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 18;
 

@@ -16,7 +16,6 @@ import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
-import dev.funes.concurrent.TaskClock;
 import dev.funes.log.CopiedAges;
 import dev.funes.proto.v1.BatchAges;
 import dev.funes.record.RecordBatch;
@@ -40,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderAppender {
   private static final CompletableFuture<Void> READY = CompletableFuture.completedFuture(null);
-  private static final CompletableFuture<Boolean> SLOT_OPEN =
-      CompletableFuture.completedFuture(false);
   private static final long SLOT_RETRY_MILLIS = 10;
 
   /** No partition ends here, so an append that expects this offset writes nothing. */
@@ -54,7 +51,7 @@ final class LeaderAppender {
   LeaderAppender(LogContext log) {
     this.log = log;
     this.held = new HeldBatches(log.executor());
-    this.slots = new SlotOpener(log.enlister(), log.executor(), TaskClock.SYSTEM);
+    this.slots = new SlotOpener(log.enlister(), log.executor());
   }
 
   /** When this returns, no later batch of the connection can overtake this one in its partition. */
@@ -192,9 +189,8 @@ final class LeaderAppender {
       LongSupplier expected) {
     PartitionId id = topic.partition(request.partition());
     TransactionClaim claim = request.transaction();
-    CompletableFuture<Boolean> slot =
-        claim == null ? SLOT_OPEN : slot(id, claim, batch, request.anotherFollows());
-    CompletableFuture<?> ready = claim == null ? checked : slot.thenCompose(_ -> checked);
+    CompletableFuture<?> ready =
+        claim == null ? checked : slot(id, claim, batch).thenCompose(_ -> checked);
     if (selected != null) {
       return held.hold(
           id,
@@ -206,16 +202,7 @@ final class LeaderAppender {
     }
     return ready.state() == Future.State.SUCCESS && !held.holds(id)
         ? submit(request, topic, batch, expected.getAsLong(), request.anotherFollows())
-        : held.hold(
-            id,
-            ready,
-            () ->
-                submit(
-                    request,
-                    topic,
-                    batch,
-                    expected.getAsLong(),
-                    request.anotherFollows() && slot.join()));
+        : held.hold(id, ready, () -> submit(request, topic, batch, expected.getAsLong(), false));
   }
 
   private CompletableFuture<Outcome> submit(
@@ -238,20 +225,15 @@ final class LeaderAppender {
     }
   }
 
-  /** See {@link SlotOpener#open}. */
-  private CompletableFuture<Boolean> slot(
-      PartitionId id, TransactionClaim claim, ByteBuffer batch, boolean anotherFollows) {
+  private CompletableFuture<?> slot(PartitionId id, TransactionClaim claim, ByteBuffer batch) {
     DataGroup group = log.replica().dataGroup(log.topics().raftGroup(id));
     if (group == null) {
       throw new BrokerException(BrokerErrors.notLeader(log.replica().placement(), null));
     }
     TransactionalProducer producer = producer(claim, batch);
-    CompletableFuture<Boolean> slot =
-        isOpen(group, id, producer)
-            ? SLOT_OPEN
-            : slots.open(id, producer, claim.adds(), group::open);
-    slots.proceed(anotherFollows);
-    return slot;
+    return isOpen(group, id, producer)
+        ? READY
+        : slots.open(id, producer, claim.adds(), group::open);
   }
 
   /** The id must match, because the principal was authorized only for the id that it claims. */

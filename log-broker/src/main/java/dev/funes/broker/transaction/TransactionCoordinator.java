@@ -43,7 +43,7 @@ public final class TransactionCoordinator implements TransactionPeerApi, AutoClo
     this.slots = new SlotClosing(node, calls, queues);
     this.deliveries = new DecisionDeliveries(node, slots, meters);
     TransactionTransitions transitions = new TransactionTransitions(node, deliveries);
-    this.enlistments = new TransactionEnlistments(node, calls, transitions);
+    this.enlistments = new TransactionEnlistments(calls, transitions);
     this.listing = new TransactionListing(node, calls, deliveries);
     this.operations = new TransactionOperations(node, calls, transitions, listing, limits);
     this.driver = new TransactionDriver(node, deliveries, meters);

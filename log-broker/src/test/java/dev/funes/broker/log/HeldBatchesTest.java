@@ -9,11 +9,8 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.cluster.PartitionId;
-import dev.funes.concurrent.ManualClock;
 import dev.funes.replication.command.Outcome;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -29,8 +26,7 @@ class HeldBatchesTest {
   private final List<String> proposed = new ArrayList<>();
   private final CompletableFuture<Outcome> applied = new CompletableFuture<>();
   private final HeldBatches held = new HeldBatches(Runnable::run);
-  private final ManualClock clock = new ManualClock(1);
-  private final SlotOpener slots = new SlotOpener(new PendingCoordinator(), Runnable::run, clock);
+  private final SlotOpener slots = new SlotOpener(new PendingCoordinator(), Runnable::run);
 
   private final class PendingCoordinator implements TransactionEnlister {
     @Override
@@ -40,10 +36,10 @@ class HeldBatchesTest {
     }
 
     @Override
-    public List<CompletableFuture<Long>> enlist(
-        TransactionalProducer producer, List<PartitionId> partitions, boolean adds) {
+    public CompletableFuture<Long> enlist(
+        TransactionalProducer producer, PartitionId partition, boolean adds) {
       calls.add(new CompletableFuture<>());
-      return Collections.nCopies(partitions.size(), calls.getLast());
+      return calls.getLast();
     }
 
     @Override
@@ -108,41 +104,10 @@ class HeldBatchesTest {
     assertThat(error(batch).code()).isEqualTo(ErrorCode.RETRY);
   }
 
-  @Test
-  void thePartitionsOfARequestShareOneCallAndAnnounceEachOther() {
-    var _ = transactional(P, PRODUCER, "p1", true);
-    assertThat(calls).isEmpty();
-    var _ = transactional(Q, "q1");
-    clock.advance(Duration.ofSeconds(1));
-    assertThat(calls).hasSize(1);
-
-    calls.getFirst().complete(5L);
-
-    assertThat(proposed).containsExactly("open 0", "p1 and more", "open 1", "q1");
-  }
-
-  @Test
-  void aBatchGoesOnIfTheAnnouncedOneIsMissingOrOfAnotherProducer() {
-    var _ = transactional(P, PRODUCER, "p1", true);
-    var _ = transactional(Q, new TransactionalProducer("other", 8, (short) 0), "q1", true);
-    assertThat(calls).hasSize(1);
-
-    clock.advance(Duration.ofMillis(1));
-    calls.forEach(call -> call.complete(5L));
-
-    assertThat(proposed).containsExactly("open 0", "p1", "open 1", "q1");
-  }
-
   private CompletableFuture<Outcome> transactional(PartitionId id, String name) {
-    return transactional(id, PRODUCER, name, false);
-  }
-
-  private CompletableFuture<Outcome> transactional(
-      PartitionId id, TransactionalProducer producer, String name, boolean anotherFollows) {
-    CompletableFuture<Boolean> opened =
-        slots.open(id, producer, true, open -> propose("open " + open.partition().partition()));
-    slots.proceed(anotherFollows);
-    return held.hold(id, opened, () -> propose(opened.join() ? name + " and more" : name));
+    CompletableFuture<?> opened =
+        slots.open(id, PRODUCER, true, open -> propose("open " + open.partition().partition()));
+    return held.hold(id, opened, () -> propose(name));
   }
 
   private CompletableFuture<Outcome> propose(String name) {

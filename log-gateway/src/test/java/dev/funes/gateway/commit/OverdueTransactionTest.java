@@ -9,7 +9,6 @@ import dev.funes.cluster.RaftGroupId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,7 @@ final class OverdueTransactionTest {
               .orElseThrow();
       var producer = new SimulatedClients(cluster).init("app"); // With a timeout of 15 s.
       cluster.clock.advance(Duration.ofSeconds(1));
-      var _ = node.coordinator.enlister().enlist(producer.resultNow(), List.of(elsewhere), true);
+      var _ = node.coordinator.enlister().enlist(producer.resultNow(), elsewhere, true);
 
       cluster.clock.advance(Duration.ofSeconds(10));
       assertThat(gauge(node, "transactions.oldest.open")).isBetween(9.0, 10.0);

@@ -26,10 +26,8 @@ import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -166,7 +164,10 @@ final class SimulatedClients {
     attempt.commitsOffset = true;
     String id = producer.transactionalId();
     return send(node -> node.participants.stageOffset(producer, attempt.number))
-        .thenCompose(_ -> append(attempt, producer, partitions))
+        .thenCompose(
+            _ ->
+                Futures.all(
+                    partitions.stream().map(each -> append(attempt, producer, each)).toList()))
         .thenCompose(_ -> pause(cluster.clock))
         .handle((_, failure) -> cluster.checked(failure) == null && !cluster.fails(0.1))
         .thenCompose(
@@ -204,24 +205,14 @@ final class SimulatedClients {
     return send(node -> node.coordinator.operations().abort(CLIENT, request));
   }
 
-  /** Sends one request to each Raft group, as a Kafka producer does. */
-  private CompletableFuture<Void> append(
-      Attempt attempt, TransactionalProducer producer, List<Integer> partitions) {
-    Map<Integer, List<AppendRequest>> requests = new TreeMap<>();
-    for (int partition : partitions) {
-      requests
-          .computeIfAbsent(
-              cluster.groupOf(TOPIC.partition(partition)).id.value(), _ -> new ArrayList<>())
-          .add(
-              AppendRequest.ofBuiltBatch(
-                  new NamedPartition(TOPIC.name(), partition),
-                  batch(attempt).withTransaction(producer.producerId(), producer.epoch(), 0),
-                  producer.transactionalId()));
-    }
-    return Futures.all(
-        requests.values().stream()
-            .map(batches -> send(node -> node.participants.appendAll(batches)))
-            .toList());
+  private CompletableFuture<Long> append(
+      Attempt attempt, TransactionalProducer producer, int partition) {
+    var request =
+        AppendRequest.ofBuiltBatch(
+            new NamedPartition(TOPIC.name(), partition),
+            batch(attempt).withTransaction(producer.producerId(), producer.epoch(), 0),
+            producer.transactionalId());
+    return send(node -> node.participants.append(request));
   }
 
   private Attempt begin(SimulatedNode node) {

@@ -111,10 +111,6 @@ final class SimulatedCluster implements AutoCloseable {
     return group(view.placement().raftGroupOf(partition));
   }
 
-  int entries() {
-    return groups.stream().mapToInt(group -> group.entries).sum();
-  }
-
   void afterMillis(long millis, Runnable task) {
     clock.schedule(TimeUnit.MILLISECONDS.toNanos(millis), task);
   }

@@ -14,7 +14,6 @@ import dev.funes.broker.transaction.CoordinatorNode;
 import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.broker.transaction.TransactionCoordinator;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.concurrent.Scheduler;
@@ -224,12 +223,7 @@ final class SimulatedNode implements CoordinatorNode, CommitNode, TaskClock, Exe
   private CompletableFuture<?> serve(Message message) {
     RequestContext forwarded = CLIENT.withoutForwarding();
     return switch (message) {
-      // An older node ignores a field that it does not know.
-      case EnlistRequest request ->
-          coordinator.enlist(
-              view().featureLevel() < FeatureLevel.SHARED_ENLISTMENTS
-                  ? request.toBuilder().clearMoreParticipants().build()
-                  : request);
+      case EnlistRequest request -> coordinator.enlist(request);
       case CloseSlotsRequest request -> coordinator.closeSlots(request);
       case ExtendTransactionRequest request -> coordinator.extend(request);
       case InitTransactionsRequest request -> coordinator.operations().init(forwarded, request);

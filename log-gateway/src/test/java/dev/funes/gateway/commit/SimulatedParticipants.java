@@ -22,7 +22,6 @@ import dev.funes.state.GroupOffset;
 import dev.funes.transaction.Participant;
 import dev.funes.transaction.PartitionSlot;
 import dev.funes.transaction.TransactionEnd;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -45,41 +44,26 @@ final class SimulatedParticipants {
   }
 
   CompletableFuture<Long> append(AppendRequest request) {
-    return appendAll(List.of(request)).thenApply(List::getFirst);
-  }
-
-  /**
-   * Serves one request with batches for one Raft group. Its last batch may be announced in vain.
-   */
-  CompletableFuture<List<Long>> appendAll(List<AppendRequest> batches) {
+    PartitionId partition = SimulatedCluster.TOPIC.partition(request.partition());
     return onLeader(
-        cluster.groupOf(SimulatedCluster.TOPIC.partition(batches.getFirst().partition())).id,
-        (leader, group) -> {
-          List<CompletableFuture<Long>> offsets = new ArrayList<>();
-          for (AppendRequest batch : batches) {
-            boolean anotherFollows = offsets.size() + 1 < batches.size() || cluster.fails(0.2);
-            offsets.add(leader.appendHere(group, batch, anotherFollows));
-          }
-          return Futures.results(offsets);
-        });
+        cluster.groupOf(partition).id,
+        (leader, group) -> leader.appendHere(group, partition, request));
   }
 
   private CompletableFuture<Long> appendHere(
-      SimulatedRaftGroup.Replica group, AppendRequest request, boolean anotherFollows) {
-    PartitionId partition = SimulatedCluster.TOPIC.partition(request.partition());
+      SimulatedRaftGroup.Replica group, PartitionId partition, AppendRequest request) {
     RecordBatch batch = RecordBatch.at(request.batch().get(), 0);
     var producer =
         new TransactionalProducer(
             request.transaction().transactionalId(), batch.producerId(), batch.producerEpoch());
     PartitionSlot.Open slot = group.state.slots().open(partition, batch.producerId());
     if (opener == null) {
-      opener = new SlotOpener(enlister(), node, node);
+      opener = new SlotOpener(enlister(), node);
     }
     CompletableFuture<?> ready =
         slot != null && slot.epoch() == batch.producerEpoch()
             ? CompletableFuture.completedFuture(null)
             : opener.open(partition, producer, true, group::propose);
-    opener.proceed(anotherFollows);
     return ready
         .thenCompose(_ -> group.propose(new Command.Append(partition, request.batch().get())))
         .thenApply(

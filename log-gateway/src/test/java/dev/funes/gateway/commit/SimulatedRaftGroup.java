@@ -56,9 +56,6 @@ final class SimulatedRaftGroup implements AutoCloseable {
   /** The only replica that can commit; null during an election. */
   private Replica leader;
 
-  /** A change of the queue counts as an entry too. */
-  int entries;
-
   SimulatedRaftGroup(SimulatedCluster cluster, RaftGroupId id, Path directory) throws IOException {
     this.cluster = cluster;
     this.id = id;
@@ -127,7 +124,6 @@ final class SimulatedRaftGroup implements AutoCloseable {
     List<Command> commands =
         entry.stream().map(Proposal::command).filter(Objects::nonNull).toList();
     log.add(new DataEntry(cluster.time.millis(), commands).encode());
-    entries++;
   }
 
   @Override

@@ -2,15 +2,9 @@ package dev.funes.gateway.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.BrokerErrors;
-import dev.funes.broker.ErrorCode;
-import dev.funes.broker.TransactionalProducer;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
-import dev.funes.cluster.PartitionId;
-import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.concurrent.Futures;
 import dev.funes.gateway.commit.SimulatedClients.Report;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,10 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Counts the calls between nodes and the Raft entries of a transaction without faults. */
+/** Counts the calls between nodes in a transaction without faults. */
 final class TransactionCostTest {
   @TempDir Path directory;
   private SimulatedCluster cluster;
@@ -53,57 +45,6 @@ final class TransactionCostTest {
     commitWithin(new NodeId(1), second.id);
 
     assertThat(cluster.calls).isEmpty();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"17, 5", "18, 3"})
-  void thePartitionsOfARequestShareOneCallFromFeatureLevel18(int level, int enlistments)
-      throws IOException {
-    start(level);
-    TransactionalProducer producer = await(clients.init(idApartFromTheConsumerGroup()));
-    cluster.calls.clear();
-
-    var _ = await(clients.produce(producer, List.of(0, 1, 2, 3, 4, 5)));
-
-    assertThat(clients.attempts.getLast().report).isEqualTo(Report.COMMITTED);
-    assertThat(cluster.calls)
-        .containsEntry("EnlistRequest", enlistments)
-        .containsEntry("CloseSlotsRequest", 2);
-  }
-
-  @Test
-  void aPartitionThatWasNotAddedFailsAlone() throws IOException {
-    start(FeatureLevel.SUPPORTED);
-    TransactionalProducer producer = await(clients.init("app"));
-    List<PartitionId> both =
-        List.of(SimulatedCluster.TOPIC.partition(0), SimulatedCluster.TOPIC.partition(1));
-    long number =
-        await(
-            cluster
-                .anyNode()
-                .coordinator
-                .enlister()
-                .enlist(producer, both.subList(0, 1), true)
-                .getFirst());
-
-    for (NodeId node : SimulatedCluster.NODES) {
-      var verified = cluster.node(node).coordinator.enlister().enlist(producer, both, false);
-
-      await(Futures.allEnded(verified));
-      assertThat(verified.getFirst()).isCompletedWithValue(number);
-      assertThat(BrokerErrors.from(verified.getLast().exceptionNow()).code())
-          .isEqualTo(ErrorCode.INVALID_TRANSACTION_STATE);
-    }
-  }
-
-  private String idApartFromTheConsumerGroup() {
-    Placement placement = cluster.view.placement();
-    RaftGroupId taken = placement.raftGroupOfConsumerGroup(SimulatedParticipants.CONSUMER_GROUP);
-    return IntStream.range(0, 100)
-        .mapToObj(i -> "app-" + i)
-        .filter(id -> !placement.raftGroupOfTransactionalId(id).equals(taken))
-        .findFirst()
-        .orElseThrow();
   }
 
   private void commitWithin(NodeId node, RaftGroupId raftGroup) {
