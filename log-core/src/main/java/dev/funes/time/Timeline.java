@@ -33,13 +33,15 @@ record Timeline(long accepted, long agreed, @Nullable Hold hold, @Nullable Start
   /**
    * @param stored null if the node has stored no time
    * @param micros the monotonic time of the node's start
+   * @param disputedMicros the monotonic time since which a majority responds, but does not agree
    */
-  record Start(@Nullable TimeState stored, long micros) {}
+  record Start(@Nullable TimeState stored, long micros, long disputedMicros) {}
 
   /** At least the stored time has passed. Without one, nothing is known to have passed. */
   static Timeline starting(@Nullable TimeState stored, long own, long nowMicros) {
     long accepted = (stored == null ? 0 : stored.acceptedMicros()) - nowMicros;
-    return new Timeline(accepted, Math.max(accepted, own), null, new Start(stored, nowMicros));
+    Start start = new Start(stored, nowMicros, Long.MAX_VALUE);
+    return new Timeline(accepted, Math.max(accepted, own), null, start);
   }
 
   /** The time for timestamps. */
@@ -122,7 +124,8 @@ record Timeline(long accepted, long agreed, @Nullable Hold hold, @Nullable Start
 
   /**
    * If a majority responds and at most one clock is wrong, the earliest clock that is not before
-   * the stored time is not ahead. A node never establishes the time from its own clock alone.
+   * the stored time is not ahead. Two may be wrong, so expiry follows that clock only after a hold.
+   * A node never establishes the time from its own clock alone.
    */
   private static Timeline withoutAgreement(
       Start start, ClockVote vote, long nowMicros, long holdMicros) {
@@ -134,13 +137,20 @@ record Timeline(long accepted, long agreed, @Nullable Hold hold, @Nullable Start
     }
     long early = possible.isEmpty() ? alone.accepted : possible.get((possible.size() - 1) / 2);
     Timeline guess = resumed(start, early, nowMicros).settled(nowMicros, holdMicros);
-    if (nowMicros - start.micros >= holdMicros) {
+    Start disputed =
+        new Start(start.stored, start.micros, Math.min(start.disputedMicros, nowMicros));
+    if (nowMicros - disputed.disputedMicros >= holdMicros) {
       return guess;
     }
     // Unless the stored time confirms the guess, a late timestamp does less harm than an early one.
     boolean isConfirmed = possible.isEmpty() || (start.stored != null && guess.hold == null);
-    return new Timeline(
-        guess.accepted, isConfirmed ? early : possible.get(possible.size() / 2), null, start);
+    long stamps = isConfirmed ? early : possible.get(possible.size() / 2);
+    long downMicros = guess.accepted - alone.accepted;
+    Hold hold =
+        new Hold(guess.accepted, disputed.disputedMicros + Math.min(holdMicros, downMicros));
+    return downMicros > JUMP_MICROS && nowMicros < hold.endMicros
+        ? new Timeline(alone.accepted, stamps, hold, disputed)
+        : new Timeline(guess.accepted, stamps, null, disputed);
   }
 
   /**

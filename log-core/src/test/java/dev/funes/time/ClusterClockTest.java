@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterClockTest {
@@ -231,9 +232,38 @@ class ClusterClockTest {
 
     cluster.node(1).start();
     cluster.run(ofSeconds(2));
+    assertThat(cluster.node(1).stampError()).isCloseTo(ZERO, PRECISION);
+    assertErrors(List.of(cluster.node(3)), ZERO, ofMinutes(-3));
+    cluster.run(HOLD);
     assertRight(cluster.running());
     cluster.run(HOLD.multipliedBy(3));
     assertRight(cluster.running());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-PT22M, PT0S", "PT50M, PT0S", "-PT22M, PT15M"})
+  void twoWrongClocksThatDisagreeAfterARestartExpireNothingDuringTheHold(
+      Duration error, Duration alone) {
+    SimulatedNodes cluster = SimulatedNodes.started(3);
+    cluster.nodes.forEach(Node::stop);
+    cluster.node(2).setError(error);
+    cluster.node(3).setError(ofMinutes(40));
+
+    cluster.node(3).start();
+    cluster.run(alone);
+    cluster.node(2).start();
+    cluster.run(ofSeconds(2));
+    assertThat(cluster.node(3).clock.moment().holdMillis()).isPositive();
+    for (int second = 10; second < HOLD.toSeconds(); second += 5) {
+      cluster.run(ofSeconds(5));
+      assertThat(cluster.running())
+          .allSatisfy(node -> assertThat(node.expiryError()).isLessThanOrEqualTo(PRECISION));
+    }
+
+    cluster.node(2).setError(ZERO);
+    cluster.node(1).start();
+    cluster.run(ofSeconds(2));
+    assertRight(cluster.nodes);
   }
 
   @Test
