@@ -37,7 +37,6 @@ class WallClockRuleTest {
           Map.entry("store.backup.BackupLock", "a jump only makes it give up its own lock"),
           Map.entry("broker.diagnostics.LocalChecks", "it checks the wall clock"),
           Map.entry("replication.backup.RestorePlan", OFFLINE),
-          Map.entry("replication.data.ReplicaConfig", OFFLINE),
           Map.entry("replication.metadata.MetadataState", OFFLINE),
           Map.entry("replication.recovery.CommitUndo", OFFLINE),
           Map.entry("replication.recovery.SurvivingGroup", OFFLINE),
