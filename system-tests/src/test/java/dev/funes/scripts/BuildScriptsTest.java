@@ -35,7 +35,7 @@ class BuildScriptsTest {
         """
         mkdir -p bin etc home deploy core/src/main/java core/src/test/java log-cli/target/funes-1/lib/native
         cp -R "$REAL/deploy/build" "$REAL/deploy/find-jdk" "$REAL/deploy/version" "$REAL/deploy/quickstart" deploy
-        cp "$REAL/mvnw" . && cp "$REAL/bin/funes" bin
+        cp "$REAL/deploy/find-maven" deploy && cp "$REAL/mvnw" . && cp "$REAL/bin/funes" bin
         echo '#!/bin/sh' >bin/java && chmod +x bin/java
         echo '  <revision>1</revision>' >pom.xml
         touch core/src/main/java/A.java
@@ -74,6 +74,15 @@ class BuildScriptsTest {
     shell.run("JDK='" + jdk + "' && " + installation);
 
     assertThat(Path.of(run("deploy/find-jdk").getFirst()).toRealPath()).isEqualTo(jdk);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.8.7, ./mvnw", "3.9.16, ./mvnw", "3.10.0, mvn", "4.0.0, mvn"})
+  void anOldMavenIsReplacedByTheWrapper(String version, String command) throws Exception {
+    shell.run("printf '#!/bin/sh\\necho Apache Maven " + version + "\\n' >bin/mvn");
+    shell.run("chmod +x bin/mvn");
+
+    assertThat(run("deploy/find-maven")).containsExactly(command, "exit 0");
   }
 
   @Test
