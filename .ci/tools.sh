@@ -7,7 +7,7 @@ protocol_clients=system-tests/src/test/protocol-clients
 console=system-tests/src/test/console
 tutorials=examples/tutorials
 tools=$PWD/target/tools
-PATH=$PATH:$tools/ops/bin:$tools/ruff/bin:$tools/prometheus/usr/bin
+PATH=$tools/node/bin:$PATH:$tools/ops/bin:$tools/ruff/bin:$tools/prometheus/usr/bin
 
 as_root=()
 ((EUID == 0)) || as_root=(sudo -n)
@@ -74,6 +74,11 @@ conda_tools() {
     micromamba create -y -q -p "$tools/$1" --override-channels -c conda-forge "${@:2}"
 }
 
+has_node() {
+  hash -r
+  node -e 'process.exitCode = parseInt(process.versions.node) >= 26 ? 0 : 1' 2>/dev/null
+}
+
 # Puts the servers and clients of Kubernetes on the path.
 use_kubernetes() {
   [[ -d $tools/kubernetes ]] ||
@@ -87,7 +92,9 @@ install_tools() {
   install_fault_tools
   need python3 python3
   need curl curl
-  need npm npm
+  # Debian's Node.js is too old.
+  has_node || conda_tools node nodejs=26
+  has_node || missing "Node.js 26 or newer"
   need shellcheck shellcheck
   need kcat kcat
   need mosquitto_sub mosquitto-clients

@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 180
     # The tests use Debian 12's clients, and the faults need root, namespaces and loop devices.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v4
