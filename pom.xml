@@ -78,65 +78,65 @@
     <!-- False in the modules whose API applications use. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <avro.version>1.12.2</avro.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <cel.version>0.14.0</cel.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
-    <grpc.version>1.85.1</grpc.version>
+    <cel.version>0.15.0</cel.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <grpc.version>1.86.0</grpc.version>
     <!-- The newest code generator that is published for Linux; it works with the newer runtime. -->
     <grpc.protoc.version>1.83.1</grpc.protoc.version>
-    <guava.version>33.6.0-android</guava.version>
+    <guava.version>33.8.0-android</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hivemq-client.version>1.4.2</hivemq-client.version>
-    <jackson.version>2.22.4</jackson.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <jackson.version>2.23.1</jackson.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <amqp-client.version>5.38.0</amqp-client.version>
+    <amqp-client.version>5.39.0</amqp-client.version>
     <amqp10-client.version>1.7.0</amqp10-client.version>
     <protonj2.version>1.5.0</protonj2.version>
-    <qpid-jms.version>2.10.0</qpid-jms.version>
-    <artemis.version>2.57.0</artemis.version>
-    <spring-rabbit.version>4.2.0</spring-rabbit.version>
+    <qpid-jms.version>2.11.0</qpid-jms.version>
+    <artemis.version>2.58.0</artemis.version>
+    <spring-rabbit.version>4.2.1</spring-rabbit.version>
     <netty.version>4.2.22.Final</netty.version>
     <lit-html.version>3.3.2</lit-html.version>
-    <logback.version>1.6.6</logback.version>
-    <lz4.version>1.13.0</lz4.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <nimbus.version>10.11</nimbus.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.17.1</lz4.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <nimbus-sdk.version>11.39.1</nimbus-sdk.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <paho.version>1.2.5</paho.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The version that Micrometer is built with. -->
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- Generated code rejects a runtime older than its compiler, and applications choose the runtime. -->
     <protoc.version>4.33.2</protoc.version>
     <!-- The version that gRPC is built with. -->
     <protobuf.common.version>2.64.1</protobuf.common.version>
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
-    <re2j.version>1.8</re2j.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <re2j.version>1.9</re2j.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <uplot.version>1.6.30</uplot.version>
     <vertx.version>5.2.3</vertx.version>
     <wire.version>7.2.2</wire.version>
-    <xray-propagator.version>1.60.0-alpha</xray-propagator.version>
-    <zstd.version>1.5.7-29</zstd.version>
+    <xray-propagator.version>1.61.0-alpha</xray-propagator.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <dependencyManagement>

@@ -46,7 +46,6 @@ final class FilterLanguage {
   private static final CelCompiler COMPILER =
       CelCompilerFactory.standardCelCompilerBuilder()
           .setOptions(OPTIONS)
-          .setStandardEnvironmentEnabled(false)
           .setStandardDeclarations(
               CelStandardDeclarations.newBuilder()
                   .filterFunctions((_, overload) -> !makesLarger(overload.toString()))
