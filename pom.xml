@@ -125,8 +125,8 @@
     <protoc.version>4.33.2</protoc.version>
     <!-- The version that gRPC is built with. -->
     <protobuf.common.version>2.64.1</protobuf.common.version>
-    <ratis.version>3.3.0</ratis.version>
-    <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
+    <ratis.version>3.3.1</ratis.version>
+    <ratis.thirdparty.version>1.1.2</ratis.thirdparty.version>
     <re2j.version>1.9</re2j.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>

@@ -46,7 +46,7 @@ final class AppendTimeouts implements TimeoutExecutor {
       field.set(appender, timeouts);
       return timeouts;
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("expected the GrpcLogAppender of Ratis 3.3.0", e);
+      throw new IllegalStateException("expected the GrpcLogAppender of Ratis 3.3.1", e);
     }
   }
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects a leader's request to install a checkpoint until the local Raft log is open; the leader
- * retries. In Ratis 3.3.0, SnapshotInstallationHandler marks the install as in progress and then
+ * retries. In Ratis 3.3.1, SnapshotInstallationHandler marks the install as in progress and then
  * fails on the unopened log. It would report "in progress" forever, and the replica would never
  * recover. Runs on network threads.
  */

@@ -28,7 +28,7 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends a leader's entries on the thread that received them, and closes two races in Ratis 3.3.0.
+ * Appends a leader's entries on the thread that received them, and closes two races in Ratis 3.3.1.
  * Ratis checks the leader's term under the group's lock, but appends after releasing it. A vote for
  * another leader in between can lose acknowledged entries in two ways:
  *

@@ -7,7 +7,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Corrects how Ratis 3.3.0 treats an appender that starts after the election: that of an added
+ * Corrects how Ratis 3.3.1 treats an appender that starts after the election: that of an added
  * listener, and one that replaces a failed or stalled appender. Thread-safe.
  */
 final class LateAppenders {
@@ -44,7 +44,7 @@ final class LateAppenders {
       method.setAccessible(true);
       return method;
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError("expected the FollowerInfoImpl of Ratis 3.3.0", e);
+      throw new LinkageError("expected the FollowerInfoImpl of Ratis 3.3.1", e);
     }
   }
 }

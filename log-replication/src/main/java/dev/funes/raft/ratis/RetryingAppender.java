@@ -242,7 +242,7 @@ public class RetryingAppender extends GrpcLogAppender {
       field.setAccessible(true);
       return field;
     } catch (NoSuchFieldException e) {
-      throw new IllegalStateException("expected the LogAppenderBase of Ratis 3.3.0", e);
+      throw new IllegalStateException("expected the LogAppenderBase of Ratis 3.3.1", e);
     }
   }
 

@@ -86,7 +86,7 @@ final class SnapshotInstall {
 
   /**
    * Empties a running Raft log unless it continues the checkpoint, and waits until its writer
-   * thread is idle. No entry may be appended meanwhile. Ratis 3.3.0 on its own keeps every file
+   * thread is idle. No entry may be appended meanwhile. Ratis 3.3.1 on its own keeps every file
    * that extends past the checkpoint, and drops whatever its writer has queued, including the
    * renaming and deletion of files.
    */

@@ -42,6 +42,12 @@ public final class RaftGroupDirectory {
   private static final Pattern WITHOUT_CHECKSUM = Pattern.compile("\n(term|votedFor)=[^\n]*\n$");
   private static final String VOTE = "raft-meta";
 
+  /**
+   * Ratis' copy of the initial voters. A node supplies them at every start, and they may have
+   * changed. Ratis would then refuse to start, or stand for election with the former voters.
+   */
+  private static final String INITIAL_VOTERS = "raft-meta.bootstrap";
+
   private final Path path;
   private final Path current;
 
@@ -88,6 +94,7 @@ public final class RaftGroupDirectory {
       }
       return -1;
     }
+    Files.deleteIfExists(current.resolve(INITIAL_VOTERS));
     SortedMap<Long, Path> log = logFiles();
     if (copied) {
       CoveredRaftLog.drop(current, log, checkpoint);
