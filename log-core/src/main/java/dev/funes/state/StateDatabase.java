@@ -34,6 +34,9 @@ final class StateDatabase {
   private static final int OPEN_FILES_MAX = 128;
   private static final double FILTER_BITS_PER_KEY = 10;
 
+  /** Fixed, because the previous release must read the tables during an upgrade or a rollback. */
+  private static final int TABLE_FORMAT_VERSION = 7;
+
   /**
    * One budget for all Raft groups of the node, however many there are; the buffers count against
    * the cache.
@@ -87,6 +90,7 @@ final class StateDatabase {
    */
   private static BlockBasedTableConfig tableFormat() {
     return new BlockBasedTableConfig()
+        .setFormatVersion(TABLE_FORMAT_VERSION)
         .setBlockCache(CACHE)
         .setFilterPolicy(new BloomFilter(FILTER_BITS_PER_KEY))
         .setCacheIndexAndFilterBlocks(false);
