@@ -1,6 +1,6 @@
 # The Funes image. Build it from the root of the repository:
 #   docker build -f deploy/Dockerfile -t funes:local --build-arg FUNES_COMMIT="$(git rev-parse --short=9 HEAD)" .
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 # The commit that `funes version` shows. The build context has no .git directory.
