@@ -88,7 +88,7 @@
     <errorprone.version>2.54.0</errorprone.version>
     <duckdb.version>2.0.1.0</duckdb.version>
     <grpc.version>1.86.0</grpc.version>
-    <!-- The newest code generator that is published for Linux; it works with the newer runtime. -->
+    <!-- Generated stubs may need a runtime of their own version, and applications choose the runtime. -->
     <grpc.protoc.version>1.83.1</grpc.protoc.version>
     <guava.version>33.8.0-android</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -98,6 +98,7 @@
     <jazzer.version>0.30.0</jazzer.version>
     <jline.version>4.7.1</jline.version>
     <jmh.version>1.37</jmh.version>
+    <!-- Version 3 needs Jackson 3, which would be a second JSON library beside Avro's Jackson 2. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
@@ -109,6 +110,7 @@
     <artemis.version>2.58.0</artemis.version>
     <spring-rabbit.version>4.2.1</spring-rabbit.version>
     <netty.version>4.2.22.Final</netty.version>
+    <!-- The console's type check needs the same versions of lit-html and uPlot from npm. -->
     <lit-html.version>3.3.2</lit-html.version>
     <logback.version>1.6.10</logback.version>
     <lz4.version>1.17.1</lz4.version>
