@@ -940,7 +940,7 @@
                 <include>src/test/java/**/*.java</include>
               </includes>
               <googleJavaFormat>
-                <version>1.36.0</version>
+                <version>2.0.0</version>
               </googleJavaFormat>
               <formatAnnotations/>
             </java>

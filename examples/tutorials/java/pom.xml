@@ -12,7 +12,7 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-      <version>5.38.0</version>
+      <version>5.39.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -48,7 +48,7 @@
               <include>*.java</include>
             </includes>
             <googleJavaFormat>
-              <version>1.36.0</version>
+              <version>2.0.0</version>
             </googleJavaFormat>
           </java>
         </configuration>

@@ -50,7 +50,7 @@
         <dependency>
           <groupId>org.apache.kafka</groupId>
           <artifactId>kafka-clients</artifactId>
-          <version>3.9.1</version>
+          <version>3.9.2</version>
         </dependency>
       </dependencies>
     </profile>
@@ -70,7 +70,7 @@
         <dependency>
           <groupId>org.springframework.kafka</groupId>
           <artifactId>spring-kafka</artifactId>
-          <version>4.0.0</version>
+          <version>4.2.1</version>
         </dependency>
       </dependencies>
     </profile>
