@@ -42,14 +42,13 @@ public final class BrokenPaths {
       }
     }
     return portsByReason.entrySet().stream()
-        .map(
-            each ->
-                "node %d cannot reach node %d on %s: %s"
-                    .formatted(
-                        from.getAddress().getNodeId(),
-                        to,
-                        String.join(", ", each.getValue()),
-                        each.getKey()))
+        .map(each ->
+            "node %d cannot reach node %d on %s: %s"
+                .formatted(
+                    from.getAddress().getNodeId(),
+                    to,
+                    String.join(", ", each.getValue()),
+                    each.getKey()))
         .toList();
   }
 }

@@ -69,9 +69,8 @@ public final class ConnectionLogins {
           .authenticator()
           .certificate(connection, session)
           .map(CompletableFuture::completedFuture)
-          .orElseGet(
-              () ->
-                  reject("none", "this node requires a password, a token or a client certificate"));
+          .orElseGet(() ->
+              reject("none", "this node requires a password, a token or a client certificate"));
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }

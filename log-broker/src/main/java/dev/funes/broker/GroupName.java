@@ -31,9 +31,8 @@ public final class GroupName {
     }
     return name.codePoints()
         .filter(c -> !PrintableText.isPrintable(c))
-        .mapToObj(
-            c ->
-                "%s must be valid UTF-8 without control characters, has U+%04X".formatted(field, c))
+        .mapToObj(c ->
+            "%s must be valid UTF-8 without control characters, has U+%04X".formatted(field, c))
         .findFirst()
         .orElse(null);
   }

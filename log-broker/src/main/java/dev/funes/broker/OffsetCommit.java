@@ -27,15 +27,14 @@ public record OffsetCommit(
 
   public static List<OffsetCommit> allOf(List<StoredOffset> messages) {
     return messages.stream()
-        .map(
-            each ->
-                new OffsetCommit(
-                    each.getTopic(),
-                    each.getPartition(),
-                    each.getOffset(),
-                    each.hasLeaderEpoch() ? each.getLeaderEpoch() : EPOCH_UNKNOWN,
-                    each.getMetadata(),
-                    each.getExpectedTopicId()))
+        .map(each ->
+            new OffsetCommit(
+                each.getTopic(),
+                each.getPartition(),
+                each.getOffset(),
+                each.hasLeaderEpoch() ? each.getLeaderEpoch() : EPOCH_UNKNOWN,
+                each.getMetadata(),
+                each.getExpectedTopicId()))
         .toList();
   }
 

@@ -60,10 +60,9 @@ public interface QueueLookup {
         .filter(key -> key.kind() == CatalogKind.QUEUE)
         .flatMap(key -> Optional.ofNullable(byName(key.name())).stream())
         .map(each -> each.getSettings().getDeadLetters())
-        .anyMatch(
-            policy ->
-                policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE
-                    && policy.getTarget().equals(queue));
+        .anyMatch(policy ->
+            policy.getAction() == DeadLetterPolicy.Action.TO_QUEUE
+                && policy.getTarget().equals(queue));
   }
 
   /** A queue that is too new for this node is unknown too, but is not deleted. */

@@ -149,14 +149,13 @@ public final class Retry {
       } catch (RuntimeException e) {
         result = failedFuture(e);
       }
-      return result.exceptionallyCompose(
-          failure -> {
-            OptionalLong millis = pauseMillisAfter(failure);
-            return millis.isEmpty()
-                ? giveUp(failure)
-                : pause(millis.getAsLong())
-                    .thenCompose(_ -> stopped.getAsBoolean() ? giveUp(failure) : run(attempt));
-          });
+      return result.exceptionallyCompose(failure -> {
+        OptionalLong millis = pauseMillisAfter(failure);
+        return millis.isEmpty()
+            ? giveUp(failure)
+            : pause(millis.getAsLong())
+                .thenCompose(_ -> stopped.getAsBoolean() ? giveUp(failure) : run(attempt));
+      });
     }
 
     /** Empty if the operation must not be repeated. */

@@ -53,10 +53,8 @@ public interface SelectorLanguage {
           ServiceLoader.load(SelectorLanguage.class, SelectorLanguage.class.getClassLoader())
               .findFirst();
     }
-    return Loaded.LANGUAGE.orElseThrow(
-        () ->
-            new BrokerException(
-                BrokerErrors.invalid(
-                    "selector", "selectors need the module of the AMQP listener")));
+    return Loaded.LANGUAGE.orElseThrow(() ->
+        new BrokerException(
+            BrokerErrors.invalid("selector", "selectors need the module of the AMQP listener")));
   }
 }

@@ -67,11 +67,10 @@ final class RetryTest {
     CompletableFuture<Void> result =
         RETRY
             .timedBy(clock)
-            .idempotent(
-                () -> {
-                  startMillis.add(TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
-                  throw new BrokerException(BrokerErrors.of(UNAVAILABLE, "no leader"));
-                });
+            .idempotent(() -> {
+              startMillis.add(TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
+              throw new BrokerException(BrokerErrors.of(UNAVAILABLE, "no leader"));
+            });
 
     clock.advance(Duration.ofSeconds(59));
     assertThat(result).isNotDone();

@@ -48,10 +48,9 @@ class TraceContextTest {
                 "a=1\n",
                 "a=1,".repeat(32) + "b=1",
                 ("a=" + "x".repeat(200) + ",").repeat(3)))
-        .allSatisfy(
-            state ->
-                assertThat(TraceContext.ofW3c(PARENT, state).orElseThrow().w3c())
-                    .isEqualTo(Map.of("traceparent", PARENT)));
+        .allSatisfy(state ->
+            assertThat(TraceContext.ofW3c(PARENT, state).orElseThrow().w3c())
+                .isEqualTo(Map.of("traceparent", PARENT)));
   }
 
   @Test

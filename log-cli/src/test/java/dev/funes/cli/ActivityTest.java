@@ -102,17 +102,15 @@ final class ActivityTest {
       consumer.subscribe(List.of("orders"));
       AtomicInteger read = new AtomicInteger();
       // The consumer keeps polling, so that it rejoins and commits again if its coordinator moves.
-      eventually(
-          () -> {
-            assertThat(read.addAndGet(consumer.poll(Duration.ofMillis(100)).count()))
-                .isGreaterThanOrEqualTo(RECORDS);
-            assertThat(admin.activity().latest().groups())
-                .anyMatch(
-                    group ->
-                        group.group().equals("classic")
-                            && group.memberCount() == 1
-                            && lag(group).equals(List.of(0L)));
-          });
+      eventually(() -> {
+        assertThat(read.addAndGet(consumer.poll(Duration.ofMillis(100)).count()))
+            .isGreaterThanOrEqualTo(RECORDS);
+        assertThat(admin.activity().latest().groups())
+            .anyMatch(group ->
+                group.group().equals("classic")
+                    && group.memberCount() == 1
+                    && lag(group).equals(List.of(0L)));
+      });
     }
 
     // A client may discard a response and fetch it again.
@@ -149,14 +147,12 @@ final class ActivityTest {
         eventually(() -> assertComplete(admin.activity().latest(), 3));
       }
     }
-    eventually(
-        () ->
-            assertThat(sum("funes_group_lag_records{group=\"billing\",topic=\"orders\"}"))
-                .isEqualTo(18));
-    eventually(
-        () ->
-            assertThat(sum("funes_topic_size_bytes{topic=\"orders\"}"))
-                .isGreaterThan(3.0 * RECORDS * VALUE_BYTES));
+    eventually(() ->
+        assertThat(sum("funes_group_lag_records{group=\"billing\",topic=\"orders\"}"))
+            .isEqualTo(18));
+    eventually(() ->
+        assertThat(sum("funes_topic_size_bytes{topic=\"orders\"}"))
+            .isGreaterThan(3.0 * RECORDS * VALUE_BYTES));
   }
 
   @Test
@@ -164,18 +160,16 @@ final class ActivityTest {
   void topPrintsOneSnapshotWithoutATerminal() {
     Cli cli = new Cli(CLUSTER.addresses());
 
-    eventually(
-        () ->
-            assertThat(cli.run("top", "--once").succeeded().text())
-                .contains("nodes up: 3 of 3")
-                .containsPattern("(?m)^orders +3 +30 +1\\.1 MiB ")
-                .containsPattern("(?m)^billing +empty +0 +18 +\\d+ min ")
-                .doesNotContain("\u001b"));
-    eventually(
-        () ->
-            assertThat(cli.run("top", "-f", "json").succeeded().text())
-                .contains(
-                    "{\"group\":\"billing\",\"state\":\"empty\",\"members\":0,\"topics\":[{\"topic\":\"orders\",\"lagRecords\":18,"));
+    eventually(() ->
+        assertThat(cli.run("top", "--once").succeeded().text())
+            .contains("nodes up: 3 of 3")
+            .containsPattern("(?m)^orders +3 +30 +1\\.1 MiB ")
+            .containsPattern("(?m)^billing +empty +0 +18 +\\d+ min ")
+            .doesNotContain("\u001b"));
+    eventually(() ->
+        assertThat(cli.run("top", "-f", "json").succeeded().text())
+            .contains(
+                "{\"group\":\"billing\",\"state\":\"empty\",\"members\":0,\"topics\":[{\"topic\":\"orders\",\"lagRecords\":18,"));
   }
 
   @Test

@@ -48,11 +48,10 @@ class AlterTopicTest {
       await()
           .atMost(PATIENCE)
           .pollInSameThread()
-          .until(
-              () ->
-                  consumer.poll(Duration.ofMillis(100)).stream()
-                      .map(ConsumedRecord::partition)
-                      .anyMatch(each -> each == 7));
+          .until(() ->
+              consumer.poll(Duration.ofMillis(100)).stream()
+                  .map(ConsumedRecord::partition)
+                  .anyMatch(each -> each == 7));
       await()
           .atMost(PATIENCE)
           .until(() -> keyed.send(record(null, "key " + System.nanoTime())).join().partition() > 0);

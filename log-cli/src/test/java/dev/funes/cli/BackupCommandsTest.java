@@ -98,10 +98,9 @@ class BackupCommandsTest {
     }
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                SOURCE.nodes().stream()
-                    .allMatch(node -> node.replica().placement().readyRaftGroupCount() == 4));
+        .until(() ->
+            SOURCE.nodes().stream()
+                .allMatch(node -> node.replica().placement().readyRaftGroupCount() == 4));
     source("topic create ledger -p " + Ledger.PARTITIONS);
     source("topic create orders --retention 9d");
     source("produce orders a b c d");
@@ -126,11 +125,10 @@ class BackupCommandsTest {
     Topic archive = SOURCE.node(1).replica().view().topic("archive");
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                SOURCE.nodes().stream()
-                    .map(node -> node.replica().log(archive.partition(0)))
-                    .allMatch(BackupCommandsTest::isOffloaded));
+        .until(() ->
+            SOURCE.nodes().stream()
+                .map(node -> node.replica().log(archive.partition(0)))
+                .allMatch(BackupCommandsTest::isOffloaded));
   }
 
   /** The command line rejects such an offset. Succeeds on the leader. */

@@ -30,24 +30,21 @@ class BlockedMovesTest {
     String replace =
         "cluster replace-node %d --id 5 --host 127.0.0.1 --port %d --raft-port %d --dry-run";
 
-    eventually(
-        () ->
-            assertThat(cli.run("cluster", "describe").text())
-                .contains("3 of 4 nodes reachable", "5 of 5 raft groups have a leader")
-                .doesNotContain("moves are waiting"));
-    eventually(
-        () -> {
-          String[] wrong = replace.formatted(2, ports.get(0), ports.get(1)).split(" ", -1);
-          assertThat(cli.run(wrong).succeeded().err()).contains(WARNING);
-          String[] right = replace.formatted(1, ports.get(0), ports.get(1)).split(" ", -1);
-          assertThat(cli.run(right).succeeded().err()).doesNotContain("warning");
-        });
-    eventually(
-        () -> {
-          Cli.Result drain = cli.run("cluster", "drain", "2", "--timeout", "1s");
-          assertThat(drain.exitCode()).isEqualTo(ExitCode.UNREACHABLE);
-          assertThat(drain.err()).contains(WARNING, REASON);
-        });
+    eventually(() ->
+        assertThat(cli.run("cluster", "describe").text())
+            .contains("3 of 4 nodes reachable", "5 of 5 raft groups have a leader")
+            .doesNotContain("moves are waiting"));
+    eventually(() -> {
+      String[] wrong = replace.formatted(2, ports.get(0), ports.get(1)).split(" ", -1);
+      assertThat(cli.run(wrong).succeeded().err()).contains(WARNING);
+      String[] right = replace.formatted(1, ports.get(0), ports.get(1)).split(" ", -1);
+      assertThat(cli.run(right).succeeded().err()).doesNotContain("warning");
+    });
+    eventually(() -> {
+      Cli.Result drain = cli.run("cluster", "drain", "2", "--timeout", "1s");
+      assertThat(drain.exitCode()).isEqualTo(ExitCode.UNREACHABLE);
+      assertThat(drain.err()).contains(WARNING, REASON);
+    });
     eventually(() -> assertThat(cli.run("cluster", "describe").text()).contains(REASON));
   }
 

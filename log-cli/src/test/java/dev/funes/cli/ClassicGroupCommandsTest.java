@@ -33,10 +33,9 @@ class ClassicGroupCommandsTest {
     assertThat(cli.run("group", "list").succeeded().lines())
         .anyMatch(line -> line.matches("shipping +stable +1 +1 +classic"));
     assertThat(cli.run("group", "describe", "shipping").succeeded().lines())
-        .anyMatch(
-            line ->
-                line.contains("assignor range")
-                    && line.endsWith("classic Kafka group of type consumer"))
+        .anyMatch(line ->
+            line.contains("assignor range")
+                && line.endsWith("classic Kafka group of type consumer"))
         .anyMatch(line -> line.startsWith(member) && line.contains("my?[2Jclient"))
         .anyMatch(line -> line.matches("orders/0 +1 +3 +2 .* " + member));
     assertThat(
@@ -83,10 +82,8 @@ class ClassicGroupCommandsTest {
       consumer.subscribe(List.of("orders"));
       await()
           .atMost(Duration.ofSeconds(90))
-          .until(
-              () ->
-                  consumer.poll(Duration.ofMillis(50)).isEmpty()
-                      && !consumer.assignment().isEmpty());
+          .until(() ->
+              consumer.poll(Duration.ofMillis(50)).isEmpty() && !consumer.assignment().isEmpty());
       consumer.commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1)));
       return consumer.groupMetadata().memberId();
     }

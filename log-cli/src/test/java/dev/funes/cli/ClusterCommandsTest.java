@@ -35,12 +35,11 @@ class ClusterCommandsTest {
     // After a leader change, a Raft group counts as a pending move until the new leader is polled.
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () ->
-                assertThat(cli.run("cluster", "describe", "-f", "json").text())
-                    .contains("\"memberList\":[{\"node\":1,", "\"duty\":\"active\"")
-                    .containsPattern("\"wished\":\\[1,(2,3|3,2)\\]")
-                    .contains("\"movesLeft\":0", "\"replicationFactor\":3"));
+        .untilAsserted(() ->
+            assertThat(cli.run("cluster", "describe", "-f", "json").text())
+                .contains("\"memberList\":[{\"node\":1,", "\"duty\":\"active\"")
+                .containsPattern("\"wished\":\\[1,(2,3|3,2)\\]")
+                .contains("\"movesLeft\":0", "\"replicationFactor\":3"));
   }
 
   @Test
@@ -175,10 +174,9 @@ class ClusterCommandsTest {
                 .lines()
                 .filter(line -> line.startsWith("node ")))
         .hasSize(3)
-        .allMatch(
-            line ->
-                line.endsWith(
-                    ", commit " + Cli.builtCommit("unknown") + ", supports feature level 18"));
+        .allMatch(line ->
+            line.endsWith(
+                ", commit " + Cli.builtCommit("unknown") + ", supports feature level 18"));
     String json = cli.run("cluster", "status", "--wait-healthy", "-f", "json").text();
     assertThat(new ObjectMapper().readTree(json).get("nodeList").findValuesAsText("commit"))
         .hasSize(3)

@@ -71,21 +71,18 @@ class ClusterIdentityTest {
     cluster.run("produce orders new");
     await()
         .atMost(FileCluster.WAIT)
-        .until(
-            () ->
-                Stream.of(2, 3)
-                    .allMatch(
-                        id -> cluster.node(id).replica().view().members().dataIds().size() == 2));
+        .until(() ->
+            Stream.of(2, 3)
+                .allMatch(id -> cluster.node(id).replica().view().members().dataIds().size() == 2));
 
     assertThat(cluster.home.run("doctor --config %s --node 2", cluster.config).text())
         .contains("new-cluster-needs-all-nodes");
     await()
         .atMost(FileCluster.WAIT)
-        .untilAsserted(
-            () -> {
-              Cli.Result doctor = cluster.home.run("doctor --server " + cluster.servers());
-              assertThat(doctor.text()).as("%s", doctor).contains("new-cluster-needs-all-nodes");
-            });
+        .untilAsserted(() -> {
+          Cli.Result doctor = cluster.home.run("doctor --server " + cluster.servers());
+          assertThat(doctor.text()).as("%s", doctor).contains("new-cluster-needs-all-nodes");
+        });
 
     // Like the directory of a version that has no such file.
     Files.delete(cluster.data(1).resolve("raft/identity"));

@@ -306,12 +306,11 @@ class CommandsTest {
       cli.run("produce", topic, value).succeeded();
     }
     await()
-        .untilAsserted(
-            () -> {
-              String first = digest(1);
-              assertThat(digest(2)).isEqualTo(first);
-              assertThat(digest(3)).isEqualTo(first);
-            });
+        .untilAsserted(() -> {
+          String first = digest(1);
+          assertThat(digest(2)).isEqualTo(first);
+          assertThat(digest(3)).isEqualTo(first);
+        });
     Path segment = copySegment(folder(1));
 
     assertThat(cli.run("dump", segment.toString()).succeeded().text())

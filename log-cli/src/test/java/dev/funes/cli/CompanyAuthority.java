@@ -53,11 +53,9 @@ final class CompanyAuthority {
   CertifiedKey issue(int days, String... hosts) throws Exception {
     GeneralName[] names =
         Stream.of(hosts)
-            .map(
-                host ->
-                    new GeneralName(
-                        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName,
-                        host))
+            .map(host ->
+                new GeneralName(
+                    IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host))
             .toArray(GeneralName[]::new);
     return sign(
         "server",

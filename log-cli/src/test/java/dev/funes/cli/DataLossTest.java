@@ -112,12 +112,12 @@ class DataLossTest {
   void pruningSparesExcludedNamesAndTheirBindings() {
     apply(
             """
-        topics: [{name: app-a-changelog}, {name: app-changelog}]
-        queues: [{name: reply.1}, {name: subscribed}]
-        exchanges: [{name: x, type: fanout}]
-        bindings: [{exchange: amq.fanout, queue: reply.1}]
-        subscriptions: [{exchange: x, queue: subscribed}]
-        """,
+            topics: [{name: app-a-changelog}, {name: app-changelog}]
+            queues: [{name: reply.1}, {name: subscribed}]
+            exchanges: [{name: x, type: fanout}]
+            bindings: [{exchange: amq.fanout, queue: reply.1}]
+            subscriptions: [{exchange: x, queue: subscribed}]
+            """,
             "--yes")
         .succeeded();
     String file =
@@ -140,11 +140,11 @@ class DataLossTest {
   void subjectsNamedAfterATopicArePrunedOnlyWithIt() {
     apply(
             """
-        topics: [{name: t}]
-        schemas:
-          - {subject: t-key, versions: [{type: avro, schema: '"long"'}]}
-          - {subject: t-value, versions: [{type: avro, schema: '"long"'}]}
-        """,
+            topics: [{name: t}]
+            schemas:
+              - {subject: t-key, versions: [{type: avro, schema: '"long"'}]}
+              - {subject: t-value, versions: [{type: avro, schema: '"long"'}]}
+            """,
             "--yes")
         .succeeded();
 
@@ -194,10 +194,10 @@ class DataLossTest {
   void deadLettersThatAnExchangeMayNotRouteAreALoss() {
     apply(
             """
-        queues: [{name: q, max-length: 2}, {name: parked}]
-        exchanges: [{name: x, type: direct}]
-        bindings: [{exchange: x, queue: parked, routing-key: dead}]
-        """,
+            queues: [{name: q, max-length: 2}, {name: parked}]
+            exchanges: [{name: x, type: direct}]
+            bindings: [{exchange: x, queue: parked, routing-key: dead}]
+            """,
             "--yes")
         .succeeded();
     write("q");

@@ -80,49 +80,45 @@ class DiagnoseCommandsTest {
   @Test
   void healthyTopicAndNodeRaiseNoAlarm() {
     run("topic create quiet -p 3").succeeded();
-    eventually(
-        () -> {
-          assertThat(run("explain topic quiet").succeeded().text())
-              .startsWith("ok       The topic is available");
-          assertThat(runAsAlice("explain node 2").succeeded().text())
-              .startsWith("ok       Node 2 is running");
-        });
+    eventually(() -> {
+      assertThat(run("explain topic quiet").succeeded().text())
+          .startsWith("ok       The topic is available");
+      assertThat(runAsAlice("explain node 2").succeeded().text())
+          .startsWith("ok       Node 2 is running");
+    });
   }
 
   @Test
   void groupWithoutMembersIsExplainedWithItsLag() {
-    eventually(
-        () -> {
-          Cli.Result result = run("explain group shipping -f json");
-          assertThat(codes(result)).containsExactly("no-members");
-          assertThat(json(result).get("summary").asText())
-              .isEqualTo("The group has no members, so nothing reads its 7 unread records.");
-          assertThat(result.text()).contains("{\"name\":\"lag\",\"value\":7,\"unit\":\"records\"}");
-        });
+    eventually(() -> {
+      Cli.Result result = run("explain group shipping -f json");
+      assertThat(codes(result)).containsExactly("no-members");
+      assertThat(json(result).get("summary").asText())
+          .isEqualTo("The group has no members, so nothing reads its 7 unread records.");
+      assertThat(result.text()).contains("{\"name\":\"lag\",\"value\":7,\"unit\":\"records\"}");
+    });
   }
 
   @Test
   void unknownSubjectsAreNamed() {
-    eventually(
-        () -> {
-          run("explain topic order").failedWith(ExitCode.NOT_FOUND, "did you mean 'orders'?");
-          run("explain group shiping").failedWith(ExitCode.NOT_FOUND, "did you mean 'shipping'?");
-        });
+    eventually(() -> {
+      run("explain topic order").failedWith(ExitCode.NOT_FOUND, "did you mean 'orders'?");
+      run("explain group shiping").failedWith(ExitCode.NOT_FOUND, "did you mean 'shipping'?");
+    });
     run("explain node 9")
         .failedWith(ExitCode.USAGE, "node 9 is not in the cluster, which has nodes 1, 2 and 3");
   }
 
   @Test
   void principalLearnsOnlyWhatItMayDescribe() {
-    eventually(
-        () -> {
-          assertThat(words(runAsAlice("explain group shipping")))
-              .contains("its 2 unread records", "partitions 1");
-          assertThat(words(runAsAlice("explain node 1")))
-              .contains("More detail requires DESCRIBE")
-              .doesNotContain("disk", "partitions");
-          assertThat(words(run("explain node 1"))).contains("free disk space", "partitions led");
-        });
+    eventually(() -> {
+      assertThat(words(runAsAlice("explain group shipping")))
+          .contains("its 2 unread records", "partitions 1");
+      assertThat(words(runAsAlice("explain node 1")))
+          .contains("More detail requires DESCRIBE")
+          .doesNotContain("disk", "partitions");
+      assertThat(words(run("explain node 1"))).contains("free disk space", "partitions led");
+    });
     runAsAlice("explain topic secret")
         .failedWith(ExitCode.DENIED, "no DESCRIBE permission on topic secret");
     runAsAlice("explain topic missing")
@@ -134,30 +130,29 @@ class DiagnoseCommandsTest {
 
   @Test
   void doctorChecksEveryNode() {
-    eventually(
-        () -> {
-          JsonNode nodes = json(run("doctor -f json")).get("nodes");
-          assertThat(nodes).hasSize(3);
-          for (JsonNode node : nodes) {
-            assertThat(node.findValuesAsText("code"))
-                .containsExactly(
-                    "fsync",
-                    "clock",
-                    "capacity",
-                    "open-files",
-                    "mappings",
-                    "disk",
-                    "peer-ports",
-                    "version",
-                    "security",
-                    "client-ports");
-            assertThat(severities(node, "clock", "peer-ports", "version", "client-ports"))
-                .containsOnly("ok");
-            assertThat(severities(node, "security"))
-                .as("plaintext is allowed")
-                .containsExactly("warning");
-          }
-        });
+    eventually(() -> {
+      JsonNode nodes = json(run("doctor -f json")).get("nodes");
+      assertThat(nodes).hasSize(3);
+      for (JsonNode node : nodes) {
+        assertThat(node.findValuesAsText("code"))
+            .containsExactly(
+                "fsync",
+                "clock",
+                "capacity",
+                "open-files",
+                "mappings",
+                "disk",
+                "peer-ports",
+                "version",
+                "security",
+                "client-ports");
+        assertThat(severities(node, "clock", "peer-ports", "version", "client-ports"))
+            .containsOnly("ok");
+        assertThat(severities(node, "security"))
+            .as("plaintext is allowed")
+            .containsExactly("warning");
+      }
+    });
   }
 
   private static List<String> severities(JsonNode report, String... codes) {
@@ -205,31 +200,28 @@ class DiagnoseCommandsTest {
   void deadNodesAndLostQuorumAreExplained() {
     eventually(() -> runAsAlice("explain node 1").succeeded());
     CLUSTER.kill(3);
-    eventually(
-        () -> {
-          assertThat(words(run("explain topic orders").succeeded()))
-              .contains("Node 3 is unreachable, which leaves 3 partitions with fewer replicas");
-          assertThat(words(run("explain node 3")))
-              .startsWith("PROBLEM Node 3 does not respond.")
-              .contains("lose it if one more fails");
-        });
+    eventually(() -> {
+      assertThat(words(run("explain topic orders").succeeded()))
+          .contains("Node 3 is unreachable, which leaves 3 partitions with fewer replicas");
+      assertThat(words(run("explain node 3")))
+          .startsWith("PROBLEM Node 3 does not respond.")
+          .contains("lose it if one more fails");
+    });
 
     CLUSTER.kill(2);
-    eventually(
-        () -> {
-          for (Cli.Result topic :
-              List.of(run("explain topic orders"), runAsAlice("explain topic orders"))) {
-            assertThat(topic.exitCode()).as(topic.err()).isEqualTo(ExitCode.UNHEALTHY);
-            assertThat(words(topic))
-                .contains(
-                    "Partitions 0, 1 and 2 have no leader", "need 1 of nodes 2 and 3 for a quorum");
-          }
-          assertThat(codes(run("explain group shipping -f json")))
-              .containsExactly("no-coordinator");
-          Cli.Result doctor = run("doctor");
-          assertThat(doctor.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
-          assertThat(words(doctor))
-              .contains("PROBLEM response The node does not respond.", "Node 1 cannot reach port");
-        });
+    eventually(() -> {
+      for (Cli.Result topic :
+          List.of(run("explain topic orders"), runAsAlice("explain topic orders"))) {
+        assertThat(topic.exitCode()).as(topic.err()).isEqualTo(ExitCode.UNHEALTHY);
+        assertThat(words(topic))
+            .contains(
+                "Partitions 0, 1 and 2 have no leader", "need 1 of nodes 2 and 3 for a quorum");
+      }
+      assertThat(codes(run("explain group shipping -f json"))).containsExactly("no-coordinator");
+      Cli.Result doctor = run("doctor");
+      assertThat(doctor.exitCode()).isEqualTo(ExitCode.UNHEALTHY);
+      assertThat(words(doctor))
+          .contains("PROBLEM response The node does not respond.", "Node 1 cannot reach port");
+    });
   }
 }

@@ -54,15 +54,14 @@ class EventStreamTest {
         .succeeded()
         .lines()
         .stream()
-        .map(
-            line -> {
-              String[] parts = line.split(" ", 4);
-              return new Read(
-                  Integer.parseInt(parts[0]),
-                  Long.parseLong(parts[1]),
-                  Long.parseLong(parts[2]),
-                  parts[3]);
-            })
+        .map(line -> {
+          String[] parts = line.split(" ", 4);
+          return new Read(
+              Integer.parseInt(parts[0]),
+              Long.parseLong(parts[1]),
+              Long.parseLong(parts[2]),
+              parts[3]);
+        })
         .toList();
   }
 
@@ -93,23 +92,21 @@ class EventStreamTest {
     assertThat(reads).hasSameSizeAs(events);
     assertThat(byKey(reads.stream().map(Read::line).toList())).isEqualTo(byKey(events));
     byPartition(reads)
-        .forEach(
-            (partition, inPartition) -> {
-              for (int i = 0; i < inPartition.size(); i++) {
-                assertThat(inPartition.get(i).offset()).as("partition %d", partition).isEqualTo(i);
-              }
-            });
+        .forEach((partition, inPartition) -> {
+          for (int i = 0; i < inPartition.size(); i++) {
+            assertThat(inPartition.get(i).offset()).as("partition %d", partition).isEqualTo(i);
+          }
+        });
     byKey(events)
         .keySet()
-        .forEach(
-            key ->
-                assertThat(
-                        reads.stream()
-                            .filter(read -> read.line().startsWith(key + "\t"))
-                            .map(Read::partition)
-                            .distinct())
-                    .as("partitions of key %s", key)
-                    .hasSize(1));
+        .forEach(key ->
+            assertThat(
+                    reads.stream()
+                        .filter(read -> read.line().startsWith(key + "\t"))
+                        .map(Read::partition)
+                        .distinct())
+                .as("partitions of key %s", key)
+                .hasSize(1));
   }
 
   @Test
@@ -138,16 +135,15 @@ class EventStreamTest {
         .allSatisfy(read -> assertThat(read.timestamp()).isEqualTo(timeMillis(read.line())));
     Map<Integer, List<Read>> expected = new LinkedHashMap<>();
     byPartition(all)
-        .forEach(
-            (partition, reads) -> {
-              int first = 0;
-              while (first < reads.size() && reads.get(first).timestamp() < middle) {
-                first++;
-              }
-              if (first < reads.size()) {
-                expected.put(partition, reads.subList(first, reads.size()));
-              }
-            });
+        .forEach((partition, reads) -> {
+          int first = 0;
+          while (first < reads.size() && reads.get(first).timestamp() < middle) {
+            first++;
+          }
+          if (first < reads.size()) {
+            expected.put(partition, reads.subList(first, reads.size()));
+          }
+        });
     assertThat(byPartition(replayed)).isEqualTo(expected);
     assertThat(replayed).hasSizeBetween(events.size() / 4, events.size() * 3 / 4);
   }

@@ -38,11 +38,10 @@ class ExplainRemotePartitionsTest {
   private static void awaitExplanation(String... parts) {
     await()
         .atMost(Duration.ofSeconds(90))
-        .untilAsserted(
-            () -> {
-              assertThat(run(1, "explain topic prices -f json").text()).contains(parts);
-              assertThat(run(2, "explain topic prices -f json").text()).contains(parts);
-            });
+        .untilAsserted(() -> {
+          assertThat(run(1, "explain topic prices -f json").text()).contains(parts);
+          assertThat(run(2, "explain topic prices -f json").text()).contains(parts);
+        });
   }
 
   private static Cli.Result run(int node, String command) {

@@ -141,16 +141,10 @@ class FaithfulCopyTest {
         .map(CommittedOffset::offset)
         .containsExactly(3L);
     assertThat(admin.queues().list("trial"))
-        .map(
-            each ->
-                each.info().shareGroup()
-                    + " "
-                    + admin
-                        .queues()
-                        .describe(each.info().name())
-                        .partitions()
-                        .getFirst()
-                        .startOffset())
+        .map(each ->
+            each.info().shareGroup()
+                + " "
+                + admin.queues().describe(each.info().name()).partitions().getFirst().startOffset())
         .containsExactlyInAnyOrder("null 1", "w2 2");
     assertThat(admin.queues().describe("trial").summary().info().settings().deliveriesMax())
         .isEqualTo(7);

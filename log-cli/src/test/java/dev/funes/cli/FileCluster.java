@@ -104,14 +104,12 @@ final class FileCluster implements AutoCloseable {
     run("cluster status --wait-healthy");
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                running.values().stream()
-                    .map(node -> node.replica().view())
-                    .allMatch(
-                        view ->
-                            !view.members().uuid().isEmpty()
-                                && view.members().dataIds().size() == running.size()));
+        .until(() ->
+            running.values().stream()
+                .map(node -> node.replica().view())
+                .allMatch(view ->
+                    !view.members().uuid().isEmpty()
+                        && view.members().dataIds().size() == running.size()));
     return node(1).replica().view().members().uuid();
   }
 

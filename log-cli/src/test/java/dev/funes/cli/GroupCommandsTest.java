@@ -57,10 +57,9 @@ class GroupCommandsTest {
     consumer.subscribe(Subscription.to(topic));
     await()
         .atMost(LONG)
-        .until(
-            () ->
-                consumer.poll(SHORT).isEmpty()
-                    && List.copyOf(consumer.committed().values()).equals(List.of(3L, 3L)));
+        .until(() ->
+            consumer.poll(SHORT).isEmpty()
+                && List.copyOf(consumer.committed().values()).equals(List.of(3L, 3L)));
     return consumer;
   }
 
@@ -100,9 +99,8 @@ class GroupCommandsTest {
 
       Cli.Result described = cli.run("group", "describe", group).succeeded();
       assertThat(described.lines())
-          .anyMatch(
-              line ->
-                  line.matches("group " + group + ": stable, 1 member, generation .* node 1 .*"))
+          .anyMatch(line ->
+              line.matches("group " + group + ": stable, 1 member, generation .* node 1 .*"))
           .anyMatch(line -> line.startsWith("lag 0 records, 0s behind; "))
           .anyMatch(line -> line.matches(".* one +a test +.* here .* open +2"))
           .anyMatch(line -> line.matches(topic + "/1 +3 +3 +0 +0s .* " + consumer.memberId()));

@@ -241,9 +241,8 @@ class InterfaceConsistencyTest {
             "deduplicateMessageId", "deduplicate.message.id",
             "protect", "protect",
             "minDirtyRatio", "min.cleanable.dirty.ratio")
-        .forEach(
-            (field, config) ->
-                assertThat(configs).containsEntry(config, cli.remove(field).asText()));
+        .forEach((field, config) ->
+            assertThat(configs).containsEntry(config, cli.remove(field).asText()));
     assertSame(
         cli,
         http,
@@ -301,11 +300,10 @@ class InterfaceConsistencyTest {
 
   private static Stream<String> fields(String prefix, Descriptor message) {
     return message.getFields().stream()
-        .flatMap(
-            field ->
-                field.getType() == FieldDescriptor.Type.MESSAGE
-                    ? fields(prefix + field.getName() + ".", field.getMessageType())
-                    : Stream.of(prefix + field.getName()));
+        .flatMap(field ->
+            field.getType() == FieldDescriptor.Type.MESSAGE
+                ? fields(prefix + field.getName() + ".", field.getMessageType())
+                : Stream.of(prefix + field.getName()));
   }
 
   private static Setting setting(String field) {

@@ -317,11 +317,10 @@ class MirrorAccountingTest {
       await()
           .atMost(MirrorSide.PATIENCE)
           .pollInSameThread()
-          .until(
-              () -> {
-                member.poll(Duration.ofMillis(100)).forEach(each -> values.add(each.value()));
-                return values.contains("3");
-              });
+          .until(() -> {
+            member.poll(Duration.ofMillis(100)).forEach(each -> values.add(each.value()));
+            return values.contains("3");
+          });
     }
     return values;
   }

@@ -267,11 +267,10 @@ class MirrorCommandsTest {
     await()
         .atMost(MirrorSide.PATIENCE)
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () -> {
-              source.produce("accounts", 0, UUID.randomUUID() + "=rolls the segment");
-              return source.read("accounts", 0).get(1).startsWith("3 a=3");
-            });
+        .until(() -> {
+          source.produce("accounts", 0, UUID.randomUUID() + "=rolls the segment");
+          return source.read("accounts", 0).get(1).startsWith("3 a=3");
+        });
 
     mirror.copy("accounts").succeeded();
 

@@ -113,22 +113,20 @@ record MirrorSide(String address, Admin admin) implements AutoCloseable {
           .atMost(PATIENCE)
           .pollInSameThread()
           .pollInterval(Duration.ofMillis(1))
-          .until(
-              () -> {
-                consumer
-                    .poll(Duration.ofMillis(20))
-                    .forEach(
-                        each ->
-                            records.add(
-                                "%d %s=%s %d %s"
-                                    .formatted(
-                                        each.offset(),
-                                        each.key(),
-                                        each.value(),
-                                        each.timestamp(),
-                                        List.of(each.headers().toArray()))));
-                return consumer.position(partition) >= end;
-              });
+          .until(() -> {
+            consumer
+                .poll(Duration.ofMillis(20))
+                .forEach(each ->
+                    records.add(
+                        "%d %s=%s %d %s"
+                            .formatted(
+                                each.offset(),
+                                each.key(),
+                                each.value(),
+                                each.timestamp(),
+                                List.of(each.headers().toArray()))));
+            return consumer.position(partition) >= end;
+          });
       records.add("end " + end);
     }
     return records;

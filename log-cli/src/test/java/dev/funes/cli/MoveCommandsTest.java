@@ -171,15 +171,14 @@ class MoveCommandsTest {
 
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(run("doctor -f json").text())
-                      .contains(
-                          "move-stuck",
-                          "The move of stuck:0",
-                          "lacks the disk space",
-                          "holds up 1 other move",
-                          "'funes topic move stuck:0 --cancel'"));
+          .untilAsserted(() ->
+              assertThat(run("doctor -f json").text())
+                  .contains(
+                      "move-stuck",
+                      "The move of stuck:0",
+                      "lacks the disk space",
+                      "holds up 1 other move",
+                      "'funes topic move stuck:0 --cancel'"));
     } finally {
       freed.complete(null);
     }

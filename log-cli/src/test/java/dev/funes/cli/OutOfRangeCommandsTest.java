@@ -43,9 +43,8 @@ class OutOfRangeCommandsTest {
 
     for (String[] command : new String[][] {{"offsets", "show"}, {"group", "describe"}}) {
       assertThat(cli.run(command[0], command[1], name).succeeded().lines())
-          .anyMatch(
-              line ->
-                  line.matches(name + "/0 +10 +" + (100 + remaining) + " +" + remaining + " .*"))
+          .anyMatch(line ->
+              line.matches(name + "/0 +10 +" + (100 + remaining) + " +" + remaining + " .*"))
           .contains(
               name
                   + "/0: committed offset 10 is out of range: the log starts at 100 and ends at "

@@ -226,10 +226,9 @@ class PolicyCommandsTest {
     run(set + " --allow-data-loss").succeeded();
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(run("queue describe full -f json").text())
-                    .contains("\"dead-letter-limit\":2"));
+        .untilAsserted(() ->
+            assertThat(run("queue describe full -f json").text())
+                .contains("\"dead-letter-limit\":2"));
     assertThat(run("queue describe full").text()).contains("unlimited-nacks, max-dead-letters 1");
     assertThat(apply(run("export").text(), "--yes").succeeded().text()).contains("no changes");
   }

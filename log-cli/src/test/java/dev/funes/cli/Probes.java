@@ -33,19 +33,18 @@ record Probes(FunesCluster cluster, int node) {
     try (HttpClient http = HttpClient.newHttpClient()) {
       await()
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () -> {
-                var response =
-                    http.send(
-                        HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
-                assertThat(response.statusCode()).as(response.body()).isEqualTo(httpStatus);
-                assertThat(response.body()).contains(reason);
-                assertThat(
-                        HealthGrpc.newBlockingStub(channel)
-                            .check(HealthCheckRequest.getDefaultInstance())
-                            .getStatus())
-                    .isEqualTo(grpcStatus);
-              });
+          .untilAsserted(() -> {
+            var response =
+                http.send(
+                    HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(httpStatus);
+            assertThat(response.body()).contains(reason);
+            assertThat(
+                    HealthGrpc.newBlockingStub(channel)
+                        .check(HealthCheckRequest.getDefaultInstance())
+                        .getStatus())
+                .isEqualTo(grpcStatus);
+          });
     } finally {
       channel.shutdownNow();
     }

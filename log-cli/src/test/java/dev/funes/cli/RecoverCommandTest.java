@@ -117,9 +117,8 @@ class RecoverCommandTest {
     Replica replica = cluster.node(1).replica();
     await()
         .atMost(FileCluster.WAIT)
-        .until(
-            () ->
-                replica.log(replica.view().topic("archive").partition(0)).localStartOffset() == 2);
+        .until(() ->
+            replica.log(replica.view().topic("archive").partition(0)).localStartOffset() == 2);
     beginSlowMove(cluster);
   }
 
@@ -134,10 +133,8 @@ class RecoverCommandTest {
     cluster.run("topic move moving:0 --rate 1KiB --no-wait --to-raft-group " + target);
     await()
         .atMost(FileCluster.WAIT)
-        .until(
-            () ->
-                replica.dataGroup(new RaftGroupId(target)).groupState().partitions().copy(id)
-                    != null);
+        .until(() ->
+            replica.dataGroup(new RaftGroupId(target)).groupState().partitions().copy(id) != null);
     return target;
   }
 

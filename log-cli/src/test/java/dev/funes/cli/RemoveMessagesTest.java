@@ -171,12 +171,11 @@ class RemoveMessagesTest {
       await()
           .atMost(WAIT)
           .pollInSameThread()
-          .until(
-              () -> {
-                take(consumer, delivered);
-                return removing.isDone()
-                    && (removing.isCompletedExceptionally() || delivered.size() >= late.size());
-              });
+          .until(() -> {
+            take(consumer, delivered);
+            return removing.isDone()
+                && (removing.isCompletedExceptionally() || delivered.size() >= late.size());
+          });
       removing.join();
     }
 
@@ -211,11 +210,10 @@ class RemoveMessagesTest {
           .atMost(WAIT)
           .pollInSameThread()
           .pollInterval(Duration.ofMillis(1))
-          .until(
-              () -> {
-                take(consumer, values);
-                return values.size() >= count;
-              });
+          .until(() -> {
+            take(consumer, values);
+            return values.size() >= count;
+          });
     }
     return values;
   }

@@ -243,17 +243,14 @@ class ReplayCommandTest {
     GroupOptions options = GroupOptions.builder().commitInterval(Duration.ofMillis(50)).build();
     Thread member =
         Thread.ofVirtual()
-            .start(
-                () -> {
-                  try (Consumer consumer = Consumer.open(config, "shippers", options)) {
-                    consumer.subscribe(Subscription.to("shipped"));
-                    while (!ended.get()) {
-                      consumer
-                          .poll(Duration.ofMillis(100))
-                          .forEach(record -> read.add(value(record)));
-                    }
-                  }
-                });
+            .start(() -> {
+              try (Consumer consumer = Consumer.open(config, "shippers", options)) {
+                consumer.subscribe(Subscription.to("shipped"));
+                while (!ended.get()) {
+                  consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(value(record)));
+                }
+              }
+            });
     await().until(() -> read.size() == 4);
 
     Cli.Result result =

@@ -69,16 +69,16 @@ class SchemaEvolutionTest extends SqlFixture {
   void protobufRecordsHaveTheTypeThatTheyName() {
     String file =
         """
-    syntax = 'proto3';
-    import 'google/protobuf/timestamp.proto';
-    import 'google/protobuf/duration.proto';
-    import 'confluent/type/decimal.proto';
-    message Item { float price = 1; }
-    message Order {
-      enum State { NEW = 0; %s = 1; }
-      double price = 1; google.protobuf.Timestamp at = 2; google.protobuf.Duration took = 3; confluent.type.Decimal fee = 4; %s
-    }
-    """;
+        syntax = 'proto3';
+        import 'google/protobuf/timestamp.proto';
+        import 'google/protobuf/duration.proto';
+        import 'confluent/type/decimal.proto';
+        message Item { float price = 1; }
+        message Order {
+          enum State { NEW = 0; %s = 1; }
+          double price = 1; google.protobuf.Timestamp at = 2; google.protobuf.Duration took = 3; confluent.type.Decimal fee = 4; %s
+        }
+        """;
     run(
         "schema register shop-value - --type protobuf",
         file.formatted("DONE", "State status = 5;"));
@@ -152,17 +152,16 @@ class SchemaEvolutionTest extends SqlFixture {
             record.formatted("AgI=", header("Day")),
             "not a version",
             record.formatted("Ams=", header("days-key")))
-        .forEach(
-            (problem, input) ->
-                assertThat(
-                        cli.runWithInput(
-                                input.replace('\'', '"').getBytes(UTF_8),
-                                "produce",
-                                "days",
-                                "-f=json",
-                                "--no-encode")
-                            .err())
-                    .contains(problem));
+        .forEach((problem, input) ->
+            assertThat(
+                    cli.runWithInput(
+                            input.replace('\'', '"').getBytes(UTF_8),
+                            "produce",
+                            "days",
+                            "-f=json",
+                            "--no-encode")
+                        .err())
+                .contains(problem));
     run("produce days -f json", run("replay days -f json", ""));
     assertCopyIsExact("days");
   }
@@ -172,9 +171,9 @@ class SchemaEvolutionTest extends SqlFixture {
     run(
         "schema register bill - --type xsd",
         """
-    <schema xmlns='http://www.w3.org/2001/XMLSchema'><element name='bill'><complexType><sequence><element name='amount'><complexType><simpleContent>
-    <extension base='decimal'><attribute name='cur'/></extension></simpleContent></complexType></element></sequence></complexType></element></schema>
-    """);
+        <schema xmlns='http://www.w3.org/2001/XMLSchema'><element name='bill'><complexType><sequence><element name='amount'><complexType><simpleContent>
+        <extension base='decimal'><attribute name='cur'/></extension></simpleContent></complexType></element></sequence></complexType></element></schema>
+        """);
     topic(
         "bills --schema bill",
         "a=<bill><amount>5</amount></bill>",

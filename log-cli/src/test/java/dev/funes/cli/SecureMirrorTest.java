@@ -149,13 +149,12 @@ class SecureMirrorTest {
           .addRules(
               Stream.of(words)
                   .skip(1)
-                  .map(
-                      each ->
-                          AccessRule.allow(
-                              user,
-                              AccessRule.Operation.valueOf(each),
-                              AccessRule.ResourceType.valueOf(words[0]),
-                              "*"))
+                  .map(each ->
+                      AccessRule.allow(
+                          user,
+                          AccessRule.Operation.valueOf(each),
+                          AccessRule.ResourceType.valueOf(words[0]),
+                          "*"))
                   .toList());
     }
   }

@@ -139,11 +139,10 @@ class SelectiveReadsTest {
     writeAndCompare(COMPACTED);
     await()
         .atMost(PATIENCE)
-        .until(
-            () -> {
-              run("produce compacted --key roll x");
-              return log(COMPACTED).lastGeneration() > generation;
-            });
+        .until(() -> {
+          run("produce compacted --key roll x");
+          return log(COMPACTED).lastGeneration() > generation;
+        });
     compare(COMPACTED);
   }
 
@@ -277,18 +276,16 @@ class SelectiveReadsTest {
           fetch(scan.clone().setFilter(Filter.keyIs(key.toByteArray()))));
       // Compaction may remove records at any time.
       List<Record> after = topic.equals(COMPACTED) ? fetch(scan) : before;
-      results.forEach(
-          (selects, found) -> {
-            assertThat(missing(after.stream().filter(selects).toList(), found))
-                .as("skipped, seed %d", seed)
-                .isEmpty();
-            assertThat(missing(found, before.stream().filter(selects).toList()))
-                .as("surplus, seed %d", seed)
-                .isEmpty();
-            assertThat(found.stream().mapToLong(Record::getOffset).toArray())
-                .isEqualTo(
-                    found.stream().mapToLong(Record::getOffset).sorted().distinct().toArray());
-          });
+      results.forEach((selects, found) -> {
+        assertThat(missing(after.stream().filter(selects).toList(), found))
+            .as("skipped, seed %d", seed)
+            .isEmpty();
+        assertThat(missing(found, before.stream().filter(selects).toList()))
+            .as("surplus, seed %d", seed)
+            .isEmpty();
+        assertThat(found.stream().mapToLong(Record::getOffset).toArray())
+            .isEqualTo(found.stream().mapToLong(Record::getOffset).sorted().distinct().toArray());
+      });
     }
   }
 

@@ -29,10 +29,9 @@ class SendBackTest {
   private static void awaitReady(String queue, int count) {
     Awaitility.await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () ->
-                assertThat(text("queue list -f json --topic " + queue))
-                    .contains("\"ready\":" + count + ",", "\"leased\":0,"));
+        .untilAsserted(() ->
+            assertThat(text("queue list -f json --topic " + queue))
+                .contains("\"ready\":" + count + ",", "\"leased\":0,"));
   }
 
   @Test

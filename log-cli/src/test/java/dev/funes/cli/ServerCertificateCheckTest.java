@@ -15,19 +15,19 @@ import org.junit.jupiter.api.io.TempDir;
 final class ServerCertificateCheckTest {
   private static final String CONFIG =
       """
-        cluster: c
-        data: /d
-        nodes:
-          - {id: 1, host: '::1', port: 1, raft-port: 2, kafka-port: 3, kafka-advertised-host: K.a.test}
-        security:
-          ca: ca.pem
-          certificate: node-{id}.pem
-          key: node-{id}.key
-          super-users: [admin]
-          server-certificate: server.pem
-          server-key: server.key
-          server-ca: company.pem
-        """;
+      cluster: c
+      data: /d
+      nodes:
+        - {id: 1, host: '::1', port: 1, raft-port: 2, kafka-port: 3, kafka-advertised-host: K.a.test}
+      security:
+        ca: ca.pem
+        certificate: node-{id}.pem
+        key: node-{id}.key
+        super-users: [admin]
+        server-certificate: server.pem
+        server-key: server.key
+        server-ca: company.pem
+      """;
 
   private static CompanyAuthority company;
   @TempDir Path directory;

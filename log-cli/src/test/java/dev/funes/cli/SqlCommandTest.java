@@ -299,12 +299,11 @@ class SqlCommandTest extends SqlFixture {
     try {
       Awaitility.await()
           .atMost(TieredTopic.PATIENCE)
-          .until(
-              () -> {
-                try (Stream<Path> files = LiveDirectory.walk(directory)) {
-                  return files.filter(Files::isRegularFile).count() > 1;
-                }
-              });
+          .until(() -> {
+            try (Stream<Path> files = LiveDirectory.walk(directory)) {
+              return files.filter(Files::isRegularFile).count() > 1;
+            }
+          });
       process.toHandle().destroy();
       assertThat(process.waitFor()).isNotZero();
     } finally {

@@ -72,13 +72,12 @@ class SqlIrregularDataTest extends SqlFixture {
             "a",
             "json.at::date = '2026-05-01'",
             "abc")
-        .forEach(
-            (condition, keys) ->
-                assertThat(
-                        String.join(
-                            "", rows("select key from times where " + condition + " order by key")))
-                    .as(condition)
-                    .isEqualTo(keys));
+        .forEach((condition, keys) ->
+            assertThat(
+                    String.join(
+                        "", rows("select key from times where " + condition + " order by key")))
+                .as(condition)
+                .isEqualTo(keys));
     for (String query :
         List.of(
             "select key from times order by json.at",
@@ -178,25 +177,22 @@ class SqlIrregularDataTest extends SqlFixture {
         Collections.shuffle(lines, random);
         String name = "generated_" + seed + "_" + columns.length();
         topic(name, lines.toArray(String[]::new));
-        matching.forEach(
-            (predicate, fragment) -> {
-              List<String[]> found =
-                  lenientRows(
-                          "select 1, %1$s from %2$s where %3$s union all select 0, %1$s from %2$s where not (%3$s) union all select 0, %1$s from %2$s where (%3$s) is null"
-                              .formatted(columns, name, predicate))
-                      .stream()
-                      .map(row -> row.split(",", 3))
-                      .toList();
-              assertThat(found)
-                  .as(name + ": " + predicate)
-                  .map(row -> row[0] + " " + row[1])
-                  .containsExactlyInAnyOrderElementsOf(
-                      lines.stream()
-                          .map(
-                              line ->
-                                  (line.contains(fragment) ? "1 " : "0 ") + line.split("=", 2)[0])
-                          .toList());
-            });
+        matching.forEach((predicate, fragment) -> {
+          List<String[]> found =
+              lenientRows(
+                      "select 1, %1$s from %2$s where %3$s union all select 0, %1$s from %2$s where not (%3$s) union all select 0, %1$s from %2$s where (%3$s) is null"
+                          .formatted(columns, name, predicate))
+                  .stream()
+                  .map(row -> row.split(",", 3))
+                  .toList();
+          assertThat(found)
+              .as(name + ": " + predicate)
+              .map(row -> row[0] + " " + row[1])
+              .containsExactlyInAnyOrderElementsOf(
+                  lines.stream()
+                      .map(line -> (line.contains(fragment) ? "1 " : "0 ") + line.split("=", 2)[0])
+                      .toList());
+        });
       }
     }
   }

@@ -48,10 +48,9 @@ class StalledReplicaTest {
       // Nor does the health, although the replica is only one entry behind.
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(admin.describeCluster().problems())
-                      .containsExactly("raft group 0: node 3 has not caught up with its leader"));
+          .untilAsserted(() ->
+              assertThat(admin.describeCluster().problems())
+                  .containsExactly("raft group 0: node 3 has not caught up with its leader"));
       await().atMost(PATIENCE).untilAsserted(() -> assertOnlyTheStall(admin.describeCluster()));
       var status = cli.run("cluster", "status");
       assertThat(status.exitCode()).isEqualTo(ExitCode.UNHEALTHY);

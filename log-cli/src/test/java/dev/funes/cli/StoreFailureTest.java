@@ -98,11 +98,10 @@ class StoreFailureTest {
     Files.write(firstObject(), new byte[intact.length]);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cli.run("consume", "trail", "-o", "start", "-e", "--timeout", "1s")
-                    .err()
-                    .contains("is damaged"));
+        .until(() ->
+            cli.run("consume", "trail", "-o", "start", "-e", "--timeout", "1s")
+                .err()
+                .contains("is damaged"));
     awaitReported("is damaged");
 
     Files.write(firstObject(), intact);

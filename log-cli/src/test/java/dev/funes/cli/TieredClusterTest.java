@@ -77,12 +77,11 @@ class TieredClusterTest {
       cli.run("topic", "delete", "deleted", "--yes").succeeded();
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(store.list("tier/"))
-                      .extracting(ObjectInfo::key)
-                      .noneMatch(
-                          key -> key.contains("/3-0/") || key.contains("/1-0/" + "0".repeat(20))));
+          .untilAsserted(() ->
+              assertThat(store.list("tier/"))
+                  .extracting(ObjectInfo::key)
+                  .noneMatch(
+                      key -> key.contains("/3-0/") || key.contains("/1-0/" + "0".repeat(20))));
       assertThat(topic.keys("replay", "events")).isEqualTo(numbers(130, 320));
 
       kill(weed);
@@ -90,13 +89,12 @@ class TieredClusterTest {
       assertThat(unread.keys("consume", "unread", "-o", "160", "-e")).isEqualTo(numbers(160, 320));
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                Cli.Result result =
-                    cli.run("consume", "unread", "-o", "start", "-e", "--timeout", "2s");
-                assertThat(result.exitCode()).isNotZero();
-                assertThat(result.err()).contains("only in the object store, which cannot be read");
-              });
+          .untilAsserted(() -> {
+            Cli.Result result =
+                cli.run("consume", "unread", "-o", "start", "-e", "--timeout", "2s");
+            assertThat(result.exitCode()).isNotZero();
+            assertThat(result.err()).contains("only in the object store, which cannot be read");
+          });
       assertThat(fatal).isEmpty();
     } finally {
       inParallel(id -> Optional.ofNullable(nodes.remove(id)).ifPresent(FunesNode::close));
@@ -124,18 +122,18 @@ class TieredClusterTest {
     StringBuilder yaml =
         new StringBuilder(
             """
-        cluster: tiers
-        raft-groups: 3
-        data: %s/node-{id}
-        tier-cache-bytes: 32MiB
-        tier-delete-delay-millis: 200
-        object-store:
-          url: s3://%s
-          endpoint: %s
-          access-key-id-file: %s
-          secret-access-key-file: %s
-        nodes:
-        """
+            cluster: tiers
+            raft-groups: 3
+            data: %s/node-{id}
+            tier-cache-bytes: 32MiB
+            tier-delete-delay-millis: 200
+            object-store:
+              url: s3://%s
+              endpoint: %s
+              access-key-id-file: %s
+              secret-access-key-file: %s
+            nodes:
+            """
                 .formatted(
                     directory,
                     store.bucket(),
@@ -160,10 +158,8 @@ class TieredClusterTest {
 
   private static void inParallel(IntConsumer action) {
     IntStream.rangeClosed(1, 3)
-        .mapToObj(
-            id ->
-                CompletableFuture.runAsync(
-                    () -> action.accept(id), task -> new Thread(task).start()))
+        .mapToObj(id ->
+            CompletableFuture.runAsync(() -> action.accept(id), task -> new Thread(task).start()))
         .toList()
         .forEach(CompletableFuture::join);
   }

@@ -141,11 +141,10 @@ class TieredReadsTest {
       await()
           .atMost(PATIENCE)
           .pollInSameThread()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> keys.add(record.key()));
-                return keys.size() >= 230;
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> keys.add(record.key()));
+            return keys.size() >= 230;
+          });
     }
     assertThat(keys).isEqualTo(committed());
   }

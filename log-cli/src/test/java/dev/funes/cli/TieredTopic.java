@@ -59,10 +59,9 @@ record TieredTopic(String servers, String name) {
     try (Admin admin = Admin.open(config())) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  admin.describeTopicWithDetails(name).remoteRecords().values().stream()
-                      .anyMatch(remote -> remote.localStartOffset() > offset));
+          .until(() ->
+              admin.describeTopicWithDetails(name).remoteRecords().values().stream()
+                  .anyMatch(remote -> remote.localStartOffset() > offset));
     }
   }
 

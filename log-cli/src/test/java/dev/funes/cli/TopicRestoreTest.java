@@ -148,13 +148,9 @@ class TopicRestoreTest {
     }
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                admin
-                        .queues()
-                        .remove("jobs", Removal.at(List.of(new QueuePosition(0, 5))))
-                        .removed()
-                    == 1);
+        .until(() ->
+            admin.queues().remove("jobs", Removal.at(List.of(new QueuePosition(0, 5)))).removed()
+                == 1);
     run("topic alter table --protect");
     run("queue alter jobs --protect");
     var replica = CLUSTER.node(1).replica();

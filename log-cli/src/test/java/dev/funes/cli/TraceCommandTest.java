@@ -204,10 +204,9 @@ class TraceCommandTest {
     }
     Awaitility.await()
         .atMost(WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(text("trace ledger -o 0"))
-                    .contains("skipped (its transaction was aborted)"));
+        .untilAsserted(() ->
+            assertThat(text("trace ledger -o 0"))
+                .contains("skipped (its transaction was aborted)"));
     assertThat(run("trace ledger -o 1").err()).contains("is a transaction marker");
     assertThat(run("trace ledger -o 2").err()).contains("has not been written");
 
@@ -224,9 +223,8 @@ class TraceCommandTest {
         Stream.iterate(0, i -> i + 1)
             .map(i -> "target" + i)
             .limit(9)
-            .filter(
-                name ->
-                    run("queue create " + name).exitCode() == 0 && leader(name) != leader("source"))
+            .filter(name ->
+                run("queue create " + name).exitCode() == 0 && leader(name) != leader("source"))
             .findFirst()
             .orElseThrow();
     text("queue alter source --dead-letters queue:" + target);
@@ -237,13 +235,12 @@ class TraceCommandTest {
     }
     Awaitility.await()
         .atMost(WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(text("trace source -k k"))
-                    .containsSubsequence(
-                        "queue source: forwarded dead letter (rejected)",
-                        "dead letter of source in " + target + " 0:40",
-                        ": waiting"));
+        .untilAsserted(() ->
+            assertThat(text("trace source -k k"))
+                .containsSubsequence(
+                    "queue source: forwarded dead letter (rejected)",
+                    "dead letter of source in " + target + " 0:40",
+                    ": waiting"));
 
     Cli survivor = new Cli(CLUSTER.address(leader("source")));
     int stopped = leader(target);

@@ -49,10 +49,9 @@ class TransactionCommandsTest {
   private void awaitValues(String... values) {
     await()
         .atMost(WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(cli.run("consume", topic, "-e").succeeded().lines())
-                    .containsExactlyInAnyOrder(values));
+        .untilAsserted(() ->
+            assertThat(cli.run("consume", topic, "-e").succeeded().lines())
+                .containsExactlyInAnyOrder(values));
   }
 
   /** Later records are visible only if no transaction is left open. */

@@ -53,7 +53,8 @@ class TrimCommandTest {
         .isEqualTo(
             """
             {"topic":"%s","dryRun":false,"deletedRecords":3,"partitions":[{"partition":0,\
-            "previousStartOffset":0,"startOffset":3,"endOffset":4,"deletedRecords":3}]}"""
+            "previousStartOffset":0,"startOffset":3,"endOffset":4,"deletedRecords":3}]}\
+            """
                 .formatted(topic));
 
     assertThat(remaining()).containsExactly("d", "x", "y");

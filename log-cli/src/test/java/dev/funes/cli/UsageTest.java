@@ -49,16 +49,15 @@ class UsageTest {
   private static void collect(CommandLine command, List<String> words, List<List<String>> found) {
     command
         .getSubcommands()
-        .forEach(
-            (name, subcommand) -> {
-              if (!name.equals(subcommand.getCommandName())) {
-                return; // An alias.
-              }
-              List<String> all = new ArrayList<>(words);
-              all.add(name);
-              found.add(all);
-              collect(subcommand, all, found);
-            });
+        .forEach((name, subcommand) -> {
+          if (!name.equals(subcommand.getCommandName())) {
+            return; // An alias.
+          }
+          List<String> all = new ArrayList<>(words);
+          all.add(name);
+          found.add(all);
+          collect(subcommand, all, found);
+        });
   }
 
   @Test

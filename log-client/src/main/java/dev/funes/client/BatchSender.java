@@ -121,17 +121,16 @@ final class BatchSender implements ProduceStream.Events {
    */
   CompletableFuture<?> restart(@Nullable ProducerIdentity identity, FunesException reason) {
     CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
-    post(
-        () -> {
-          streams.open().forEach(ProduceStream::discardRequests);
-          partitions.clear();
-          active.clear();
-          queue.clear();
-          failures.clear();
-          ids.assign(identity);
-          buffer.takeAll().forEach(batch -> settle(batch, reason));
-          done.complete(null);
-        });
+    post(() -> {
+      streams.open().forEach(ProduceStream::discardRequests);
+      partitions.clear();
+      active.clear();
+      queue.clear();
+      failures.clear();
+      ids.assign(identity);
+      buffer.takeAll().forEach(batch -> settle(batch, reason));
+      done.complete(null);
+    });
     return CompletableFuture.anyOf(done, terminated);
   }
 
@@ -142,13 +141,12 @@ final class BatchSender implements ProduceStream.Events {
 
   @Override
   public void ended(ProduceStream stream, CallFailure failure) {
-    post(
-        () -> {
-          // The batches are resent unless the node denied the stream from the start. After a
-          // revocation, the next stream shows whether the client still has access.
-          boolean keep = failure.isTransient() || (failure.isDenial() && !stream.hasResponded());
-          end(stream, keep ? failure : CallFailure.lost(failure.message()));
-        });
+    post(() -> {
+      // The batches are resent unless the node denied the stream from the start. After a
+      // revocation, the next stream shows whether the client still has access.
+      boolean keep = failure.isTransient() || (failure.isDenial() && !stream.hasResponded());
+      end(stream, keep ? failure : CallFailure.lost(failure.message()));
+    });
   }
 
   @Override

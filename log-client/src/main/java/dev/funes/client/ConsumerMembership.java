@@ -230,13 +230,12 @@ final class ConsumerMembership {
 
   private void assign(Map<TopicPartition, AssignedPartition> assigned) {
     Set<TopicPartition> added = new TreeSet<>();
-    assigned.forEach(
-        (partition, grant) -> {
-          if (positions.find(partition) == null) {
-            positions.add(position(partition, grant));
-            added.add(partition);
-          }
-        });
+    assigned.forEach((partition, grant) -> {
+      if (positions.find(partition) == null) {
+        positions.add(position(partition, grant));
+        added.add(partition);
+      }
+    });
     if (!added.isEmpty()) {
       commits.markDirty();
       fetcher.reassigned();

@@ -48,18 +48,17 @@ final class CopyTopics {
 
   /** Remembers these ids; throws FunesException when one differs from a known id. */
   void checkSources(Map<String, Long> ids) {
-    ids.forEach(
-        (topic, id) -> {
-          if (!id.equals(sourceIds.computeIfAbsent(topic, absent -> id))) {
-            throw new FunesException(
-                ErrorCode.INVALID_ARGUMENT,
-                "topic %s was deleted and re-created after copy %s began; use another copy id"
-                    .formatted(topic, copyId),
-                "id",
-                0,
-                null);
-          }
-        });
+    ids.forEach((topic, id) -> {
+      if (!id.equals(sourceIds.computeIfAbsent(topic, absent -> id))) {
+        throw new FunesException(
+            ErrorCode.INVALID_ARGUMENT,
+            "topic %s was deleted and re-created after copy %s began; use another copy id"
+                .formatted(topic, copyId),
+            "id",
+            0,
+            null);
+      }
+    });
   }
 
   /** The number of target partitions that the copy uses; 0 until it is known. */

@@ -19,13 +19,12 @@ public record Cut(SortedMap<TopicPartition, Long> offsets) {
    */
   public Cut {
     offsets = Collections.unmodifiableSortedMap(new TreeMap<>(offsets));
-    offsets.forEach(
-        (partition, offset) -> {
-          if (offset < 0) {
-            throw new IllegalArgumentException(
-                "offset: " + offset + " of " + partition + " is negative");
-          }
-        });
+    offsets.forEach((partition, offset) -> {
+      if (offset < 0) {
+        throw new IllegalArgumentException(
+            "offset: " + offset + " of " + partition + " is negative");
+      }
+    });
   }
 
   /** Creates a cut at the given offsets, none of which may be negative. */

@@ -26,13 +26,12 @@ public final class DefinitionsPlan {
   /** Returns the changes; none if the cluster matches the file. */
   public List<Change> changes() {
     return response.getChangesList().stream()
-        .map(
-            each ->
-                new Change(
-                    each.getAction(),
-                    each.getKind(),
-                    each.getName(),
-                    List.copyOf(each.getDetailsList())))
+        .map(each ->
+            new Change(
+                each.getAction(),
+                each.getKind(),
+                each.getName(),
+                List.copyOf(each.getDetailsList())))
         .toList();
   }
 

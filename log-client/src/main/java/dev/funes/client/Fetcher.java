@@ -185,17 +185,16 @@ final class Fetcher implements FetchStream.Events {
     unidentified.forEach(each -> positions.of(each).identify(routes.topicId(each)));
     long ahead =
         config.prefetchBytes() / config.fetchResponseBytesMax() / (nodes.size() + streams.count());
-    nodes.forEach(
-        (address, read) ->
-            streams.add(
-                FetchStream.open(
-                    address,
-                    connections.channel(address),
-                    read,
-                    positions.request(read, config),
-                    (int) Math.max(1, ahead),
-                    now,
-                    this)));
+    nodes.forEach((address, read) ->
+        streams.add(
+            FetchStream.open(
+                address,
+                connections.channel(address),
+                read,
+                positions.request(read, config),
+                (int) Math.max(1, ahead),
+                now,
+                this)));
   }
 
   private List<ConsumedRecord> handle(Event event) {

@@ -122,10 +122,9 @@ final class FromProto {
         node.getWarningsList(),
         node.getCommit(),
         node.getBrokenPathsList().stream()
-            .map(
-                path ->
-                    new BrokenPath(
-                        path.getToNodeId(), path.getPortName(), path.getPort(), path.getReason()))
+            .map(path ->
+                new BrokenPath(
+                    path.getToNodeId(), path.getPortName(), path.getPort(), path.getReason()))
             .toList(),
         node.getRejectsClients());
   }

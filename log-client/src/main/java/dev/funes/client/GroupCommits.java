@@ -278,12 +278,11 @@ final class GroupCommits {
       return;
     }
     commitAndWait(list);
-    offsets.forEach(
-        (partition, offset) -> {
-          ReadPosition position = positions.find(partition);
-          if (position != null) {
-            position.markProcessed(offset);
-          }
-        });
+    offsets.forEach((partition, offset) -> {
+      ReadPosition position = positions.find(partition);
+      if (position != null) {
+        position.markProcessed(offset);
+      }
+    });
   }
 }

@@ -196,17 +196,16 @@ final class HeldLeases {
     // The caller gets a copy, because cancelling this future would skip its action.
     return settler
         .apply(settlement.build())
-        .whenComplete(
-            (outcome, error) -> {
-              lease.lost |= outcome == SettleOutcome.LEASE_LOST;
-              synchronized (this) {
-                held.remove(lease);
-                unconfirmed.remove(lease);
-                allConfirmed &= !polled || outcome == SettleOutcome.CONFIRMED;
-              }
-              recorded.complete(null);
-              onCapacity.run();
-            })
+        .whenComplete((outcome, error) -> {
+          lease.lost |= outcome == SettleOutcome.LEASE_LOST;
+          synchronized (this) {
+            held.remove(lease);
+            unconfirmed.remove(lease);
+            allConfirmed &= !polled || outcome == SettleOutcome.CONFIRMED;
+          }
+          recorded.complete(null);
+          onCapacity.run();
+        })
         .copy();
   }
 

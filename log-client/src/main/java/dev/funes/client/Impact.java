@@ -82,38 +82,35 @@ public final class Impact {
   /** Returns the side effects first, and then the largest losses. */
   public List<Loss> losses() {
     return response.getLossesList().stream()
-        .map(
-            each ->
-                new Loss(
-                    resource(each.getResource()),
-                    each.getCause(),
-                    each.getRecords(),
-                    each.getUpperBound(),
-                    each.getSideEffect(),
-                    each.getUnreadList().stream().map(Impact::unread).toList(),
-                    each.getDescription()))
+        .map(each ->
+            new Loss(
+                resource(each.getResource()),
+                each.getCause(),
+                each.getRecords(),
+                each.getUpperBound(),
+                each.getSideEffect(),
+                each.getUnreadList().stream().map(Impact::unread).toList(),
+                each.getDescription()))
         .toList();
   }
 
   /** Returns the affected groups and queues that are in use. */
   public List<Consumers> consumers() {
     return response.getConsumersList().stream()
-        .map(
-            each ->
-                new Consumers(resource(each.getResource()), each.getCount(), each.getDescription()))
+        .map(each ->
+            new Consumers(resource(each.getResource()), each.getCount(), each.getDescription()))
         .toList();
   }
 
   /** Returns what refers to the deleted resources. */
   public List<Reference> references() {
     return response.getReferencesList().stream()
-        .map(
-            each ->
-                new Reference(
-                    resource(each.getSource()),
-                    each.getRelation(),
-                    resource(each.getTarget()),
-                    each.getDescription()))
+        .map(each ->
+            new Reference(
+                resource(each.getSource()),
+                each.getRelation(),
+                resource(each.getTarget()),
+                each.getDescription()))
         .toList();
   }
 

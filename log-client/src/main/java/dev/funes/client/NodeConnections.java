@@ -169,11 +169,10 @@ final class NodeConnections implements AutoCloseable {
     members.forEach(this::learn);
     nodes
         .entrySet()
-        .removeIf(
-            node ->
-                node.getValue().failures > 0
-                    && !members.contains(node.getKey())
-                    && !configured.contains(node.getKey()));
+        .removeIf(node ->
+            node.getValue().failures > 0
+                && !members.contains(node.getKey())
+                && !configured.contains(node.getKey()));
   }
 
   synchronized void learn(ServerAddress address) {

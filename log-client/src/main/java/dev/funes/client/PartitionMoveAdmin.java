@@ -38,13 +38,12 @@ public final class PartitionMoveAdmin {
    */
   public List<PartitionMove> start(Map<TopicPartition, Integer> raftGroups, long bytesPerSecond) {
     var request = StartPartitionMovesRequest.newBuilder().setBytesPerSecond(bytesPerSecond);
-    raftGroups.forEach(
-        (partition, raftGroup) ->
-            request
-                .addMovesBuilder()
-                .setTopic(partition.topic())
-                .setPartition(partition.partition())
-                .setToRaftGroup(raftGroup));
+    raftGroups.forEach((partition, raftGroup) ->
+        request
+            .addMovesBuilder()
+            .setTopic(partition.topic())
+            .setPartition(partition.partition())
+            .setToRaftGroup(raftGroup));
     return moves(
         call(ClusterServiceGrpc.getStartPartitionMovesMethod(), request.build()).getMovesList());
   }
@@ -70,9 +69,8 @@ public final class PartitionMoveAdmin {
    */
   public List<PartitionMove> cancel(Collection<TopicPartition> partitions) {
     var request = CancelPartitionMovesRequest.newBuilder();
-    partitions.forEach(
-        each ->
-            request.addPartitionsBuilder().setTopic(each.topic()).setPartition(each.partition()));
+    partitions.forEach(each ->
+        request.addPartitionsBuilder().setTopic(each.topic()).setPartition(each.partition()));
     return cancel(request);
   }
 

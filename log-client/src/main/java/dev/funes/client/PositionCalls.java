@@ -55,11 +55,8 @@ final class PositionCalls {
     }
     ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
     cut.offsets()
-        .forEach(
-            (partition, offset) ->
-                add(request, partition)
-                    .setOffset(Math.max(0, offset - records))
-                    .setShiftFrom(offset));
+        .forEach((partition, offset) ->
+            add(request, partition).setOffset(Math.max(0, offset - records)).setShiftFrom(offset));
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
     lookUp(request).forEach(listed -> offsets.put(partition(listed), listed.getOffset()));
     return new Cut(offsets);
@@ -69,12 +66,11 @@ final class PositionCalls {
   long count(Cut from, Cut to) {
     ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
     from.offsets()
-        .forEach(
-            (partition, offset) -> {
-              if (offset < to.offset(partition)) {
-                add(request, partition).setOffset(offset).setCountUntil(to.offset(partition));
-              }
-            });
+        .forEach((partition, offset) -> {
+          if (offset < to.offset(partition)) {
+            add(request, partition).setOffset(offset).setCountUntil(to.offset(partition));
+          }
+        });
     long records = 0;
     for (dev.funes.proto.v1.ListedOffset listed : lookUp(request)) {
       // An older node does not count, and its logs have no gaps.

@@ -69,20 +69,18 @@ final class ProducerIdSource {
   private void request() {
     try {
       ProducerIdentity allocated = allocate.get();
-      sender.execute(
-          () -> {
-            newest = allocated;
-            requestInFlight = false;
-            rejected = false;
-            onAllocated.run();
-          });
+      sender.execute(() -> {
+        newest = allocated;
+        requestInFlight = false;
+        rejected = false;
+        onAllocated.run();
+      });
     } catch (FunesException e) {
-      sender.execute(
-          () -> {
-            requestInFlight = false;
-            rejected = true;
-            onRejected.accept(e);
-          });
+      sender.execute(() -> {
+        requestInFlight = false;
+        rejected = true;
+        onRejected.accept(e);
+      });
     }
   }
 }

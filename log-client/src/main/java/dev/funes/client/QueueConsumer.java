@@ -134,11 +134,10 @@ public final class QueueConsumer implements AutoCloseable {
 
   private void grantSoon() {
     if (!grantScheduled.getAndSet(true)) {
-      loop.execute(
-          () -> {
-            grantScheduled.set(false);
-            stream.grantCredit();
-          });
+      loop.execute(() -> {
+        grantScheduled.set(false);
+        stream.grantCredit();
+      });
     }
   }
 
@@ -246,12 +245,11 @@ public final class QueueConsumer implements AutoCloseable {
   }
 
   private void stop() {
-    loop.stop(
-        () -> {
-          stream.stop();
-          settler.close();
-          connections.close();
-        });
+    loop.stop(() -> {
+      stream.stop();
+      settler.close();
+      connections.close();
+    });
   }
 
   private static long deadlineAfter(Duration timeout) {

@@ -32,15 +32,14 @@ public record ReplayRange(Cut from, Cut to, Order order, String filter) {
       throw new IllegalArgumentException("to: must contain the same partitions as from");
     }
     from.offsets()
-        .forEach(
-            (partition, offset) -> {
-              long end = to.offsets().getOrDefault(partition, 0L);
-              if (end < offset) {
-                throw new IllegalArgumentException(
-                    "to: the range of %s ends at offset %d, before its start offset %d"
-                        .formatted(partition, end, offset));
-              }
-            });
+        .forEach((partition, offset) -> {
+          long end = to.offsets().getOrDefault(partition, 0L);
+          if (end < offset) {
+            throw new IllegalArgumentException(
+                "to: the range of %s ends at offset %d, before its start offset %d"
+                    .formatted(partition, end, offset));
+          }
+        });
   }
 
   /** Creates an unfiltered range between two cuts, ordered by time. */

@@ -155,14 +155,13 @@ public final class Requester implements AutoCloseable {
       CompletableFuture<Reply> reply = reader(topic, replyTopic).await(correlationId);
       new OpenRequest(topic, correlationId, timeout, reply).timeOutAt(deadlineNanos);
       ClientThreads.lightweight("funes-reply-search")
-          .newThread(
-              () -> {
-                try {
-                  find(topic, correlationId, reply).ifPresent(reply::complete);
-                } catch (FunesException e) {
-                  reply.completeExceptionally(e);
-                }
-              })
+          .newThread(() -> {
+            try {
+              find(topic, correlationId, reply).ifPresent(reply::complete);
+            } catch (FunesException e) {
+              reply.completeExceptionally(e);
+            }
+          })
           .start();
       return reply;
     } catch (FunesException e) {
@@ -223,15 +222,14 @@ public final class Requester implements AutoCloseable {
     void follow(CompletableFuture<RecordPosition> written) {
       sent = true;
       var unused =
-          written.whenComplete(
-              (position, failure) -> {
-                if (failure == null) {
-                  stored = position;
-                } else if (!(failure instanceof FunesException unknown
-                    && unknown.code() == ErrorCode.UNKNOWN_OUTCOME)) {
-                  reply.completeExceptionally(failure);
-                } // Otherwise it may have been written, and can still get a reply.
-              });
+          written.whenComplete((position, failure) -> {
+            if (failure == null) {
+              stored = position;
+            } else if (!(failure instanceof FunesException unknown
+                && unknown.code() == ErrorCode.UNKNOWN_OUTCOME)) {
+              reply.completeExceptionally(failure);
+            } // Otherwise it may have been written, and can still get a reply.
+          });
     }
 
     void timeOutAt(long deadlineNanos) {

@@ -222,13 +222,12 @@ public final class RoleAdmin {
 
   private static List<RoleMember> members(List<dev.funes.proto.v1.RoleMember> members) {
     return members.stream()
-        .map(
-            member ->
-                switch (member.getMemberCase()) {
-                  case USER -> RoleMember.user(member.getUser());
-                  case TOKEN_GROUP -> RoleMember.tokenGroup(member.getTokenGroup());
-                  case MEMBER_NOT_SET -> new RoleMember(RoleMember.Kind.UNKNOWN, "");
-                })
+        .map(member ->
+            switch (member.getMemberCase()) {
+              case USER -> RoleMember.user(member.getUser());
+              case TOKEN_GROUP -> RoleMember.tokenGroup(member.getTokenGroup());
+              case MEMBER_NOT_SET -> new RoleMember(RoleMember.Kind.UNKNOWN, "");
+            })
         .toList();
   }
 

@@ -98,14 +98,13 @@ final class SettlementBatcher {
 
   private List<Pending> nextBatch() {
     List<Pending> batch = new ArrayList<>();
-    waiting.forEach(
-        (partition, pending) -> {
-          if (batch.size() < BATCH_MAX && busyPartitions.add(partition)) {
-            while (batch.size() < BATCH_MAX && !pending.isEmpty()) {
-              batch.add(pending.remove());
-            }
-          }
-        });
+    waiting.forEach((partition, pending) -> {
+      if (batch.size() < BATCH_MAX && busyPartitions.add(partition)) {
+        while (batch.size() < BATCH_MAX && !pending.isEmpty()) {
+          batch.add(pending.remove());
+        }
+      }
+    });
     waiting.values().removeIf(Deque::isEmpty);
     return batch;
   }

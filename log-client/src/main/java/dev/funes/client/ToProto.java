@@ -31,25 +31,24 @@ final class ToProto {
 
   static ListOffsetsRequest listOffsets(Map<TopicPartition, LogPosition> positions) {
     ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
-    positions.forEach(
-        (partition, position) -> {
-          ListOffsetsPartition.Builder one =
-              request
-                  .addPartitionsBuilder()
-                  .setTopic(partition.topic())
-                  .setPartition(partition.partition());
-          if (position instanceof LogPosition.Start) {
-            one.setEarliest(true);
-          } else if (position instanceof LogPosition.End) {
-            one.setLatest(true);
-          } else if (position instanceof LogPosition.Timestamp time) {
-            one.setTimestampMillis(time.millis());
-          } else if (position instanceof LogPosition.At at) {
-            one.setOffset(at.offset());
-          } else {
-            throw new IllegalArgumentException("unknown position: " + position);
-          }
-        });
+    positions.forEach((partition, position) -> {
+      ListOffsetsPartition.Builder one =
+          request
+              .addPartitionsBuilder()
+              .setTopic(partition.topic())
+              .setPartition(partition.partition());
+      if (position instanceof LogPosition.Start) {
+        one.setEarliest(true);
+      } else if (position instanceof LogPosition.End) {
+        one.setLatest(true);
+      } else if (position instanceof LogPosition.Timestamp time) {
+        one.setTimestampMillis(time.millis());
+      } else if (position instanceof LogPosition.At at) {
+        one.setOffset(at.offset());
+      } else {
+        throw new IllegalArgumentException("unknown position: " + position);
+      }
+    });
     return request.build();
   }
 

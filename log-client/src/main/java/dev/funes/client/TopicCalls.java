@@ -221,9 +221,8 @@ final class TopicCalls {
 
   static TrimTopicRequest.Builder trims(Map<Integer, LogPosition> before) {
     TrimTopicRequest.Builder request = TrimTopicRequest.newBuilder();
-    before.forEach(
-        (partition, position) ->
-            request.addPartitionsBuilder().setPartition(partition).setBefore(position(position)));
+    before.forEach((partition, position) ->
+        request.addPartitionsBuilder().setPartition(partition).setBefore(position(position)));
     return request;
   }
 
@@ -234,13 +233,12 @@ final class TopicCalls {
             TopicServiceGrpc.getTrimTopicMethod(), request.setName(name).setDryRun(dryRun).build())
         .getPartitionsList()
         .stream()
-        .map(
-            each ->
-                new TrimmedPartition(
-                    each.getPartition(),
-                    each.getPreviousStartOffset(),
-                    each.getLogStartOffset(),
-                    each.getEndOffset()))
+        .map(each ->
+            new TrimmedPartition(
+                each.getPartition(),
+                each.getPreviousStartOffset(),
+                each.getLogStartOffset(),
+                each.getEndOffset()))
         .toList();
   }
 

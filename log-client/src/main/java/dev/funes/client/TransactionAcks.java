@@ -30,13 +30,11 @@ final class TransactionAcks {
 
   /** Throws FunesException unless every acknowledgement is staged. */
   void stage(TransactionSession session) {
-    byQueue.forEach(
-        (queue, acks) -> {
-          for (int from = 0; from < acks.size(); from += REQUEST_ACKS_MAX) {
-            stage(
-                session, queue, acks.subList(from, Math.min(acks.size(), from + REQUEST_ACKS_MAX)));
-          }
-        });
+    byQueue.forEach((queue, acks) -> {
+      for (int from = 0; from < acks.size(); from += REQUEST_ACKS_MAX) {
+        stage(session, queue, acks.subList(from, Math.min(acks.size(), from + REQUEST_ACKS_MAX)));
+      }
+    });
   }
 
   private static void stage(TransactionSession session, String queue, List<Ack> acks) {

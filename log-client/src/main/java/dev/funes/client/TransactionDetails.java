@@ -23,10 +23,9 @@ public final class TransactionDetails {
   /** Returns the partitions that the transaction writes to, sorted. */
   public List<TopicPartition> partitions() {
     return message.getTopicsList().stream()
-        .flatMap(
-            topic ->
-                topic.getPartitionsList().stream()
-                    .map(partition -> new TopicPartition(topic.getTopic(), partition)))
+        .flatMap(topic ->
+            topic.getPartitionsList().stream()
+                .map(partition -> new TopicPartition(topic.getTopic(), partition)))
         .toList();
   }
 

@@ -116,12 +116,11 @@ class AdminTest {
       assertThatExceptionOfType(FunesException.class)
           .isThrownBy(admin::listTopics)
           .satisfies(e -> assertThat(e.code()).isEqualTo(ErrorCode.UNREACHABLE))
-          .satisfies(
-              e ->
-                  assertThat(e.getMessage())
-                      .contains(config.servers().getFirst().toString())
-                      .contains(config.servers().getLast().toString())
-                      .doesNotContain("\n"));
+          .satisfies(e ->
+              assertThat(e.getMessage())
+                  .contains(config.servers().getFirst().toString())
+                  .contains(config.servers().getLast().toString())
+                  .doesNotContain("\n"));
     }
   }
 
@@ -135,10 +134,9 @@ class AdminTest {
       assertThat(admin.listOffsets(Map.of(there, new LogPosition.End())))
           .containsExactly(Map.entry(there, new ListedOffset(0, null)));
       assertThatExceptionOfType(FunesException.class)
-          .isThrownBy(
-              () ->
-                  admin.listOffsets(
-                      Map.of(there, new LogPosition.End(), notThere, new LogPosition.Start())))
+          .isThrownBy(() ->
+              admin.listOffsets(
+                  Map.of(there, new LogPosition.End(), notThere, new LogPosition.Start())))
           .satisfies(e -> assertThat(e.code()).isEqualTo(ErrorCode.UNKNOWN_TOPIC));
     }
   }

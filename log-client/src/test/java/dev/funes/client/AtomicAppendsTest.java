@@ -356,14 +356,13 @@ class AtomicAppendsTest {
       int number = rival;
       rivals.add(
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    try {
-                      race(number, seed, won);
-                    } catch (Throwable e) {
-                      failures.add(e);
-                    }
-                  }));
+              .start(() -> {
+                try {
+                  race(number, seed, won);
+                } catch (Throwable e) {
+                  failures.add(e);
+                }
+              }));
     }
     for (Thread rival : rivals) {
       rival.join();

@@ -29,11 +29,10 @@ class BackupStartTest {
               StartBackupRequest request, StreamObserver<StartBackupResponse> responses) {
             requests.incrementAndGet();
             CompletableFuture.delayedExecutor(2, TimeUnit.SECONDS)
-                .execute(
-                    () -> {
-                      responses.onNext(StartBackupResponse.newBuilder().setStarted(true).build());
-                      responses.onCompleted();
-                    });
+                .execute(() -> {
+                  responses.onNext(StartBackupResponse.newBuilder().setStarted(true).build());
+                  responses.onCompleted();
+                });
           }
         };
     Server node =

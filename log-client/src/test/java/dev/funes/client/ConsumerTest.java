@@ -403,12 +403,11 @@ class ConsumerTest {
       // Much less than the periodic refresh interval of 30 seconds.
       Awaitility.await()
           .atMost(Duration.ofSeconds(15))
-          .until(
-              () -> {
-                write(P0, 10);
-                offsets.addAll(read(consumer, 10));
-                return cluster.leader().fetches.get() > 0;
-              });
+          .until(() -> {
+            write(P0, 10);
+            offsets.addAll(read(consumer, 10));
+            return cluster.leader().fetches.get() > 0;
+          });
 
       write(P0, 10);
       offsets.addAll(read(consumer, 10));

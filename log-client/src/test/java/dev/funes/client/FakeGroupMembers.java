@@ -106,11 +106,10 @@ abstract class FakeGroupMembers {
         .atMost(LONG)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              assertThat(consumer.poll(SHORT)).isEmpty();
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          assertThat(consumer.poll(SHORT)).isEmpty();
+          return condition.getAsBoolean();
+        });
   }
 
   static Error error(ErrorCode code) {

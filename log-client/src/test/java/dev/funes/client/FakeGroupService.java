@@ -63,23 +63,20 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
             request
                 .getRelease()
                 .getPartitionsList()
-                .forEach(
-                    each ->
-                        group.received.add(
-                            "release " + name(each.getTopic(), each.getPartition())));
+                .forEach(each ->
+                    group.received.add("release " + name(each.getTopic(), each.getPartition())));
         case COMMIT -> commit(request.getCommit());
         case LEAVE -> {
           over = true;
           CompletableFuture.delayedExecutor(group.leavingMillis, TimeUnit.MILLISECONDS)
-              .execute(
-                  () -> {
-                    if (group.failsOnLeave.getAndSet(false)) {
-                      responses.onError(Status.UNAVAILABLE.asException());
-                      return;
-                    }
-                    group.received.add("leave");
-                    responses.onCompleted();
-                  });
+              .execute(() -> {
+                if (group.failsOnLeave.getAndSet(false)) {
+                  responses.onError(Status.UNAVAILABLE.asException());
+                  return;
+                }
+                group.received.add("leave");
+                responses.onCompleted();
+              });
         }
         case REQUEST_NOT_SET -> throw new AssertionError("an empty request");
       }
@@ -129,18 +126,16 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
           cluster.offsets.computeIfAbsent(name, _ -> new ConcurrentHashMap<>());
       commit
           .getOffsetsList()
-          .forEach(
-              each -> {
-                stored.put(
-                    new TopicPartition(each.getTopic(), each.getPartition()), each.getOffset());
-                group.received.add(
-                    "commit "
-                        + name(each.getTopic(), each.getPartition())
-                        + "="
-                        + each.getOffset()
-                        + " in "
-                        + commit.getGeneration());
-              });
+          .forEach(each -> {
+            stored.put(new TopicPartition(each.getTopic(), each.getPartition()), each.getOffset());
+            group.received.add(
+                "commit "
+                    + name(each.getTopic(), each.getPartition())
+                    + "="
+                    + each.getOffset()
+                    + " in "
+                    + commit.getGeneration());
+          });
     }
 
     private static String name(String topic, int partition) {

@@ -248,13 +248,12 @@ final class FakeLogService extends LogServiceGrpc.LogServiceImplBase {
   public void allocateProducerId(
       AllocateProducerIdRequest request, StreamObserver<AllocateProducerIdResponse> responses) {
     CompletableFuture.delayedExecutor(cluster.producerIdMillis, TimeUnit.MILLISECONDS)
-        .execute(
-            () -> {
-              responses.onNext(
-                  AllocateProducerIdResponse.newBuilder()
-                      .setProducerId(cluster.lastProducerId.incrementAndGet())
-                      .build());
-              responses.onCompleted();
-            });
+        .execute(() -> {
+          responses.onNext(
+              AllocateProducerIdResponse.newBuilder()
+                  .setProducerId(cluster.lastProducerId.incrementAndGet())
+                  .build());
+          responses.onCompleted();
+        });
   }
 }

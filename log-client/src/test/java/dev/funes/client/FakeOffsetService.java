@@ -25,11 +25,9 @@ final class FakeOffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
         cluster.offsets.computeIfAbsent(request.getGroup(), added -> new ConcurrentHashMap<>());
     request
         .getOffsetsList()
-        .forEach(
-            offset ->
-                stored.put(
-                    new TopicPartition(offset.getTopic(), offset.getPartition()),
-                    offset.getOffset()));
+        .forEach(offset ->
+            stored.put(
+                new TopicPartition(offset.getTopic(), offset.getPartition()), offset.getOffset()));
     responses.onNext(CommitOffsetsResponse.getDefaultInstance());
     responses.onCompleted();
   }
@@ -47,13 +45,12 @@ final class FakeOffsetService extends OffsetServiceGrpc.OffsetServiceImplBase {
     cluster
         .offsets
         .getOrDefault(request.getGroup(), Map.of())
-        .forEach(
-            (partition, offset) ->
-                response
-                    .addOffsetsBuilder()
-                    .setTopic(partition.topic())
-                    .setPartition(partition.partition())
-                    .setOffset(offset));
+        .forEach((partition, offset) ->
+            response
+                .addOffsetsBuilder()
+                .setTopic(partition.topic())
+                .setPartition(partition.partition())
+                .setOffset(offset));
     responses.onNext(response.build());
     responses.onCompleted();
   }

@@ -107,10 +107,8 @@ class GroupMemberTest extends FakeGroupMembers {
       group.remove(link, ErrorCode.UNKNOWN_MEMBER);
       await()
           .atMost(LONG)
-          .untilAsserted(
-              () ->
-                  assertThatExceptionOfType(CommitFencedException.class)
-                      .isThrownBy(consumer::commit));
+          .untilAsserted(() ->
+              assertThatExceptionOfType(CommitFencedException.class).isThrownBy(consumer::commit));
     }
     assertThat(callbacks.all).containsExactly("assigned [orders-0]", "lost [orders-0]");
   }

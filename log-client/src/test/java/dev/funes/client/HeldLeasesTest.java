@@ -41,12 +41,11 @@ class HeldLeasesTest {
     leases.opened(Queue.getDefaultInstance());
     leases.add(
         IntStream.range(0, count)
-            .mapToObj(
-                offset ->
-                    dev.funes.proto.v1.Delivery.newBuilder()
-                        .setReceipt(Receipt.newBuilder().setOffset(offset))
-                        .setDeadlineMillis(deadlineMillis)
-                        .build())
+            .mapToObj(offset ->
+                dev.funes.proto.v1.Delivery.newBuilder()
+                    .setReceipt(Receipt.newBuilder().setOffset(offset))
+                    .setDeadlineMillis(deadlineMillis)
+                    .build())
             .toList(),
         0);
   }

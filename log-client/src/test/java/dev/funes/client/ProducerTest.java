@@ -54,12 +54,11 @@ class ProducerTest {
   private void connect(Producer producer) {
     cluster.topic("met", 1);
     await()
-        .until(
-            () ->
-                producer
-                    .send(ProducerRecord.of("met", null, null))
-                    .handle((_, failure) -> failure == null)
-                    .get());
+        .until(() ->
+            producer
+                .send(ProducerRecord.of("met", null, null))
+                .handle((_, failure) -> failure == null)
+                .get());
   }
 
   @ParameterizedTest
@@ -392,10 +391,9 @@ class ProducerTest {
 
       for (String trouble : List.of("no producer id", "has not responded")) {
         await()
-            .untilAsserted(
-                () ->
-                    assertThat(producer.trouble())
-                        .hasValueSatisfying(why -> assertThat(why).hasMessageContaining(trouble)));
+            .untilAsserted(() ->
+                assertThat(producer.trouble())
+                    .hasValueSatisfying(why -> assertThat(why).hasMessageContaining(trouble)));
       }
       producer.close(Duration.ZERO);
     }
@@ -480,10 +478,9 @@ class ProducerTest {
       long started = System.nanoTime();
       CompletableFuture<RecordPosition> sent = sendOnAnotherThread(producer);
       await()
-          .until(
-              () ->
-                  cluster.unavailable.get() < rejections
-                      && System.nanoTime() - started > 4 * requestTimeout.toNanos());
+          .until(() ->
+              cluster.unavailable.get() < rejections
+                  && System.nanoTime() - started > 4 * requestTimeout.toNanos());
       assertThat(sent).isNotDone();
       cluster.unavailable.set(0);
 
@@ -493,14 +490,13 @@ class ProducerTest {
 
   private static CompletableFuture<RecordPosition> sendOnAnotherThread(Producer producer) {
     CompletableFuture<RecordPosition> sent = new CompletableFuture<>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            sent.complete(producer.send(ProducerRecord.of("orders", bytes("a"), null)).join());
-          } catch (RuntimeException e) {
-            sent.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        sent.complete(producer.send(ProducerRecord.of("orders", bytes("a"), null)).join());
+      } catch (RuntimeException e) {
+        sent.completeExceptionally(e);
+      }
+    });
     return sent;
   }
 

@@ -45,27 +45,25 @@ class TopicLookupTest {
 
   private CompletableFuture<DescribedTopic> start(TopicLookup lookup, String topic) {
     CompletableFuture<DescribedTopic> found = new CompletableFuture<>();
-    Thread.startVirtualThread(
-        () -> {
-          try {
-            found.complete(lookup.find(topic, LONG));
-          } catch (RuntimeException e) {
-            found.completeExceptionally(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try {
+        found.complete(lookup.find(topic, LONG));
+      } catch (RuntimeException e) {
+        found.completeExceptionally(e);
+      }
+    });
     return found;
   }
 
   @Test
   void retriesTransientFailures() {
     TopicLookup lookup =
-        lookup(
-            (name, timeout) -> {
-              if (requests.incrementAndGet() < 4) {
-                throw new FunesException(ErrorCode.UNAVAILABLE, "no leader");
-              }
-              return topic(name);
-            });
+        lookup((name, timeout) -> {
+          if (requests.incrementAndGet() < 4) {
+            throw new FunesException(ErrorCode.UNAVAILABLE, "no leader");
+          }
+          return topic(name);
+        });
 
     assertThat(lookup.find("orders", LONG).description()).isEqualTo(topic("orders").description());
     assertThat(requests).hasValue(4);
@@ -74,11 +72,10 @@ class TopicLookupTest {
   @Test
   void throwsAPermanentFailureImmediately() {
     TopicLookup lookup =
-        lookup(
-            (name, timeout) -> {
-              requests.incrementAndGet();
-              throw new FunesException(ErrorCode.UNKNOWN_TOPIC, "there is no topic " + name);
-            });
+        lookup((name, timeout) -> {
+          requests.incrementAndGet();
+          throw new FunesException(ErrorCode.UNKNOWN_TOPIC, "there is no topic " + name);
+        });
 
     assertThatExceptionOfType(FunesException.class)
         .isThrownBy(() -> lookup.find("orders", LONG))
@@ -89,12 +86,11 @@ class TopicLookupTest {
   @Test
   void theRetryTimeoutBoundsTheLookupAndEachRequest() {
     TopicLookup lookup =
-        lookup(
-            (name, timeout) -> {
-              requests.incrementAndGet();
-              assertThat(timeout).isLessThanOrEqualTo(Duration.ofMillis(50));
-              throw new FunesException(ErrorCode.TIMEOUT, "gave up");
-            });
+        lookup((name, timeout) -> {
+          requests.incrementAndGet();
+          assertThat(timeout).isLessThanOrEqualTo(Duration.ofMillis(50));
+          throw new FunesException(ErrorCode.TIMEOUT, "gave up");
+        });
 
     assertThatExceptionOfType(FunesException.class)
         .isThrownBy(() -> lookup.find("orders", Duration.ofMillis(50)))
@@ -106,18 +102,17 @@ class TopicLookupTest {
   void sharesALookupWithoutBlockingOtherTopics() throws Exception {
     CountDownLatch respond = new CountDownLatch(1);
     TopicLookup lookup =
-        lookup(
-            (name, timeout) -> {
-              if (name.equals("slow")) {
-                requests.incrementAndGet();
-                try {
-                  assertThat(respond.await(1, TimeUnit.MINUTES)).isTrue();
-                } catch (InterruptedException e) {
-                  throw new IllegalStateException(e);
-                }
-              }
-              return topic(name);
-            });
+        lookup((name, timeout) -> {
+          if (name.equals("slow")) {
+            requests.incrementAndGet();
+            try {
+              assertThat(respond.await(1, TimeUnit.MINUTES)).isTrue();
+            } catch (InterruptedException e) {
+              throw new IllegalStateException(e);
+            }
+          }
+          return topic(name);
+        });
 
     CompletableFuture<DescribedTopic> first = start(lookup, "slow");
     await().until(() -> requests.get() == 1);

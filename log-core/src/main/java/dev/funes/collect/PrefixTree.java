@@ -29,11 +29,10 @@ public final class PrefixTree<K extends Comparable<K>, V> {
 
   /** Visits the values that apply to a name: shorter prefixes first, and then by key. */
   public void forEachOf(String name, BiConsumer<K, V> action) {
-    byLength.forEach(
-        (length, prefixes) -> {
-          if (length <= name.length()) {
-            prefixes.get(name.substring(0, length)).forEach(action);
-          }
-        });
+    byLength.forEach((length, prefixes) -> {
+      if (length <= name.length()) {
+        prefixes.get(name.substring(0, length)).forEach(action);
+      }
+    });
   }
 }

@@ -56,16 +56,15 @@ public final class SharedCall<T> {
     var _ =
         CompletableFuture.completedFuture(operation)
             .thenCompose(Supplier::get)
-            .whenComplete(
-                (value, failure) -> {
-                  if (!pause.isZero()) { // Slow callbacks must not lengthen the pause.
-                    CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS)
-                        .execute(this::runNext);
-                  }
-                  callers.forEach(caller -> Futures.into(caller).accept(value, failure));
-                  if (pause.isZero()) {
-                    runNext();
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              if (!pause.isZero()) { // Slow callbacks must not lengthen the pause.
+                CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS)
+                    .execute(this::runNext);
+              }
+              callers.forEach(caller -> Futures.into(caller).accept(value, failure));
+              if (pause.isZero()) {
+                runNext();
+              }
+            });
   }
 }

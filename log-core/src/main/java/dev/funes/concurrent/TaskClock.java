@@ -24,12 +24,11 @@ public interface TaskClock {
         public Scheduler.Task schedule(long delayNanos, Runnable task) {
           CompletableFuture<Boolean> isDue = new CompletableFuture<>();
           var _ =
-              isDue.thenAccept(
-                  due -> {
-                    if (due) {
-                      task.run();
-                    }
-                  });
+              isDue.thenAccept(due -> {
+                if (due) {
+                  task.run();
+                }
+              });
           var _ = isDue.completeOnTimeout(true, delayNanos, TimeUnit.NANOSECONDS);
           return () -> isDue.complete(false);
         }

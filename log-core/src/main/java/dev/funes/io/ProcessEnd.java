@@ -37,16 +37,15 @@ public final class ProcessEnd {
     Thread.ofPlatform()
         .daemon()
         .name("process-end")
-        .start(
-            () -> {
-              try {
-                end.exiting.await();
-                TimeUnit.MILLISECONDS.sleep(graceMillis);
-              } catch (InterruptedException e) {
-                return; // Nothing interrupts this thread.
-              }
-              end.now();
-            });
+        .start(() -> {
+          try {
+            end.exiting.await();
+            TimeUnit.MILLISECONDS.sleep(graceMillis);
+          } catch (InterruptedException e) {
+            return; // Nothing interrupts this thread.
+          }
+          end.now();
+        });
     return end;
   }
 

@@ -122,12 +122,11 @@ public final class SegmentDump {
       }
     }
     List<Part> parts = new ArrayList<>();
-    files.forEach(
-        (baseOffset, file) -> {
-          Long next = files.higherKey(baseOffset);
-          int bytes = listedBytes.getOrDefault(baseOffset, 0);
-          parts.add(new Part(file, baseOffset, bytes, next == null ? Long.MAX_VALUE : next));
-        });
+    files.forEach((baseOffset, file) -> {
+      Long next = files.higherKey(baseOffset);
+      int bytes = listedBytes.getOrDefault(baseOffset, 0);
+      parts.add(new Part(file, baseOffset, bytes, next == null ? Long.MAX_VALUE : next));
+    });
     return parts;
   }
 

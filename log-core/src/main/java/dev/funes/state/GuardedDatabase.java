@@ -102,18 +102,17 @@ final class GuardedDatabase implements AutoCloseable {
    * after the end in search of a live key.
    */
   void within(byte[] from, byte[] end, Walk walk) {
-    reading(
-        opened -> {
-          try (Slice lower = new Slice(from);
-              Slice upper = new Slice(end);
-              ReadOptions bounded =
-                  new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
-              RocksIterator entries = opened.newIterator(bounded)) {
-            walk.walk(entries);
-            entries.status();
-          }
-          return true;
-        });
+    reading(opened -> {
+      try (Slice lower = new Slice(from);
+          Slice upper = new Slice(end);
+          ReadOptions bounded =
+              new ReadOptions().setIterateLowerBound(lower).setIterateUpperBound(upper);
+          RocksIterator entries = opened.newIterator(bounded)) {
+        walk.walk(entries);
+        entries.status();
+      }
+      return true;
+    });
   }
 
   <T extends @Nullable Object> T reading(Call<T> call) {

@@ -150,14 +150,13 @@ public final class KeyedState implements AutoCloseable {
 
   /** Estimates the disk writes that are pending for memtables and compactions. */
   public long unwrittenBytes() {
-    return database.reading(
-        opened -> {
-          long bytes = 0;
-          for (String property : UNWRITTEN) {
-            bytes += opened.getLongProperty(property);
-          }
-          return bytes;
-        });
+    return database.reading(opened -> {
+      long bytes = 0;
+      for (String property : UNWRITTEN) {
+        bytes += opened.getLongProperty(property);
+      }
+      return bytes;
+    });
   }
 
   /** A new, empty set of changes. */

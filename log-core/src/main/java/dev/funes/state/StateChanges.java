@@ -91,10 +91,8 @@ public final class StateChanges implements AutoCloseable {
   }
 
   public void putProducer(long topicId, int partition, long producerId, ProducerState state) {
-    collect(
-        () ->
-            batch.put(
-                StateKeys.producer(topicId, partition, producerId), StateValues.encode(state)));
+    collect(() ->
+        batch.put(StateKeys.producer(topicId, partition, producerId), StateValues.encode(state)));
     producers.put(new ProducerKey(topicId, partition, producerId), Optional.of(state));
   }
 

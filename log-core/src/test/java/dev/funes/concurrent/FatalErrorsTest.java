@@ -16,10 +16,9 @@ class FatalErrorsTest {
 
   @Test
   void aThreadThatEndsByAFaultInMemoryEndsTheNode() throws Exception {
-    run(
-        () -> {
-          throw fault;
-        });
+    run(() -> {
+      throw fault;
+    });
 
     assertThat(fatal).singleElement().asString().contains("victim").contains("unsafe memory");
   }
@@ -33,12 +32,11 @@ class FatalErrorsTest {
 
   @Test
   void whatOneRequestDidWrongDoesNot() throws Exception {
-    run(
-        () -> {
-          FatalErrors.raise(new CompletionException(new StackOverflowError()));
-          FatalErrors.raise(null);
-          throw new IllegalStateException("expected by the test");
-        });
+    run(() -> {
+      FatalErrors.raise(new CompletionException(new StackOverflowError()));
+      FatalErrors.raise(null);
+      throw new IllegalStateException("expected by the test");
+    });
 
     assertThat(fatal).isEmpty();
   }

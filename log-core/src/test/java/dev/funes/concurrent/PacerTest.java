@@ -55,11 +55,10 @@ class PacerTest {
   @Test
   void closeEndsCurrentAndLaterWaits() {
     FutureTask<Boolean> work =
-        new FutureTask<>(
-            () -> {
-              pacer.spent(1_000_000);
-              return true;
-            });
+        new FutureTask<>(() -> {
+          pacer.spent(1_000_000);
+          return true;
+        });
     Thread thread = Thread.ofPlatform().daemon().start(work);
     await().until(() -> thread.getState() == Thread.State.TIMED_WAITING);
 

@@ -56,13 +56,11 @@ class ReadPoolTest {
 
   private void startReads(int count) {
     for (int i = 0; i < count; i++) {
-      pool.execute(
-          () ->
-              ReadPool.readFromDisk(
-                  () -> {
-                    reads.incrementAndGet();
-                    disk.join();
-                  }));
+      pool.execute(() ->
+          ReadPool.readFromDisk(() -> {
+            reads.incrementAndGet();
+            disk.join();
+          }));
     }
   }
 }

@@ -82,10 +82,9 @@ class SchedulerTest {
 
   @Test
   void anExceptionIsLoggedAndCountedAndTheTaskContinues() throws Exception {
-    failOnceAndAwaitTheNextRun(
-        () -> {
-          throw new IllegalStateException();
-        });
+    failOnceAndAwaitTheNextRun(() -> {
+      throw new IllegalStateException();
+    });
 
     assertThat(errors()).containsExactly("background task 'sweep' failed");
     assertThat(TaskFailures.count()).isEqualTo(failuresBefore + 1);
@@ -94,10 +93,9 @@ class SchedulerTest {
 
   @Test
   void aTaskContinuesAfterAStackOverflow() throws Exception {
-    failOnceAndAwaitTheNextRun(
-        () -> {
-          throw new StackOverflowError();
-        });
+    failOnceAndAwaitTheNextRun(() -> {
+      throw new StackOverflowError();
+    });
 
     assertThat(errors()).hasSize(1);
     assertThat(fatal).isEmpty();
@@ -106,20 +104,18 @@ class SchedulerTest {
   @Test
   void aFatalErrorIsEscalatedEvenIfItIsWrapped() throws Exception {
     InternalError fault = new InternalError();
-    failOnceAndAwaitTheNextRun(
-        () -> {
-          throw new CompletionException(fault);
-        });
+    failOnceAndAwaitTheNextRun(() -> {
+      throw new CompletionException(fault);
+    });
 
     assertThat(fatal).containsExactly(fault);
   }
 
   @Test
   void aClosedResourceIsNotAFailure() throws Exception {
-    failOnceAndAwaitTheNextRun(
-        () -> {
-          throw new ResourceClosedException("replaced");
-        });
+    failOnceAndAwaitTheNextRun(() -> {
+      throw new ResourceClosedException("replaced");
+    });
 
     assertThat(errors()).isEmpty();
     assertThat(TaskFailures.count()).isEqualTo(failuresBefore);

@@ -22,19 +22,17 @@ class SerialExecutorTest {
     try (ExecutorService threads = Executors.newFixedThreadPool(4)) {
       var executor = new SerialExecutor("test", threads, 7, done::completeExceptionally);
       for (int first : List.of(0, count)) {
-        threads.execute(
-            () -> {
-              for (int i = first; i < first + count; i++) {
-                int value = i;
-                executor.execute(
-                    () -> {
-                      seen.add(value);
-                      if (seen.size() == 2 * count) {
-                        done.complete(null);
-                      }
-                    });
+        threads.execute(() -> {
+          for (int i = first; i < first + count; i++) {
+            int value = i;
+            executor.execute(() -> {
+              seen.add(value);
+              if (seen.size() == 2 * count) {
+                done.complete(null);
               }
             });
+          }
+        });
       }
       done.get();
     }
@@ -58,10 +56,9 @@ class SerialExecutorTest {
               throw new IllegalStateException("broken callback");
             });
 
-    executor.execute(
-        () -> {
-          throw new IllegalStateException("broken task");
-        });
+    executor.execute(() -> {
+      throw new IllegalStateException("broken task");
+    });
     executor.execute(() -> events.add("cleanup"));
     turns.remove().run();
 

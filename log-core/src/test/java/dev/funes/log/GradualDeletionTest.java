@@ -41,10 +41,8 @@ class GradualDeletionTest {
       assertThat(GradualDeletion.leftBytes()).as("at most a few steps have gone").isPositive();
       await()
           .pollInterval(Duration.ofMillis(1))
-          .untilAsserted(
-              () ->
-                  assertThat(reader.size())
-                      .isBetween(1L, (long) BYTES - GradualDeletion.STEP_BYTES));
+          .untilAsserted(() ->
+              assertThat(reader.size()).isBetween(1L, (long) BYTES - GradualDeletion.STEP_BYTES));
       await().until(() -> reader.size() == 0);
     }
     await().until(() -> GradualDeletion.leftBytes() == 0);

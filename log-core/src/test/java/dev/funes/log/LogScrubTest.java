@@ -271,16 +271,14 @@ class LogScrubTest {
   void repairsTheSegmentThatIsAppendedToAndReadMeanwhile() throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     CompletableFuture<Void> appends =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!done.get()) {
-                unchecked(
-                    () -> {
-                      append(peer);
-                      append(log);
-                    });
-              }
+        CompletableFuture.runAsync(() -> {
+          while (!done.get()) {
+            unchecked(() -> {
+              append(peer);
+              append(log);
             });
+          }
+        });
     for (int round = 0; round < 20; round++) {
       long base = scrub.segments().getLast();
       Path file = SegmentFiles.log(parent.resolve("log"), base);

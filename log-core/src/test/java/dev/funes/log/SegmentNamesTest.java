@@ -37,11 +37,10 @@ class SegmentNamesTest {
     SegmentNames names = new SegmentNames(_ -> disk.join());
     names.add(PARTITION, new AppendPlace(0, 0));
     FutureTask<Boolean> awaited =
-        new FutureTask<>(
-            () -> {
-              names.await();
-              return disk.isDone();
-            });
+        new FutureTask<>(() -> {
+          names.await();
+          return disk.isDone();
+        });
     Thread thread = Thread.ofPlatform().daemon().start(awaited);
     await().until(() -> thread.getState() != Thread.State.RUNNABLE);
 
@@ -54,12 +53,11 @@ class SegmentNamesTest {
   void aFailureIsReportedByEveryLaterAwait() {
     IOException failure = new IOException("Input/output error");
     SegmentNames names =
-        new SegmentNames(
-            directory -> {
-              if (directory.equals(PARTITION)) {
-                throw failure;
-              }
-            });
+        new SegmentNames(directory -> {
+          if (directory.equals(PARTITION)) {
+            throw failure;
+          }
+        });
 
     names.add(PARTITION, new AppendPlace(0, 0));
     assertThatThrownBy(names::await).isSameAs(failure);

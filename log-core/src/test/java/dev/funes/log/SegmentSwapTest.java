@@ -211,16 +211,15 @@ class SegmentSwapTest {
   void readersNeverMissARecordThatEverySwapKeeps() throws Exception {
     AtomicBoolean done = new AtomicBoolean();
     CompletableFuture<Void> reading =
-        CompletableFuture.runAsync(
-            () -> {
-              while (!done.get()) {
-                try {
-                  assertThat(Rewrite.readOffsets(log)).contains(3L, 7L, 11L, 12L).isSorted();
-                } catch (IllegalStateException deleted) {
-                  UnmappedRead.recover();
-                }
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          while (!done.get()) {
+            try {
+              assertThat(Rewrite.readOffsets(log)).contains(3L, 7L, 11L, 12L).isSorted();
+            } catch (IllegalStateException deleted) {
+              UnmappedRead.recover();
+            }
+          }
+        });
     try {
       for (int generation = 1; generation <= 50; generation++) {
         Rewrite.of(log, 0, 12, offset -> offset % 4 == 3).swapInto(log, generation);

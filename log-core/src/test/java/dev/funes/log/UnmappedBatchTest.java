@@ -28,16 +28,15 @@ class UnmappedBatchTest {
     RecordBatch batch =
         RecordBatch.at(arena.allocate(built.remaining()).asByteBuffer().put(built), 0);
 
-    assertThatThrownBy(
-            () ->
-                batch.forEachWhile(
-                    RecordBatch.UNCOMPRESSED_BYTES_MAX,
-                    record -> {
-                      if (record.offset() == 0) {
-                        arena.close();
-                      }
-                      return true;
-                    }))
+    assertThatThrownBy(() ->
+            batch.forEachWhile(
+                RecordBatch.UNCOMPRESSED_BYTES_MAX,
+                record -> {
+                  if (record.offset() == 0) {
+                    arena.close();
+                  }
+                  return true;
+                }))
         .isInstanceOf(IllegalStateException.class);
   }
 }

@@ -56,15 +56,14 @@ class GroupStateTest {
 
   @Test
   void aCursorVisitsEveryGroupOnceWithAnyPageSize() throws IOException {
-    write(
-        changes -> {
-          changes.putOffset("z", 1, 0, at(1));
-          changes.putOffset("z", 1, 1, at(1));
-          changes.putGroupRecord("z", new byte[1]);
-          changes.putGroupRecord("aa", new byte[1]);
-          changes.putOffset("é", 1, 0, at(1));
-          commit(changes, "b", 1);
-        });
+    write(changes -> {
+      changes.putOffset("z", 1, 0, at(1));
+      changes.putOffset("z", 1, 1, at(1));
+      changes.putGroupRecord("z", new byte[1]);
+      changes.putGroupRecord("aa", new byte[1]);
+      changes.putOffset("é", 1, 0, at(1));
+      commit(changes, "b", 1);
+    });
     GroupCursor cursor = new GroupCursor();
     for (int size = 1; size <= 5; size++) {
       List<String> seen = new ArrayList<>();
@@ -81,22 +80,20 @@ class GroupStateTest {
   @Test
   void changedGroupsAreReportedOnceUnlessThereAreTooMany() throws IOException {
     assertThat(state.changedGroups().drain()).isNull();
-    write(
-        changes -> {
-          changes.putOffset("a", 1, 0, at(1));
-          changes.deleteOffset("b", 1, 0);
-          changes.putGroupRecord("c", new byte[1]);
-          changes.deleteGroup("d");
-        });
+    write(changes -> {
+      changes.putOffset("a", 1, 0, at(1));
+      changes.deleteOffset("b", 1, 0);
+      changes.putGroupRecord("c", new byte[1]);
+      changes.deleteGroup("d");
+    });
     assertThat(state.changedGroups().drain()).containsOnly("a", "b", "c", "d");
     assertThat(state.changedGroups().drain()).isEmpty();
 
-    write(
-        changes -> {
-          for (int i = 0; i <= ChangedGroups.NAMES_MAX; i++) {
-            changes.putGroupRecord("g" + i, new byte[1]);
-          }
-        });
+    write(changes -> {
+      for (int i = 0; i <= ChangedGroups.NAMES_MAX; i++) {
+        changes.putGroupRecord("g" + i, new byte[1]);
+      }
+    });
     assertThat(state.changedGroups().drain()).isNull();
   }
 
@@ -114,14 +111,13 @@ class GroupStateTest {
 
   @Test
   void readsBackTheHistory() throws IOException {
-    write(
-        changes -> {
-          assertThat(commit(changes, "a", 10)).isEqualTo(1);
-          assertThat(commit(changes, "b", 11)).isEqualTo(1);
-          assertThat(changes.addHistory("a", 12, OffsetCause.UNDO, "", 1, List.of(FIRST, DELETED)))
-              .as("counted on before it is written")
-              .isEqualTo(2);
-        });
+    write(changes -> {
+      assertThat(commit(changes, "a", 10)).isEqualTo(1);
+      assertThat(commit(changes, "b", 11)).isEqualTo(1);
+      assertThat(changes.addHistory("a", 12, OffsetCause.UNDO, "", 1, List.of(FIRST, DELETED)))
+          .as("counted on before it is written")
+          .isEqualTo(2);
+    });
     write(changes -> assertThat(commit(changes, "a", 13)).isEqualTo(3));
 
     assertThat(state.history("a", 0, 10))
@@ -135,18 +131,17 @@ class GroupStateTest {
 
   @Test
   void showsPagesOfTheHistoryNewestFirst() throws IOException {
-    write(
-        changes -> {
-          for (int i = 1; i <= 9; i++) {
-            if (i % 3 == 0) {
-              reset(changes, "a", i);
-            } else {
-              commit(changes, "a", i);
-            }
-          }
-          commit(changes, "", 1);
-          commit(changes, "a ", 1);
-        });
+    write(changes -> {
+      for (int i = 1; i <= 9; i++) {
+        if (i % 3 == 0) {
+          reset(changes, "a", i);
+        } else {
+          commit(changes, "a", i);
+        }
+      }
+      commit(changes, "", 1);
+      commit(changes, "a ", 1);
+    });
 
     assertThat(ids("a", 0, 4)).containsExactly(9L, 8L, 7L, 6L);
     assertThat(ids("a", 6, 100)).containsExactly(5L, 4L, 3L, 2L, 1L);
@@ -157,16 +152,15 @@ class GroupStateTest {
 
   @Test
   void trimsCommitsAndKeepsOtherEntries() throws IOException {
-    write(
-        changes -> {
-          for (int i = 1; i <= 9; i++) {
-            if (i % 3 == 0) {
-              reset(changes, "a", i);
-            } else {
-              commit(changes, "a", i);
-            }
-          }
-        });
+    write(changes -> {
+      for (int i = 1; i <= 9; i++) {
+        if (i % 3 == 0) {
+          reset(changes, "a", i);
+        } else {
+          commit(changes, "a", i);
+        }
+      }
+    });
 
     write(changes -> changes.trimHistory("a", 6));
     assertThat(ids("a", 0, 100)).containsExactly(9L, 8L, 7L, 6L, 3L);
@@ -185,15 +179,14 @@ class GroupStateTest {
   void findsHistoryToTrimByCountAndAge() throws IOException {
     assertThat(state.commitsToTrim("a", 1, 100)).isZero();
     assertThat(state.resetsToTrim("a", 1, 100)).isZero();
-    write(
-        changes -> {
-          for (int i = 1; i <= 6; i++) {
-            commit(changes, "a", 10L * i);
-          }
-          for (int i = 7; i <= 9; i++) {
-            reset(changes, "a", 10L * i);
-          }
-        });
+    write(changes -> {
+      for (int i = 1; i <= 6; i++) {
+        commit(changes, "a", 10L * i);
+      }
+      for (int i = 7; i <= 9; i++) {
+        reset(changes, "a", 10L * i);
+      }
+    });
 
     assertThat(state.commitsToTrim("a", 100, 0)).isZero();
     assertThat(state.commitsToTrim("a", 100, 30)).as("1 and 2 are older").isEqualTo(3);
@@ -212,12 +205,11 @@ class GroupStateTest {
     List<GroupOffset> offsets = List.of(new GroupOffset(1, 0, at(5)), new GroupOffset(2, 9, at(6)));
     Bookmark before = new Bookmark("before", 77, offsets);
     Bookmark after = new Bookmark("after", 78, List.of());
-    write(
-        changes -> {
-          changes.putBookmark("a", before);
-          changes.putBookmark("a", after);
-          changes.putBookmark("ab", before);
-        });
+    write(changes -> {
+      changes.putBookmark("a", before);
+      changes.putBookmark("a", after);
+      changes.putBookmark("ab", before);
+    });
 
     assertThat(state.bookmark("a", "before")).isEqualTo(before);
     assertThat(state.bookmark("a", "befor")).isNull();

@@ -188,9 +188,8 @@ class KeyedStateTest {
 
   private static List<String> producers(KeyedState state) {
     List<String> found = new ArrayList<>();
-    state.forEachProducer(
-        (topicId, partition, producerId, known) ->
-            found.add(topicId + "-" + partition + ":" + producerId));
+    state.forEachProducer((topicId, partition, producerId, known) ->
+        found.add(topicId + "-" + partition + ":" + producerId));
     return found;
   }
 

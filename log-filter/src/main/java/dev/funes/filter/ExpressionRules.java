@@ -67,15 +67,13 @@ final class ExpressionRules {
       }
       case LIST -> literal(() -> expr.list().elements().forEach(this::visit));
       case MAP ->
-          literal(
-              () ->
-                  expr.map()
-                      .entries()
-                      .forEach(
-                          entry -> {
-                            visit(entry.key());
-                            visit(entry.value());
-                          }));
+          literal(() ->
+              expr.map()
+                  .entries()
+                  .forEach(entry -> {
+                    visit(entry.key());
+                    visit(entry.value());
+                  }));
       case COMPREHENSION -> loop(expr.comprehension());
       case STRUCT -> throw at(expr, "message literals are not supported in a filter");
       case CONSTANT, NOT_SET -> {}

@@ -89,11 +89,10 @@ final class FilterLanguage {
         .setOptions(OPTIONS)
         .setStandardFunctions(
             CelStandardFunctions.newBuilder()
-                .filterFunctions(
-                    (function, _) ->
-                        function != CelStandardFunctions.StandardFunction.CONTAINS
-                            && function != CelStandardFunctions.StandardFunction.MATCHES
-                            && !NumericOperators.REPLACED.contains(function))
+                .filterFunctions((function, _) ->
+                    function != CelStandardFunctions.StandardFunction.CONTAINS
+                        && function != CelStandardFunctions.StandardFunction.MATCHES
+                        && !NumericOperators.REPLACED.contains(function))
                 .build())
         .addFunctionBindings(new TextFunctions(budget).bindings())
         .addFunctionBindings(VariableCharges.bindings(budget))

@@ -26,9 +26,8 @@ public interface AmqpMapping {
   static AmqpMapping installed() {
     return ServiceLoader.load(AmqpMapping.class, AmqpMapping.class.getClassLoader())
         .findFirst()
-        .orElseThrow(
-            () ->
-                new GatewayException(
-                    GatewayException.Kind.UNSUPPORTED, "the AMQP listener is not installed"));
+        .orElseThrow(() ->
+            new GatewayException(
+                GatewayException.Kind.UNSUPPORTED, "the AMQP listener is not installed"));
   }
 }

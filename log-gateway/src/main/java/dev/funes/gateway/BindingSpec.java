@@ -51,16 +51,15 @@ public record BindingSpec(
             .toList();
     return (tables.isEmpty() ? List.of(ArgumentTable.EMPTY) : tables)
         .stream()
-            .map(
-                table ->
-                    new BindingSpec(
-                        exchange,
-                        binding.getDestination(),
-                        binding.getDestinationType() == Binding.DestinationType.EXCHANGE,
-                        binding.getRoutingKey(),
-                        binding.getArgumentsMap(),
-                        Set.copyOf(binding.getPresentHeadersList()),
-                        table))
+            .map(table ->
+                new BindingSpec(
+                    exchange,
+                    binding.getDestination(),
+                    binding.getDestinationType() == Binding.DestinationType.EXCHANGE,
+                    binding.getRoutingKey(),
+                    binding.getArgumentsMap(),
+                    Set.copyOf(binding.getPresentHeadersList()),
+                    table))
             .toList();
   }
 

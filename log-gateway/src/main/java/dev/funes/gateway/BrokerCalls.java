@@ -44,14 +44,12 @@ public final class BrokerCalls {
    */
   public static CompletableFuture<Void> retryIdempotentRemoval(
       Supplier<CompletableFuture<Void>> removal) {
-    return retryIdempotent(
-        () ->
-            Futures.call(removal)
-                .exceptionallyCompose(
-                    failure ->
-                        GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                            ? CompletableFuture.completedFuture(null)
-                            : failedFuture(failure)));
+    return retryIdempotent(() ->
+        Futures.call(removal)
+            .exceptionallyCompose(failure ->
+                GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                    ? CompletableFuture.completedFuture(null)
+                    : failedFuture(failure)));
   }
 
   public static boolean failedWith(Throwable failure, ErrorCode code) {
@@ -60,13 +58,12 @@ public final class BrokerCalls {
 
   /** Treats a failure that has the code as a success. */
   public static CompletableFuture<Void> ignoring(ErrorCode code, CompletableFuture<?> future) {
-    return future.handle(
-        (_, failure) -> {
-          if (failure != null && !failedWith(failure, code)) {
-            throw new CompletionException(BrokerErrors.unwrap(failure));
-          }
-          return null;
-        });
+    return future.handle((_, failure) -> {
+      if (failure != null && !failedWith(failure, code)) {
+        throw new CompletionException(BrokerErrors.unwrap(failure));
+      }
+      return null;
+    });
   }
 
   private static boolean isUnavailable(Throwable failure) {

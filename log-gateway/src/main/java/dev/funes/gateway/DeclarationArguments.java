@@ -121,10 +121,9 @@ public final class DeclarationArguments {
   StreamSettings.Builder ofStream() {
     StreamSettings.Builder stream = StreamSettings.newBuilder();
     string(MAX_AGE)
-        .map(
-            age ->
-                StreamAge.millis(age)
-                    .orElseThrow(() -> invalid(MAX_AGE, "expected " + StreamAge.EXPECTED)))
+        .map(age ->
+            StreamAge.millis(age)
+                .orElseThrow(() -> invalid(MAX_AGE, "expected " + StreamAge.EXPECTED)))
         .ifPresent(stream::setRetentionMillis);
     number(SEGMENT_BYTES, 0, Long.MAX_VALUE).ifPresent(stream::setSegmentBytes);
     return stream;

@@ -105,11 +105,10 @@ public final class DeclaredSettings {
                     : DeadLetterPolicy.Action.DISCARD);
     arguments
         .deadLetterExchange()
-        .ifPresent(
-            exchange ->
-                policy
-                    .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
-                    .setTarget(DeadLetterNames.exchangeTarget(virtualHost, exchange)));
+        .ifPresent(exchange ->
+            policy
+                .setAction(DeadLetterPolicy.Action.TO_EXCHANGE)
+                .setTarget(DeadLetterNames.exchangeTarget(virtualHost, exchange)));
     arguments.deadLetterRoutingKey().ifPresent(policy::setRoutingKey);
     return policy.build();
   }

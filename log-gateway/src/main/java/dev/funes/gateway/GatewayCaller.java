@@ -134,28 +134,25 @@ public record GatewayCaller(
   public CompletableFuture<Void> requireWriteToQueue(String name, String topic) {
     CompletableFuture<Void> check = naming(name).require(Operation.WRITE, Resource.topic(topic));
     return deniedAs(check, Operation.WRITE, () -> "the topic of " + queue(name))
-        .thenRun(
-            () -> {
-              if (ResourceNames.isReserved(topic)) {
-                throw new GatewayException(
-                    Kind.ACCESS_DENIED,
-                    queue(name)
-                        + " reads an exchange or an internal topic, and accepts no messages");
-              }
-            });
+        .thenRun(() -> {
+          if (ResourceNames.isReserved(topic)) {
+            throw new GatewayException(
+                Kind.ACCESS_DENIED,
+                queue(name) + " reads an exchange or an internal topic, and accepts no messages");
+          }
+        });
   }
 
   private CompletableFuture<Void> deniedAs(
       CompletableFuture<Void> check, Operation operation, Supplier<String> subject) {
-    return check.exceptionallyCompose(
-        failure ->
-            failedFuture(
-                BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
-                    ? new GatewayException(
-                        Kind.ACCESS_DENIED,
-                        "user %s has no %s permission on %s"
-                            .formatted(context.principal().name(), operation, subject.get()))
-                    : failure));
+    return check.exceptionallyCompose(failure ->
+        failedFuture(
+            BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
+                ? new GatewayException(
+                    Kind.ACCESS_DENIED,
+                    "user %s has no %s permission on %s"
+                        .formatted(context.principal().name(), operation, subject.get()))
+                : failure));
   }
 
   /** Writes an authorized change to the audit log when it ends. */
@@ -165,17 +162,16 @@ public record GatewayCaller(
       Resource resource,
       String detail,
       CompletableFuture<T> change) {
-    return change.whenComplete(
-        (_, failure) ->
-            broker
-                .authorizer()
-                .auditCall(
-                    context,
-                    call,
-                    operation,
-                    resource,
-                    detail,
-                    failure == null ? "ok" : GatewayException.from(failure).kind().name()));
+    return change.whenComplete((_, failure) ->
+        broker
+            .authorizer()
+            .auditCall(
+                context,
+                call,
+                operation,
+                resource,
+                detail,
+                failure == null ? "ok" : GatewayException.from(failure).kind().name()));
   }
 
   /** Returns the queue as the subject of an error message. */

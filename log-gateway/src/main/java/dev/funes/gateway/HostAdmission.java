@@ -44,12 +44,11 @@ public final class HostAdmission {
                     Grantee.of(context.principal()),
                     caller.virtualHost(),
                     fromHere))
-        .exceptionallyCompose(
-            failure ->
-                failedFuture(
-                    BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
-                        ? denial(caller)
-                        : failure));
+        .exceptionallyCompose(failure ->
+            failedFuture(
+                BrokerCalls.failedWith(failure, ErrorCode.PERMISSION_DENIED)
+                    ? denial(caller)
+                    : failure));
   }
 
   /** True if the user could connect from some address, by the metadata on this node. */

@@ -39,10 +39,9 @@ public final class MessageTimes {
       return message;
     }
     List<Header> headers = new ArrayList<>(message.headers());
-    headers.removeIf(
-        each ->
-            each.name().equals(MessageHeaders.DELIVER_AT)
-                || each.name().equals(MessageHeaders.EXPIRES_AT));
+    headers.removeIf(each ->
+        each.name().equals(MessageHeaders.DELIVER_AT)
+            || each.name().equals(MessageHeaders.EXPIRES_AT));
     long due = now + (delay == null ? 0 : delayMillis(delay));
     if (due > now) {
       headers.add(time(MessageHeaders.DELIVER_AT, due));

@@ -82,11 +82,10 @@ public final class MoveTasks {
             source,
             tasks ->
                 tasks.stream()
-                    .map(
-                        task ->
-                            task.getId().equals(id) && isActive(task)
-                                ? withoutSpentRights(change.apply(task.toBuilder()))
-                                : task)
+                    .map(task ->
+                        task.getId().equals(id) && isActive(task)
+                            ? withoutSpentRights(change.apply(task.toBuilder()))
+                            : task)
                     .toList())
         .thenApply(tasks -> tasks.stream().filter(task -> task.getId().equals(id)).findFirst());
   }
@@ -142,16 +141,15 @@ public final class MoveTasks {
                     value,
                     0,
                     List.of(queue.key())))
-        .thenApply(
-            result -> {
-              // After a retry, a change can conflict with itself.
-              if (result instanceof CatalogResult.Changed
-                  || tasks(broker.catalog().current().get(key(source))).equals(after)) {
-                return after;
-              }
-              throw new GatewayException(
-                  GatewayException.Kind.UNAVAILABLE, "the move task is being changed concurrently");
-            });
+        .thenApply(result -> {
+          // After a retry, a change can conflict with itself.
+          if (result instanceof CatalogResult.Changed
+              || tasks(broker.catalog().current().get(key(source))).equals(after)) {
+            return after;
+          }
+          throw new GatewayException(
+              GatewayException.Kind.UNAVAILABLE, "the move task is being changed concurrently");
+        });
   }
 
   private static CatalogKey key(Queue source) {

@@ -27,10 +27,9 @@ public interface NotificationFormat {
         ServiceLoader.load(NotificationFormat.class, NotificationFormat.class.getClassLoader())
             .findFirst();
     return () ->
-        format.orElseThrow(
-            () ->
-                new GatewayException(
-                    GatewayException.Kind.UNSUPPORTED, "this node lacks the module for SNS"));
+        format.orElseThrow(() ->
+            new GatewayException(
+                GatewayException.Kind.UNSUPPORTED, "this node lacks the module for SNS"));
   }
 
   Notification read(Exchange exchange, Message message, long timestampMillis);

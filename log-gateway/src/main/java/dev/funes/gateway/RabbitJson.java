@@ -58,15 +58,14 @@ public final class RabbitJson {
         type.equals(ExchangeTypes.DELAYED)
             ? null
             : ExchangeTypes.parse(type)
-                .orElseThrow(
-                    () ->
-                        fields
-                            .invalid(
-                                "type",
-                                "is not a supported exchange type: '"
-                                    + GatewayException.shown(type)
-                                    + "'")
-                            .asLackingFeature());
+                .orElseThrow(() ->
+                    fields
+                        .invalid(
+                            "type",
+                            "is not a supported exchange type: '"
+                                + GatewayException.shown(type)
+                                + "'")
+                        .asLackingFeature());
     return new DeclarationArguments(
             fields.child("arguments").values(), GatewayException.subject("exchange", host, name))
         .ofExchange(
@@ -156,10 +155,9 @@ public final class RabbitJson {
             .put(
                 DeclarationArguments.QUEUE_TYPE,
                 queue.queue().getSettings().getFairPriorities() ? "quorum" : "classic");
-    ARGUMENTS.forEach(
-        (setting, name) ->
-            Optional.ofNullable(declared.get(setting))
-                .ifPresent(text -> arguments.set(name, argument(setting, text))));
+    ARGUMENTS.forEach((setting, name) ->
+        Optional.ofNullable(declared.get(setting))
+            .ifPresent(text -> arguments.set(name, argument(setting, text))));
     return arguments;
   }
 

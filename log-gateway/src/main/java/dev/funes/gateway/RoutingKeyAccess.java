@@ -74,14 +74,13 @@ public record RoutingKeyAccess(Resource exchange, MqttTopicAccess topics) {
     String bindingKey = access.intent().bindingKey();
     return new RoutingKeyAccess(
         exchange,
-        topics.granting(
-            (topic, scope) -> {
-              String key = TopicAddress.swapSeparators(topic);
-              if (scope != Scope.NAME) {
-                return keys.test(Objects.requireNonNullElse(bindingKey, key.replace('+', '*')));
-              }
-              return checksMessages ? keys.test(key) : bindingKey == null || keys.test(bindingKey);
-            }));
+        topics.granting((topic, scope) -> {
+          String key = TopicAddress.swapSeparators(topic);
+          if (scope != Scope.NAME) {
+            return keys.test(Objects.requireNonNullElse(bindingKey, key.replace('+', '*')));
+          }
+          return checksMessages ? keys.test(key) : bindingKey == null || keys.test(bindingKey);
+        }));
   }
 
   static RoutingKeyAccess of(

@@ -52,12 +52,12 @@ class ConsumedMessagesTest {
         Files.writeString(
             directory.resolve("cluster.yaml"),
             """
-        cluster: test
-        data: %s
-        raft-groups: 1
-        keep-consumed-messages: false
-        nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d}]
-        """
+            cluster: test
+            data: %s
+            raft-groups: 1
+            keep-consumed-messages: false
+            nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d}]
+            """
                 .formatted(directory.resolve("data"), ports.get(0), ports.get(1)));
     node =
         FunesNode.start(
@@ -147,11 +147,10 @@ class ConsumedMessagesTest {
             "delayed",
             "deduplicated");
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(needFromSecond)
-                    .allSatisfy(
-                        topic -> assertThat(log(topic).logStartOffset()).as(topic).isEqualTo(1)));
+        .untilAsserted(() ->
+            assertThat(needFromSecond)
+                .allSatisfy(
+                    topic -> assertThat(log(topic).logStartOffset()).as(topic).isEqualTo(1)));
     assertThat(TestClient.text(client.get("done"))).isEqualTo("d");
     assertThat(log("attached").logStartOffset()).isZero();
     assertThat(log("exchange.amq.topic").logStartOffset()).isZero();

@@ -222,12 +222,11 @@ class DeduplicatedQueuesTest {
     client
         .api
         .newCommit()
-        .run(
-            work ->
-                Futures.all(
-                    Stream.of(ids)
-                        .map(id -> work.publish(message("", "committed", id), List.of()))
-                        .toList()))
+        .run(work ->
+            Futures.all(
+                Stream.of(ids)
+                    .map(id -> work.publish(message("", "committed", id), List.of()))
+                    .toList()))
         .join();
   }
 

@@ -125,11 +125,10 @@ final class FilterPolicyTest {
     causes.put("{'a':[1],'b':[1],'c':[1],'d':[1],'e':[1],'f':[1]}", "5 keys");
     causes.put("{'a':[1,2,3,4,5,6],'b':[1,2,3,4,5,6],'c':[1,2,3,4,5]}", "150 combinations");
     causes.put("{'a':['" + "x".repeat(8_192) + "']}", "8192 bytes");
-    causes.forEach(
-        (policy, cause) ->
-            assertThatThrownBy(() -> FilterPolicy.parse(policy.replace('\'', '"'), false))
-                .isInstanceOf(GatewayException.class)
-                .hasMessageContaining(cause));
+    causes.forEach((policy, cause) ->
+        assertThatThrownBy(() -> FilterPolicy.parse(policy.replace('\'', '"'), false))
+            .isInstanceOf(GatewayException.class)
+            .hasMessageContaining(cause));
   }
 
   @Test
@@ -142,11 +141,10 @@ final class FilterPolicyTest {
 
     assertThat(policy.matches(document, work)).isTrue();
     assertThatThrownBy(() -> policy.matches(document, work)).hasMessageContaining("500000 steps");
-    assertThatThrownBy(
-            () ->
-                matches(
-                    "{'a':[{'anything-but':{'wildcard':[" + "'*b*',".repeat(99) + "'*c*']}}]}",
-                    "{'a':'" + "a".repeat(100_000) + "'}"))
+    assertThatThrownBy(() ->
+            matches(
+                "{'a':[{'anything-but':{'wildcard':[" + "'*b*',".repeat(99) + "'*c*']}}]}",
+                "{'a':'" + "a".repeat(100_000) + "'}"))
         .hasMessageContaining("500000 steps");
   }
 

@@ -65,15 +65,11 @@ class GatewayClusterTest {
               c.api.declareQueue(durable("claimed")));
       assertThat(
               claims.stream()
-                  .map(
-                      claim ->
-                          claim
-                              .handle(
-                                  (_, failure) ->
-                                      failure == null
-                                          ? "ok"
-                                          : GatewayException.from(failure).kind().name())
-                              .join()))
+                  .map(claim ->
+                      claim
+                          .handle((_, failure) ->
+                              failure == null ? "ok" : GatewayException.from(failure).kind().name())
+                          .join()))
           .containsExactlyInAnyOrder("ok", "LOCKED", "LOCKED");
     }
   }
@@ -170,10 +166,9 @@ class GatewayClusterTest {
       await()
           .atMost(Duration.ofSeconds(60))
           .ignoreExceptions()
-          .until(
-              () ->
-                  restarted.broker.cluster().transferLeader(restarted.context, transfer).join()
-                      != null);
+          .until(() ->
+              restarted.broker.cluster().transferLeader(restarted.context, transfer).join()
+                  != null);
       assertThat(publishOnce(restarted, 7, "late").join().position())
           .contains(
               new PublishResult.Position(

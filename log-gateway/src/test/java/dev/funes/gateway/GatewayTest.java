@@ -497,11 +497,10 @@ class GatewayTest {
               List.of(
                   () -> owner.subscribe("+.".repeat(SessionSpec.WILDCARDS_MAX + 1), 0),
                   () -> session("owner", "other", "x".repeat(SessionSpec.WILL_BYTES_MAX))));
-      rejected.forEach(
-          (kind, operations) ->
-              assertThat(operations)
-                  .extracting(each -> kind(CompletableFuture.runAsync(each, Runnable::run)))
-                  .containsOnly(kind));
+      rejected.forEach((kind, operations) ->
+          assertThat(operations)
+              .extracting(each -> kind(CompletableFuture.runAsync(each, Runnable::run)))
+              .containsOnly(kind));
 
       owner.publish("owned", "still connected");
       assertThat(owner.until("still connected")).hasSize(1);

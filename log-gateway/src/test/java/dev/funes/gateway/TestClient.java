@@ -117,18 +117,16 @@ final class TestClient implements AutoCloseable {
   }
 
   long endOffset(String topic) {
-    return BrokerCalls.retryIdempotent(
-            () ->
-                broker
-                    .log()
-                    .listOffsets(context, List.of(OffsetQuery.latest(topic, 0)))
-                    .thenApply(
-                        results -> {
-                          if (results.getFirst() instanceof OffsetResult.Failed failed) {
-                            throw new BrokerException(failed.error());
-                          }
-                          return results.getFirst().offset();
-                        }))
+    return BrokerCalls.retryIdempotent(() ->
+            broker
+                .log()
+                .listOffsets(context, List.of(OffsetQuery.latest(topic, 0)))
+                .thenApply(results -> {
+                  if (results.getFirst() instanceof OffsetResult.Failed failed) {
+                    throw new BrokerException(failed.error());
+                  }
+                  return results.getFirst().offset();
+                }))
         .join();
   }
 

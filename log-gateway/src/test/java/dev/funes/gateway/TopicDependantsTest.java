@@ -227,12 +227,11 @@ class TopicDependantsTest {
     admin.schemas().delete("versioned", 1, false);
     admin.schemas().delete("versioned", 1, true);
 
-    eventually(
-        () -> {
-          client.api.get("versioned").join();
-          QueueFigures figures = figures("versioned");
-          return figures.getLeased() + figures.getDead() == 10;
-        });
+    eventually(() -> {
+      client.api.get("versioned").join();
+      QueueFigures figures = figures("versioned");
+      return figures.getLeased() + figures.getDead() == 10;
+    });
   }
 
   @Test

@@ -178,9 +178,8 @@ public final class AccessRuleCopier {
   private static void report(List<CheckedItem> items, Consumer<String> output) {
     items.stream()
         .filter(each -> each.result() != CheckedItem.Result.SAME)
-        .forEach(
-            each ->
-                output.accept("rule '%s' is not copied: %s".formatted(each.name(), each.detail())));
+        .forEach(each ->
+            output.accept("rule '%s' is not copied: %s".formatted(each.name(), each.detail())));
   }
 
   private static MirrorException unsafe(CheckedItem item) {

@@ -31,9 +31,8 @@ record AccessRulePlan(
       } else {
         selected.add(acl);
         acl.user()
-            .ifPresent(
-                user ->
-                    principals.computeIfAbsent(user, _ -> new TreeSet<>()).add(acl.principal()));
+            .ifPresent(user ->
+                principals.computeIfAbsent(user, _ -> new TreeSet<>()).add(acl.principal()));
       }
     }
     selected.sort(Comparator.comparing(SourceAcl::allows).thenComparing(SourceAcl::name));

@@ -132,19 +132,16 @@ final class BatchFetcher implements AutoCloseable {
     }
     Map<Node, Map<TopicPartition, Position>> byLeader = new HashMap<>();
     long now = System.nanoTime();
-    positions.forEach(
-        (partition, position) ->
-            connections
-                .leader(partition)
-                .leader
-                .filter(
-                    leader ->
-                        now - position.dueNanos >= 0 && !inFlight.containsKey(leader.idString()))
-                .ifPresent(
-                    leader ->
-                        byLeader
-                            .computeIfAbsent(leader, _ -> new LinkedHashMap<>())
-                            .put(partition, position)));
+    positions.forEach((partition, position) ->
+        connections
+            .leader(partition)
+            .leader
+            .filter(
+                leader -> now - position.dueNanos >= 0 && !inFlight.containsKey(leader.idString()))
+            .ifPresent(leader ->
+                byLeader
+                    .computeIfAbsent(leader, _ -> new LinkedHashMap<>())
+                    .put(partition, position)));
     List<Node> leaders = new ArrayList<>(byLeader.keySet());
     leaders.sort(Comparator.comparing(each -> lastFetch.getOrDefault(each.idString(), 0L)));
     int waitMillis = waitMillis(leaders.size() + inFlight.size());
@@ -170,17 +167,16 @@ final class BatchFetcher implements AutoCloseable {
       Map<TopicPartition, Position> wanted, int waitMillis) {
     var partitions =
         new LinkedHashMap<org.apache.kafka.common.TopicPartition, FetchRequest.PartitionData>();
-    wanted.forEach(
-        (partition, position) ->
-            partitions.put(
-                KafkaSource.toKafka(partition),
-                new FetchRequest.PartitionData(
-                    Uuid.ZERO_UUID,
-                    position.offset,
-                    FetchRequest.INVALID_LOG_START_OFFSET,
-                    partitionBytes,
-                    connections.leader(partition).epoch,
-                    position.lastEpoch)));
+    wanted.forEach((partition, position) ->
+        partitions.put(
+            KafkaSource.toKafka(partition),
+            new FetchRequest.PartitionData(
+                Uuid.ZERO_UUID,
+                position.offset,
+                FetchRequest.INVALID_LOG_START_OFFSET,
+                partitionBytes,
+                connections.leader(partition).epoch,
+                position.lastEpoch)));
     var plain =
         FetchRequest.Builder.forConsumer(VERSION, waitMillis, 1, partitions)
             .isolationLevel(IsolationLevel.READ_COMMITTED)

@@ -50,10 +50,8 @@ public final class CheckReport {
   /** Returns a line for each item that is left out, or that matches with a caveat. */
   public List<String> remarks() {
     return entries()
-        .filter(
-            each ->
-                !each.item().differs()
-                    && !each.item().equals(CheckedItem.same(each.item().name(), "")))
+        .filter(each ->
+            !each.item().differs() && !each.item().equals(CheckedItem.same(each.item().name(), "")))
         .map(Entry::text)
         .toList();
   }

@@ -67,10 +67,9 @@ final class CopiedConfigs {
   static Map<String, String> of(Collection<ConfigEntry> entries) {
     boolean compacted =
         entries.stream()
-            .anyMatch(
-                each ->
-                    each.name().equals("cleanup.policy")
-                        && String.valueOf(each.value()).contains("compact"));
+            .anyMatch(each ->
+                each.name().equals("cleanup.policy")
+                    && String.valueOf(each.value()).contains("compact"));
     Map<String, String> wanted = new TreeMap<>();
     for (ConfigEntry entry : entries) {
       String key = entry.name();

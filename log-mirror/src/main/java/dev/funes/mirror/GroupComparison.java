@@ -58,10 +58,8 @@ final class GroupComparison {
         PartitionState.byPartition(states.stream().filter(each -> each.source() != null).toList());
     var copies = positions(partitions.keySet());
     Map<String, CheckedItem> items = new TreeMap<>();
-    copies.forEach(
-        (name, copy) ->
-            items.put(
-                name, CheckedItem.different(name, onlyHere(copy.entrySet().iterator().next()))));
+    copies.forEach((name, copy) ->
+        items.put(name, CheckedItem.different(name, onlyHere(copy.entrySet().iterator().next()))));
     for (SourceGroup group : SourceGroup.readAll(scope, partitions, promoting)) {
       String difference =
           group.failure() != null
@@ -96,11 +94,10 @@ final class GroupComparison {
             .queues()
             .describe(queue.info().name())
             .partitions()
-            .forEach(
-                each ->
-                    positions.put(
-                        new TopicPartition(topic, each.partition()),
-                        new Position(each.startOffset(), queue)));
+            .forEach(each ->
+                positions.put(
+                    new TopicPartition(topic, each.partition()),
+                    new Position(each.startOffset(), queue)));
       }
     }
     groups.values().forEach(each -> each.keySet().retainAll(partitions));
@@ -135,14 +132,9 @@ final class GroupComparison {
     // Every partition is compared, because that also records its offset for the next check.
     group
         .offsets()
-        .forEach(
-            (each, offset) ->
-                compare(
-                        group,
-                        requireNonNull(partitions.get(each)),
-                        offset.offset(),
-                        copy.get(each))
-                    .ifPresent(differences::add));
+        .forEach((each, offset) ->
+            compare(group, requireNonNull(partitions.get(each)), offset.offset(), copy.get(each))
+                .ifPresent(differences::add));
     if (promoting && group.hasMembers() && hasWork(group, partitions)) {
       differences.add(
           "it still has members on the source, whose further progress would be lost; stop them, or accept that with --exclude-group");
@@ -154,9 +146,8 @@ final class GroupComparison {
       SourceGroup group, Map<TopicPartition, PartitionState> partitions) {
     return !group.unstarted().isEmpty()
         || group.offsets().entrySet().stream()
-            .anyMatch(
-                each ->
-                    each.getValue().offset() < requireNonNull(partitions.get(each.getKey())).end());
+            .anyMatch(each ->
+                each.getValue().offset() < requireNonNull(partitions.get(each.getKey())).end());
   }
 
   private Optional<String> compare(

@@ -124,12 +124,10 @@ final class GroupCopier {
                 .offsets());
     offsets.forEach(each -> starts.put(each.partition(), each.offset()));
     Map<MirrorInfo, Map<Integer, Long>> byMirror = new HashMap<>();
-    starts.forEach(
-        (each, start) ->
-            byMirror
-                .computeIfAbsent(
-                    requireNonNull(partitions.get(each)).mirror(), _ -> new HashMap<>())
-                .put(each.partition(), start));
+    starts.forEach((each, start) ->
+        byMirror
+            .computeIfAbsent(requireNonNull(partitions.get(each)).mirror(), _ -> new HashMap<>())
+            .put(each.partition(), start));
     byMirror.forEach(
         (mirror, some) -> target.copyShareGroup(group.name(), mirror, some, configs, promoting));
   }

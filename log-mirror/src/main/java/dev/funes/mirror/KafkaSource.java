@@ -111,18 +111,17 @@ public final class KafkaSource implements AutoCloseable {
     admin
         .describeTopics(names)
         .topicNameValues()
-        .forEach(
-            (name, result) -> {
-              try {
-                var found = get(result);
-                topics.put(
-                    name, new Topic(name, idPrefix + found.topicId(), found.partitions().size()));
-              } catch (MirrorException e) {
-                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                  throw e;
-                }
-              }
-            });
+        .forEach((name, result) -> {
+          try {
+            var found = get(result);
+            topics.put(
+                name, new Topic(name, idPrefix + found.topicId(), found.partitions().size()));
+          } catch (MirrorException e) {
+            if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+              throw e;
+            }
+          }
+        });
     return topics;
   }
 
@@ -132,12 +131,11 @@ public final class KafkaSource implements AutoCloseable {
     var stable = offsets(starts.keySet(), OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
     Map<TopicPartition, Extent> extents = new HashMap<>();
     offsets(stable.keySet(), OffsetSpec.latest(), IsolationLevel.READ_UNCOMMITTED)
-        .forEach(
-            (each, end) ->
-                extents.put(
-                    each,
-                    new Extent(
-                        requireNonNull(starts.get(each)), requireNonNull(stable.get(each)), end)));
+        .forEach((each, end) ->
+            extents.put(
+                each,
+                new Extent(
+                    requireNonNull(starts.get(each)), requireNonNull(stable.get(each)), end)));
     return extents;
   }
 

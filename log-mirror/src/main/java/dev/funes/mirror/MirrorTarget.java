@@ -38,12 +38,10 @@ public record MirrorTarget(ClientConfig config, Admin admin) {
     Map<TopicPartition, Long> offsets = new HashMap<>();
     partitions.stream()
         .gather(Gatherers.windowFixed(LOOKUPS_MAX))
-        .forEach(
-            some ->
-                admin
-                    .listOffsets(
-                        some.stream().collect(Collectors.toMap(each -> each, _ -> position)))
-                    .forEach((each, listed) -> offsets.put(each, listed.offset())));
+        .forEach(some ->
+            admin
+                .listOffsets(some.stream().collect(Collectors.toMap(each -> each, _ -> position)))
+                .forEach((each, listed) -> offsets.put(each, listed.offset())));
     return Cut.of(offsets);
   }
 

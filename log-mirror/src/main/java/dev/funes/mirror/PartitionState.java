@@ -50,25 +50,24 @@ record PartitionState(
         source.extents(
             originals.values().stream().flatMap(each -> each.partitions().stream()).toList());
     List<PartitionState> states = new ArrayList<>();
-    partitions.forEach(
-        (each, mirror) -> {
-          KafkaSource.Topic original = originals.get(each.topic());
-          boolean isSame = original != null && original.id().equals(mirror.sourceId());
-          boolean compacted =
-              requireNonNull(copies.get(each.topic()))
-                  .configs()
-                  .getOrDefault("cleanup.policy", "")
-                  .contains("compact");
-          states.add(
-              new PartitionState(
-                  mirror,
-                  each,
-                  compacted,
-                  starts.offset(each),
-                  ends.offset(each),
-                  isSame ? extents.get(each) : null,
-                  absence(original, mirror, each)));
-        });
+    partitions.forEach((each, mirror) -> {
+      KafkaSource.Topic original = originals.get(each.topic());
+      boolean isSame = original != null && original.id().equals(mirror.sourceId());
+      boolean compacted =
+          requireNonNull(copies.get(each.topic()))
+              .configs()
+              .getOrDefault("cleanup.policy", "")
+              .contains("compact");
+      states.add(
+          new PartitionState(
+              mirror,
+              each,
+              compacted,
+              starts.offset(each),
+              ends.offset(each),
+              isSame ? extents.get(each) : null,
+              absence(original, mirror, each)));
+    });
     return states;
   }
 

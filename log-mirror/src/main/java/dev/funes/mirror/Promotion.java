@@ -151,13 +151,12 @@ public final class Promotion {
             .flatMap(target::compactedPartitions)
             .collect(Collectors.toSet());
     try (PairedReader reader = new PairedReader(source, target)) {
-      states.forEach(
-          state ->
-              check(
-                  state,
-                  state.compacted() || compactedHere.contains(state.partition())
-                      ? new RecordComparison(reader, state, listener::compared).run()
-                      : reader.divergence(state)));
+      states.forEach(state ->
+          check(
+              state,
+              state.compacted() || compactedHere.contains(state.partition())
+                  ? new RecordComparison(reader, state, listener::compared).run()
+                  : reader.divergence(state)));
     }
     requireNoProblem();
   }

@@ -185,10 +185,9 @@ final class RecordCopier implements AutoCloseable {
     writing =
         CompletableFuture.allOf(
             round.slices.entrySet().stream()
-                .map(
-                    each ->
-                        CompletableFuture.runAsync(
-                            () -> write(each.getKey(), each.getValue()), writers))
+                .map(each ->
+                    CompletableFuture.runAsync(
+                        () -> write(each.getKey(), each.getValue()), writers))
                 .toArray(CompletableFuture<?>[]::new));
     if (round.heapBytes > 2 * ROUND_BYTES_MAX) {
       writing.join(); // Its large batches take the memory of both rounds.

@@ -76,12 +76,11 @@ public final class RegistrySource implements AutoCloseable {
     this.pace = new RegistryPace(requestsPerSecond, timeout);
     Map<String, String> own = new HashMap<>(properties);
     own.keySet().removeIf(key -> key.startsWith("ssl."));
-    properties.forEach(
-        (key, value) -> {
-          if (key.startsWith(PREFIX)) {
-            own.put(key.substring(PREFIX.length()), value);
-          }
-        });
+    properties.forEach((key, value) -> {
+      if (key.startsWith(PREFIX)) {
+        own.put(key.substring(PREFIX.length()), value);
+      }
+    });
     String user = own.getOrDefault("basic.auth.user.info", url.getUserInfo());
     String token = own.get("bearer.auth.token");
     this.authorization =

@@ -117,13 +117,12 @@ record SourceGroup(
       Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata> committed,
       Set<TopicPartition> partitions) {
     Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
-    committed.forEach(
-        (original, offset) -> {
-          TopicPartition partition = KafkaSource.fromKafka(original);
-          if (offset != null && partitions.contains(partition)) {
-            offsets.put(partition, offset);
-          }
-        });
+    committed.forEach((original, offset) -> {
+      TopicPartition partition = KafkaSource.fromKafka(original);
+      if (offset != null && partitions.contains(partition)) {
+        offsets.put(partition, offset);
+      }
+    });
     return new SourceGroup(listing, offsets, Set.of(), 0, null);
   }
 
@@ -177,14 +176,13 @@ record SourceGroup(
   /** Returns the offsets, each limited to the end of its copy. */
   List<CommittedOffset> within(ToLongFunction<TopicPartition> ends) {
     return offsets.entrySet().stream()
-        .map(
-            each ->
-                new CommittedOffset(
-                    each.getKey(),
-                    Math.min(each.getValue().offset(), ends.applyAsLong(each.getKey())),
-                    null,
-                    each.getValue().metadata(),
-                    0))
+        .map(each ->
+            new CommittedOffset(
+                each.getKey(),
+                Math.min(each.getValue().offset(), ends.applyAsLong(each.getKey())),
+                null,
+                each.getValue().metadata(),
+                0))
         .toList();
   }
 }

@@ -105,10 +105,8 @@ final class SourceLogin {
     return JAVA_SETTINGS.entrySet().stream()
         .filter(
             each -> settings.containsKey(each.getKey()) && !settings.containsKey(each.getValue()))
-        .map(
-            each ->
-                "; %s is a setting of librdkafka, so use %s"
-                    .formatted(each.getKey(), each.getValue()))
+        .map(each ->
+            "; %s is a setting of librdkafka, so use %s".formatted(each.getKey(), each.getValue()))
         .collect(Collectors.joining());
   }
 

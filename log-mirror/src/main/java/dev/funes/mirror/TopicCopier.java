@@ -43,12 +43,11 @@ final class TopicCopier {
     var originals = inventory.originals();
     Map<String, MirrorInfo> mirrors = new TreeMap<>();
     inventory.mirrors().forEach(each -> mirrors.put(each.topic(), each));
-    originals.forEach(
-        (name, original) -> {
-          if (inventory.isCopied(name) && !mirrors.containsKey(name)) {
-            attempt(name, () -> mirrors.put(name, create(original)));
-          }
-        });
+    originals.forEach((name, original) -> {
+      if (inventory.isCopied(name) && !mirrors.containsKey(name)) {
+        attempt(name, () -> mirrors.put(name, create(original)));
+      }
+    });
     List<MirrorInfo> ready = new ArrayList<>();
     for (MirrorInfo mirror : mirrors.values()) {
       if (mirror.state() == MirrorInfo.State.FENCED) {
@@ -121,18 +120,17 @@ final class TopicCopier {
         .admin()
         .describeConfigs(mirrors.stream().map(TopicCopier::resource).toList())
         .values()
-        .forEach(
-            (topic, configs) -> {
-              TopicDetails copy = copies.get(topic.name());
-              if (copy != null && originals.contains(topic.name())) {
-                String difference =
-                    CopiedConfigs.difference(
-                        CopiedConfigs.of(source.get(configs).entries()), copy.configs());
-                if (difference != null) {
-                  differences.put(topic.name(), difference);
-                }
-              }
-            });
+        .forEach((topic, configs) -> {
+          TopicDetails copy = copies.get(topic.name());
+          if (copy != null && originals.contains(topic.name())) {
+            String difference =
+                CopiedConfigs.difference(
+                    CopiedConfigs.of(source.get(configs).entries()), copy.configs());
+            if (difference != null) {
+              differences.put(topic.name(), difference);
+            }
+          }
+        });
     return differences;
   }
 

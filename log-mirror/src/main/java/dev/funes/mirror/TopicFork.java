@@ -64,18 +64,17 @@ public final class TopicFork {
 
     before
         .offsets()
-        .forEach(
-            (partition, to) -> {
-              long end = ends.offset(inCopy(partition));
-              long from = Math.max(end, Math.min(to, starts.offset(partition)));
-              if (end > to) {
-                throw new MirrorException(
-                    "the unfinished fork %s is already beyond offset %d; delete it first"
-                        .formatted(inCopy(partition), to));
-              }
-              cluster.startAt(mirror, partition.partition(), end, from);
-              copy(new PartitionCopy(mirror, inCopy(partition), from), to);
-            });
+        .forEach((partition, to) -> {
+          long end = ends.offset(inCopy(partition));
+          long from = Math.max(end, Math.min(to, starts.offset(partition)));
+          if (end > to) {
+            throw new MirrorException(
+                "the unfinished fork %s is already beyond offset %d; delete it first"
+                    .formatted(inCopy(partition), to));
+          }
+          cluster.startAt(mirror, partition.partition(), end, from);
+          copy(new PartitionCopy(mirror, inCopy(partition), from), to);
+        });
     if (admin.topic(original.info().name()).topicId() != original.info().topicId()) {
       throw new MirrorException(
           "topic %s was re-created meanwhile; delete the unfinished fork %s"

@@ -45,9 +45,8 @@ final class TopicInventory {
     scope
         .topics()
         .unmatched(names)
-        .forEach(
-            each ->
-                others.add(CheckedItem.different(each, "the source has no topic that matches it")));
+        .forEach(each ->
+            others.add(CheckedItem.different(each, "the source has no topic that matches it")));
   }
 
   private void addMirror(MirrorScope scope, MirrorInfo mirror, Set<String> sourceTopics) {
@@ -151,11 +150,10 @@ final class TopicInventory {
     return Stream.concat(
             others.stream(),
             absent.stream()
-                .map(
-                    name ->
-                        CheckedItem.different(
-                            name,
-                            "it is not copied yet; copy it, or leave it out with --exclude-topic")))
+                .map(name ->
+                    CheckedItem.different(
+                        name,
+                        "it is not copied yet; copy it, or leave it out with --exclude-topic")))
         .toList();
   }
 }

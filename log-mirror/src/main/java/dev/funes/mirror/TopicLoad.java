@@ -30,15 +30,14 @@ public final class TopicLoad {
     Cut starts = cluster.admin().cut(List.of(mirror.topic()), new LogPosition.Start());
     Cut ends = cluster.admin().cut(List.of(mirror.topic()), new LogPosition.End());
     ends.offsets()
-        .forEach(
-            (partition, end) -> {
-              long start = mirror.startOffset(partition.partition());
-              if (end >= start && starts.offset(partition) < start) {
-                cluster.trim(partition, start); // A run ended between its filler and the trim.
-              }
-              cluster.startAt(mirror, partition.partition(), end, start);
-              partitions.add(new PartitionCopy(mirror, partition, Math.max(end, start)));
-            });
+        .forEach((partition, end) -> {
+          long start = mirror.startOffset(partition.partition());
+          if (end >= start && starts.offset(partition) < start) {
+            cluster.trim(partition, start); // A run ended between its filler and the trim.
+          }
+          cluster.startAt(mirror, partition.partition(), end, start);
+          partitions.add(new PartitionCopy(mirror, partition, Math.max(end, start)));
+        });
   }
 
   /** The offset from which a partition still needs batches. */

@@ -102,19 +102,16 @@ public final class Verification {
           configs.isEmpty()
               && PartitionState.byPartition(states).keySet().containsAll(goals.keySet())
               && states.stream()
-                  .noneMatch(
-                      each ->
-                          each.mirror().state() == MirrorInfo.State.COPYING
-                              && shortfall(each) != null)
+                  .noneMatch(each ->
+                      each.mirror().state() == MirrorInfo.State.COPYING && shortfall(each) != null)
               && groups.values().stream().noneMatch(CheckedItem::differs);
       if (caughtUp
           || System.nanoTime() - startNanos >= wait.toNanos()
           || inventory.mirrors().stream()
               .noneMatch(each -> each.state() == MirrorInfo.State.COPYING)) {
         report.add(Kind.GROUP, groups.values());
-        configs.forEach(
-            (topic, difference) ->
-                report.add(Kind.TOPIC, List.of(CheckedItem.different(topic, difference))));
+        configs.forEach((topic, difference) ->
+            report.add(Kind.TOPIC, List.of(CheckedItem.different(topic, difference))));
         return inventory;
       }
       notices.note("waiting up to " + wait.toSeconds() + " s for the copier to catch up");
@@ -128,11 +125,9 @@ public final class Verification {
     Map<TopicPartition, Result> partitions = new TreeMap<>();
     goals.keySet().stream()
         .filter(each -> each.topic().equals(topic))
-        .forEach(
-            each ->
-                partitions.put(
-                    each,
-                    new Result(each, 0, 0, 0, 0, "the mirror does not have this partition yet")));
+        .forEach(each ->
+            partitions.put(
+                each, new Result(each, 0, 0, 0, 0, "the mirror does not have this partition yet")));
     PartitionState.readAll(source, target, List.of(mirror))
         .forEach(state -> partitions.put(state.partition(), compare(reader, state)));
     results.addAll(partitions.values());

@@ -100,15 +100,14 @@ class SourceLoginTest {
   }
 
   private void respondOnce(String hex) {
-    Thread.startVirtualThread(
-        () -> {
-          try (Socket socket = port.accept()) {
-            var request = new DataInputStream(socket.getInputStream());
-            request.skipNBytes(request.readInt());
-            socket.getOutputStream().write(HexFormat.of().parseHex(hex.replace(" ", "")));
-          } catch (IOException e) {
-            throw new AssertionError(e);
-          }
-        });
+    Thread.startVirtualThread(() -> {
+      try (Socket socket = port.accept()) {
+        var request = new DataInputStream(socket.getInputStream());
+        request.skipNBytes(request.readInt());
+        socket.getOutputStream().write(HexFormat.of().parseHex(hex.replace(" ", "")));
+      } catch (IOException e) {
+        throw new AssertionError(e);
+      }
+    });
   }
 }

@@ -49,31 +49,28 @@ class MalformedRecordTest {
   void rejectsAHeaderWithoutAName() {
     assertRejected(
         "record.headerName",
-        record(
-            body -> {
-              fields(body, 0, 1, 1, 1);
-              body.writeVarint(-1);
-              body.writeVarint(-1);
-            }));
+        record(body -> {
+          fields(body, 0, 1, 1, 1);
+          body.writeVarint(-1);
+          body.writeVarint(-1);
+        }));
     assertRejected(
         "record.headerValue",
-        record(
-            body -> {
-              fields(body, 0, 1, 1, 1);
-              body.writeVarint(0);
-              body.writeVarint(5);
-            }));
+        record(body -> {
+          fields(body, 0, 1, 1, 1);
+          body.writeVarint(0);
+          body.writeVarint(5);
+        }));
   }
 
   @Test
   void rejectsARecordThatIsLongerThanItsFields() {
     assertRejected(
         "record.length",
-        record(
-            body -> {
-              fields(body, 0, 1, 1, 0);
-              body.write(0);
-            }));
+        record(body -> {
+          fields(body, 0, 1, 1, 0);
+          body.write(0);
+        }));
   }
 
   @Test
@@ -98,11 +95,10 @@ class MalformedRecordTest {
     assertRejected("batch.records", new byte[] {-1, -1, -1, -1, 0x1f, 0});
     assertRejected(
         "batch.records",
-        record(
-            body -> {
-              body.write(0);
-              body.write(new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, -1, 2}, 0, 10);
-            }));
+        record(body -> {
+          body.write(0);
+          body.write(new byte[] {-1, -1, -1, -1, -1, -1, -1, -1, -1, 2}, 0, 10);
+        }));
   }
 
   /** Up to the header count, which comes last when there is no header. */

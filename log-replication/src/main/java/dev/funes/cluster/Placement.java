@@ -284,15 +284,14 @@ public record Placement(
     Set<NodeId> known = new HashSet<>();
     nodes.forEach(node -> known.add(node.id()));
     TreeMap<RaftGroupId, List<NodeId>> checked = new TreeMap<>();
-    dataReplicas.forEach(
-        (group, replicas) -> {
-          if (group.isMetadata() || group.value() > dataRaftGroupCount) {
-            throw new IllegalArgumentException(
-                "data raft group must be 1 to " + dataRaftGroupCount + ", was " + group);
-          }
-          requireReplicas(group, replicas, known, replicationFactor);
-          checked.put(group, List.copyOf(replicas));
-        });
+    dataReplicas.forEach((group, replicas) -> {
+      if (group.isMetadata() || group.value() > dataRaftGroupCount) {
+        throw new IllegalArgumentException(
+            "data raft group must be 1 to " + dataRaftGroupCount + ", was " + group);
+      }
+      requireReplicas(group, replicas, known, replicationFactor);
+      checked.put(group, List.copyOf(replicas));
+    });
     return Collections.unmodifiableSortedMap(checked);
   }
 

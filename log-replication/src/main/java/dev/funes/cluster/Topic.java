@@ -246,13 +246,12 @@ public record Topic(
     // A value beyond the bounds of its setting is reported as it was given.
     Map<String, String> fromConfigs = TopicConfigs.of(TopicConfigs.override(settings, configs));
     TopicConfigs.of(settings)
-        .forEach(
-            (key, value) -> {
-              boolean isCurrent = configs.containsKey(key) && value.equals(fromConfigs.get(key));
-              if (!isCurrent && (configs.containsKey(key) || !value.equals(defaults.get(key)))) {
-                explicit.put(key, value);
-              }
-            });
+        .forEach((key, value) -> {
+          boolean isCurrent = configs.containsKey(key) && value.equals(fromConfigs.get(key));
+          if (!isCurrent && (configs.containsKey(key) || !value.equals(defaults.get(key)))) {
+            explicit.put(key, value);
+          }
+        });
     return explicit;
   }
 

@@ -96,12 +96,11 @@ public final class ConsumerProtocol {
       size += Short.BYTES + topic.getBytes(StandardCharsets.UTF_8).length + Integer.BYTES;
     }
     ByteBuffer out = ByteBuffer.allocate(size).putShort((short) 0).putInt(byTopic.size());
-    byTopic.forEach(
-        (topic, numbers) -> {
-          byte[] name = topic.getBytes(StandardCharsets.UTF_8);
-          out.putShort((short) name.length).put(name).putInt(numbers.size());
-          numbers.forEach(out::putInt);
-        });
+    byTopic.forEach((topic, numbers) -> {
+      byte[] name = topic.getBytes(StandardCharsets.UTF_8);
+      out.putShort((short) name.length).put(name).putInt(numbers.size());
+      numbers.forEach(out::putInt);
+    });
     return OpaqueBytes.copyOf(out.putInt(0).array());
   }
 

@@ -68,14 +68,13 @@ final class GroupRecordCodec {
     out.number(member.held().size());
     member
         .held()
-        .forEach(
-            (partition, held) -> {
-              out.number(partition.topicId());
-              out.number(partition.partition());
-              // The delta is usually small. Overflow wraps, so any value round-trips.
-              out.number(generation - held.grantedGeneration());
-              out.number(held.revoking() ? 1 : 0);
-            });
+        .forEach((partition, held) -> {
+          out.number(partition.topicId());
+          out.number(partition.partition());
+          // The delta is usually small. Overflow wraps, so any value round-trips.
+          out.number(generation - held.grantedGeneration());
+          out.number(held.revoking() ? 1 : 0);
+        });
   }
 
   private static void encode(PendingReset reset, CompactOutput out) {

@@ -87,14 +87,13 @@ public final class IdentityText {
 
   static List<NodeEndpoint> decodeNodes(String text) {
     return split(text, ",", "/", 5).stream()
-        .map(
-            each ->
-                new NodeEndpoint(
-                    new NodeId(Integer.parseInt(each[0])),
-                    each[1],
-                    Integer.parseInt(each[2]),
-                    Integer.parseInt(each[3]),
-                    each[4]))
+        .map(each ->
+            new NodeEndpoint(
+                new NodeId(Integer.parseInt(each[0])),
+                each[1],
+                Integer.parseInt(each[2]),
+                Integer.parseInt(each[3]),
+                each[4]))
         .toList();
   }
 

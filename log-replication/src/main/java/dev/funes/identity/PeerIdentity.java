@@ -154,14 +154,13 @@ public record PeerIdentity(
   /** Leaves out the directories that a peer does not need for its check. */
   PeerIdentity sentTo(NodeId peer) {
     Map<NodeId, Directory> sent = new TreeMap<>();
-    directories.forEach(
-        (id, directory) -> {
-          if (id.equals(id())
-              || id.equals(peer)
-              || (uuid.isEmpty() && sent.size() < SENT_DIRECTORIES_MAX)) {
-            sent.put(id, directory);
-          }
-        });
+    directories.forEach((id, directory) -> {
+      if (id.equals(id())
+          || id.equals(peer)
+          || (uuid.isEmpty() && sent.size() < SENT_DIRECTORIES_MAX)) {
+        sent.put(id, directory);
+      }
+    });
     return withDirectories(sent);
   }
 
@@ -203,13 +202,11 @@ public record PeerIdentity(
     Map<NodeId, Directory> all = new TreeMap<>(directories);
     members
         .dataIds()
-        .forEach(
-            (id, dataId) ->
-                all.merge(
-                    id,
-                    new Directory(dataId, 0),
-                    (known, stored) ->
-                        ClusterMembers.admits(dataId, known.dataId) ? known : stored));
+        .forEach((id, dataId) ->
+            all.merge(
+                id,
+                new Directory(dataId, 0),
+                (known, stored) -> ClusterMembers.admits(dataId, known.dataId) ? known : stored));
     all.keySet().removeAll(members.retired());
     all.put(id(), own());
     String registered = members.dataId(id());

@@ -47,27 +47,25 @@ class ClusterViewTest {
   void rejectsTwoTopicsOfOneNameOrId() {
     assertThatThrownBy(() -> empty.with(topic("a", 1, 1)).with(topic("a", 2, 1)))
         .hasMessage("topic a already exists with a different id");
-    assertThatThrownBy(
-            () ->
-                ClusterView.of(
-                    empty.placement(),
-                    ClusterMembers.NONE,
-                    List.of(topic("a", 1, 1), topic("b", 1, 1)),
-                    1,
-                    1,
-                    0,
-                    SecurityView.EMPTY))
+    assertThatThrownBy(() ->
+            ClusterView.of(
+                empty.placement(),
+                ClusterMembers.NONE,
+                List.of(topic("a", 1, 1), topic("b", 1, 1)),
+                1,
+                1,
+                0,
+                SecurityView.EMPTY))
         .hasMessage("topic id 1 is duplicated");
-    assertThatThrownBy(
-            () ->
-                ClusterView.of(
-                    empty.placement(),
-                    ClusterMembers.NONE,
-                    List.of(topic("a", 2, 1)),
-                    1,
-                    1,
-                    0,
-                    SecurityView.EMPTY))
+    assertThatThrownBy(() ->
+            ClusterView.of(
+                empty.placement(),
+                ClusterMembers.NONE,
+                List.of(topic("a", 2, 1)),
+                1,
+                1,
+                0,
+                SecurityView.EMPTY))
         .hasMessageContaining("greater than the last assigned id");
   }
 

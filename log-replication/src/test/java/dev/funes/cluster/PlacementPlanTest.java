@@ -83,14 +83,13 @@ class PlacementPlanTest {
 
       Map<NodeId, Integer> loads = loads(after);
       List<Integer> active = new ArrayList<>();
-      loads.forEach(
-          (node, load) -> {
-            if (members.duty(node).isActive()) {
-              active.add(load);
-            } else {
-              assertThat(load).as(what).isZero();
-            }
-          });
+      loads.forEach((node, load) -> {
+        if (members.duty(node).isActive()) {
+          active.add(load);
+        } else {
+          assertThat(load).as(what).isZero();
+        }
+      });
       assertThat(active.stream().max(Integer::compare).orElseThrow())
           .as(what)
           .isLessThanOrEqualTo(active.stream().min(Integer::compare).orElseThrow() + 1);

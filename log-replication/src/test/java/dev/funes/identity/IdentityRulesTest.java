@@ -81,13 +81,12 @@ class IdentityRulesTest {
         before = state();
         elect();
         new TreeMap<>(running)
-            .forEach(
-                (node, self) -> {
-                  if (decide(self, Phase.RUNNING, responses(node)) instanceof Verdict.Stop stop) {
-                    running.remove(node);
-                    stopped.put(node, stop.reason());
-                  }
-                });
+            .forEach((node, self) -> {
+              if (decide(self, Phase.RUNNING, responses(node)) instanceof Verdict.Stop stop) {
+                running.remove(node);
+                stopped.put(node, stop.reason());
+              }
+            });
         new TreeMap<>(waiting).forEach((node, self) -> start(node, self, responses(node)));
       }
     }

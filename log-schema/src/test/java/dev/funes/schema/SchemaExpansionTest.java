@@ -134,12 +134,11 @@ class SchemaExpansionTest {
             "import 'google/protobuf/empty.proto';".repeat(1_001),
             SchemaType.XSD,
             xsd("targetNamespace='" + "n".repeat(1_001) + "'", "<x:element name='e'/>"))
-        .forEach(
-            (type, text) -> {
-              assertThat(SchemaParser.parseStored(type, text.replace('\'', '"'), Map.of()).type())
-                  .isEqualTo(type);
-              rejectsSchema(type, text, " than ");
-            });
+        .forEach((type, text) -> {
+          assertThat(SchemaParser.parseStored(type, text.replace('\'', '"'), Map.of()).type())
+              .isEqualTo(type);
+          rejectsSchema(type, text, " than ");
+        });
   }
 
   @Test

@@ -35,12 +35,11 @@ public final class EffectiveRules {
     return candidates.stream()
         .flatMap(source -> source.rules.named().values().stream())
         .filter(rule -> rule.effect() == Acl.Effect.ALLOW && covers(rule, operation))
-        .anyMatch(
-            rule -> {
-              // A rule for one name cannot deny all names with a prefix.
-              boolean oneName = rule.pattern() == Acl.Pattern.LITERAL;
-              return decide(candidates, operation, rule.resourceName(), oneName).allowed();
-            });
+        .anyMatch(rule -> {
+          // A rule for one name cannot deny all names with a prefix.
+          boolean oneName = rule.pattern() == Acl.Pattern.LITERAL;
+          return decide(candidates, operation, rule.resourceName(), oneName).allowed();
+        });
   }
 
   /** The rules that allow something from some host. */

@@ -119,12 +119,11 @@ class AccessRulesTest {
     AccessRules rules = new AccessRules(all);
 
     assertThat(all)
-        .allMatch(
-            rule ->
-                rule.equals(
-                    new EffectiveRules("ann", rules, List.of())
-                        .decide(HOST, READ, Resource.topic(rule.resourceName()))
-                        .rule()));
+        .allMatch(rule ->
+            rule.equals(
+                new EffectiveRules("ann", rules, List.of())
+                    .decide(HOST, READ, Resource.topic(rule.resourceName()))
+                    .rule()));
   }
 
   private static Stream<Operation> allowedBy(Operation granted) {

@@ -100,10 +100,9 @@ class RolesTest {
       assertThat(roles.of(ANN))
           .containsExactlyElementsOf(
               roles.all().stream()
-                  .filter(
-                      role ->
-                          role.members().contains(members.getFirst())
-                              || role.members().contains(members.getLast()))
+                  .filter(role ->
+                      role.members().contains(members.getFirst())
+                          || role.members().contains(members.getLast()))
                   .toList());
       assertThat(roles.ruleCount()).isEqualTo(roles.size());
       assertThat(roles.memberCount())

@@ -96,10 +96,9 @@ class SecurityIndexesTest {
           .isEqualTo(
               users
                   .from("")
-                  .filter(
-                      user ->
-                          user.account().permission("a", null) != null
-                              || user.account().permission("a", "x") != null)
+                  .filter(user ->
+                      user.account().permission("a", null) != null
+                          || user.account().permission("a", "x") != null)
                   .toList());
     }
   }

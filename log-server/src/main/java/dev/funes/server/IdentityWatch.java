@@ -82,11 +82,10 @@ final class IdentityWatch implements AutoCloseable {
     Placement known = identity.located(replica.placement());
     return replica.leader(RaftGroupId.METADATA) == null
         && peers.config().placement().nodes().stream()
-            .anyMatch(
-                listed -> {
-                  NodeEndpoint node = known.node(listed.id());
-                  return node != null && !node.hasAddressesOf(listed);
-                });
+            .anyMatch(listed -> {
+              NodeEndpoint node = known.node(listed.id());
+              return node != null && !node.hasAddressesOf(listed);
+            });
   }
 
   private synchronized void store() {

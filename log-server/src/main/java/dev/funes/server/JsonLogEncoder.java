@@ -41,12 +41,11 @@ public final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
     context
         .getLogger(Logger.ROOT_LOGGER_NAME)
         .iteratorForAppenders()
-        .forEachRemaining(
-            appender -> {
-              if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
-                stream.setEncoder(encoder);
-              }
-            });
+        .forEachRemaining(appender -> {
+          if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
+            stream.setEncoder(encoder);
+          }
+        });
   }
 
   @Override

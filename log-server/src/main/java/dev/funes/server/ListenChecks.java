@@ -62,10 +62,9 @@ final class ListenChecks {
     return config.placement().nodes().stream()
         .filter(node -> !node.id().equals(config.self()) && !isLocal(node.host()))
         .findFirst()
-        .map(
-            peer ->
-                "node %s listens on the loopback address %s, where node %s at %s cannot reach it; set 'bind' to 0.0.0.0 or to an external address of this machine"
-                    .formatted(config.self(), bound.getHostAddress(), peer.id(), peer.host()));
+        .map(peer ->
+            "node %s listens on the loopback address %s, where node %s at %s cannot reach it; set 'bind' to 0.0.0.0 or to an external address of this machine"
+                .formatted(config.self(), bound.getHostAddress(), peer.id(), peer.host()));
   }
 
   /** Returns a host beyond loopback on which the node listens, or null if there is none. */

@@ -240,13 +240,8 @@ public record NodeConfig(
   }
 
   static NodeConfig load(Path file, int nodeId, boolean join, Map<String, String> environment) {
-    return StartException.onConfigError(
-        () ->
-            read(
-                file,
-                ConfigFile.read(file, new ConfigVariables(environment, nodeId)),
-                nodeId,
-                join));
+    return StartException.onConfigError(() ->
+        read(file, ConfigFile.read(file, new ConfigVariables(environment, nodeId)), nodeId, join));
   }
 
   /** Reads the certificates, or returns null without security. Throws {@link StartException}. */
@@ -276,9 +271,8 @@ public record NodeConfig(
 
   /** Reads the configuration of every node, in the order of the file. */
   public static List<NodeConfig> loadAll(Path file, boolean join) {
-    return StartException.onConfigError(
-        () ->
-            readAll(file, ConfigFile.read(file, new ConfigVariables(System.getenv(), null)), join));
+    return StartException.onConfigError(() ->
+        readAll(file, ConfigFile.read(file, new ConfigVariables(System.getenv(), null)), join));
   }
 
   static List<NodeConfig> readAll(Path file, ConfigSection top, boolean join) {

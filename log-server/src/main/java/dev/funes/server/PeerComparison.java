@@ -35,13 +35,12 @@ record PeerComparison(NodeConfig config, PeerDialer dialer) {
   /** Leaves out other clusters at addresses that the configuration has replaced. */
   List<PeerIdentity> responses(StoredIdentity own, IdentitySurvey survey) {
     return survey.identities().entrySet().stream()
-        .filter(
-            each -> {
-              NodeEndpoint listed = config.placement().node(each.getKey().id());
-              return listed == null
-                  || listed.equals(each.getKey())
-                  || each.getValue().knowsDataOf(own.identity());
-            })
+        .filter(each -> {
+          NodeEndpoint listed = config.placement().node(each.getKey().id());
+          return listed == null
+              || listed.equals(each.getKey())
+              || each.getValue().knowsDataOf(own.identity());
+        })
         .map(Map.Entry::getValue)
         .sorted(Comparator.comparing(PeerIdentity::id))
         .toList();

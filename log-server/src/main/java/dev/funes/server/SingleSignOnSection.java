@@ -75,12 +75,11 @@ final class SingleSignOnSection {
     return issuers.stream()
         .filter(each -> each.name().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                section.problem(
-                    "issuer",
-                    "must be the name of an entry of 'security.issuers', was "
-                        + section.shown("issuer")));
+        .orElseThrow(() ->
+            section.problem(
+                "issuer",
+                "must be the name of an entry of 'security.issuers', was "
+                    + section.shown("issuer")));
   }
 
   private static String issuerUrl(ConfigSection section, IssuerSettings issuer) {

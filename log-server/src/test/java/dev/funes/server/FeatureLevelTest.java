@@ -161,19 +161,17 @@ class FeatureLevelTest {
         assertThatThrownBy(() -> transactions.init("app"))
             .hasMessageContaining("a transaction requires feature level 3");
         assertThat(transactions.list(ListTransactionsRequest.newBuilder())).isEmpty();
-        assertThatThrownBy(
-                () ->
-                    transactions.stage(
-                        "app", ProducerEpoch.getDefaultInstance(), "group", "missing", 0))
+        assertThatThrownBy(() ->
+                transactions.stage(
+                    "app", ProducerEpoch.getDefaultInstance(), "group", "missing", 0))
             .as("the level is checked before the request is routed and its topics are looked up")
             .hasMessageContaining("a transaction requires feature level 3");
       } finally {
         channel.shutdownNow();
       }
-      assertThatThrownBy(
-              () ->
-                  TransactionalProducer.open(
-                      TestClients.config(nodes.getFirst().clientAddress()), "app"))
+      assertThatThrownBy(() ->
+              TransactionalProducer.open(
+                  TestClients.config(nodes.getFirst().clientAddress()), "app"))
           .isInstanceOfSatisfying(
               FunesException.class, e -> assertThat(e.field()).isEqualTo("feature_level"))
           .hasMessageContaining("a transaction requires feature level 3")
@@ -494,10 +492,9 @@ class FeatureLevelTest {
         assertThatThrownBy(
                 () -> SecurityServiceGrpc.newBlockingStub(channel).addAcls(rules.build()))
             .hasMessageContaining(message);
-        assertThatThrownBy(
-                () ->
-                    SecurityServiceGrpc.newBlockingStub(channel)
-                        .alterAccounts(AlterAccountsRequest.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                SecurityServiceGrpc.newBlockingStub(channel)
+                    .alterAccounts(AlterAccountsRequest.getDefaultInstance()))
             .hasMessageContaining("requires feature level " + FeatureLevel.RABBIT_ACCOUNTS);
         assertThatThrownBy(() -> admin.policies().set(Policy.of("p", "", Map.of("expires", "1"))))
             .hasMessageContaining("a policy requires feature level " + FeatureLevel.POLICIES);
@@ -506,10 +503,9 @@ class FeatureLevelTest {
             .hasMessageContaining("MQTT topics requires feature level 7");
         assertThatThrownBy(() -> admin.security().deleteAccessKey("alice", "FUNE0123456789ABCDEF"))
             .hasMessageContaining(message);
-        assertThatThrownBy(
-                () ->
-                    DeduplicationPeerServiceGrpc.newBlockingStub(channel)
-                        .appendOnce(AppendOnceRequest.getDefaultInstance()))
+        assertThatThrownBy(() ->
+                DeduplicationPeerServiceGrpc.newBlockingStub(channel)
+                    .appendOnce(AppendOnceRequest.getDefaultInstance()))
             .hasMessageContaining(message);
         assertThatThrownBy(
                 () -> CatalogPeerServiceGrpc.newBlockingStub(channel).changeCatalog(forwarded))
@@ -548,18 +544,15 @@ class FeatureLevelTest {
             Placement.of("test", nodes),
             data,
             new DevOptions()
-                .fatal(
-                    (why, cause) -> {
-                      throw new AssertionError(why, cause);
-                    }));
+                .fatal((why, cause) -> {
+                  throw new AssertionError(why, cause);
+                }));
     assertThat(cluster.awaitReady(WAIT_MAX.toMillis())).isTrue();
     // A cluster rejects an upgrade until it has stored its placement, and upgradeTo does not retry.
     await()
         .atMost(WAIT_MAX)
-        .until(
-            () ->
-                cluster.nodes().stream()
-                    .allMatch(node -> node.replica().view().members().founded()));
+        .until(() ->
+            cluster.nodes().stream().allMatch(node -> node.replica().view().members().founded()));
     return cluster;
   }
 

@@ -115,15 +115,14 @@ public final class Load implements AutoCloseable {
       var _ =
           producer
               .send(TestClients.record(topic, i % partitions, value))
-              .whenComplete(
-                  (position, failure) -> {
-                    if (failure == null) {
-                      acknowledged.put(value, position);
-                    } else {
-                      failures.add(failure);
-                    }
-                    room.release();
-                  });
+              .whenComplete((position, failure) -> {
+                if (failure == null) {
+                  acknowledged.put(value, position);
+                } else {
+                  failures.add(failure);
+                }
+                room.release();
+              });
       LockSupport.parkNanos(PAUSE_NANOS);
     }
   }

@@ -39,29 +39,26 @@ class RecoveryFilesTest {
       files.commit();
 
       AtomicInteger left = new AtomicInteger(renames);
-      assertThatThrownBy(
-              () ->
-                  files.install(
-                      (from, to) -> {
-                        Files.move(from, to);
-                        if (left.getAndDecrement() == 0) {
-                          throw new IOException("interrupted");
-                        }
-                      }))
+      assertThatThrownBy(() ->
+              files.install((from, to) -> {
+                Files.move(from, to);
+                if (left.getAndDecrement() == 0) {
+                  throw new IOException("interrupted");
+                }
+              }))
           .hasMessage("interrupted");
       files.discard();
       assertThat(RecoveryFiles.isUnfinished(files.data())).isTrue();
       Path kept = files.data().relativize(files.install(Files::move));
 
       Map.of(files.data(), DATA, files.raftData(), RAFT)
-          .forEach(
-              (root, names) -> {
-                assertThat(root.resolve("recover.tmp")).doesNotExist();
-                for (String name : names) {
-                  assertThat(root.resolve(name)).hasContent("new");
-                  assertThat(root.resolve(kept).resolve(name)).hasContent("old");
-                }
-              });
+          .forEach((root, names) -> {
+            assertThat(root.resolve("recover.tmp")).doesNotExist();
+            for (String name : names) {
+              assertThat(root.resolve(name)).hasContent("new");
+              assertThat(root.resolve(kept).resolve(name)).hasContent("old");
+            }
+          });
       assertThat(RecoveryFiles.isUnfinished(files.data())).isFalse();
     }
   }

@@ -123,10 +123,9 @@ class StartupCheckTest {
   private static void awaitRegistered() {
     await()
         .atMost(Duration.ofSeconds(60))
-        .until(
-            () ->
-                CLUSTER.nodes().stream()
-                    .allMatch(node -> node.replica().view().members().dataIds().size() == 3));
+        .until(() ->
+            CLUSTER.nodes().stream()
+                .allMatch(node -> node.replica().view().members().dataIds().size() == 3));
   }
 
   private static void delete(Path directory) throws IOException {

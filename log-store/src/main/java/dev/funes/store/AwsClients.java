@@ -36,12 +36,11 @@ final class AwsClients {
                 .maxConnections(CONNECTIONS_MAX)
                 .connectionTimeout(timeout.dividedBy(4))
                 .socketTimeout(timeout))
-        .overrideConfiguration(
-            all ->
-                all.apiCallTimeout(timeout)
-                    .apiCallAttemptTimeout(timeout.dividedBy(2))
-                    .retryStrategy(new ThrottlingRetries(timeout))
-                    .defaultProfileFile(ProfileFile.aggregator().build()));
+        .overrideConfiguration(all ->
+            all.apiCallTimeout(timeout)
+                .apiCallAttemptTimeout(timeout.dividedBy(2))
+                .retryStrategy(new ThrottlingRetries(timeout))
+                .defaultProfileFile(ProfileFile.aggregator().build()));
     return (endpoint == null ? builder : builder.endpointOverride(endpoint)).build();
   }
 

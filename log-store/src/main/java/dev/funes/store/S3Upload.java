@@ -43,12 +43,11 @@ record S3Upload(S3Client client, String bucket, String key, Encryption encryptio
     }
     String id =
         client
-            .createMultipartUpload(
-                r ->
-                    r.bucket(bucket)
-                        .key(key)
-                        .serverSideEncryption(encryption.algorithm())
-                        .ssekmsKeyId(encryption.kmsKeyId()))
+            .createMultipartUpload(r ->
+                r.bucket(bucket)
+                    .key(key)
+                    .serverSideEncryption(encryption.algorithm())
+                    .ssekmsKeyId(encryption.kmsKeyId()))
             .uploadId();
     try {
       List<CompletedPart> parts = new ArrayList<>();

@@ -111,10 +111,8 @@ final class WebIdentityCredentials implements AwsCredentialsProvider {
   private String token() {
     Path file =
         setting(identity.tokenFile(), TOKEN_VARIABLE, Path::of)
-            .orElseThrow(
-                () ->
-                    SdkClientException.create(
-                        "set " + TOKEN_VARIABLE + " or web-identity-token-file"));
+            .orElseThrow(() ->
+                SdkClientException.create("set " + TOKEN_VARIABLE + " or web-identity-token-file"));
     String token = S3Credentials.content(file).replace("\uFEFF", "").strip();
     if (token.length() > TOKEN_LENGTH_MAX || !token.matches("[!-~]+")) {
       throw SdkClientException.create(

@@ -54,12 +54,11 @@ final class ConnectingCall<Q, R> extends ForwardingClientCall<Q, R> {
     var unused =
         timedOut
             .completeOnTimeout(true, SECONDS_MAX, TimeUnit.SECONDS)
-            .thenAccept(
-                late -> {
-                  if (late) {
-                    call.abort("the connection timed out");
-                  }
-                });
+            .thenAccept(late -> {
+              if (late) {
+                call.abort("the connection timed out");
+              }
+            });
   }
 
   /** gRPC creates the stream once the connection is established. */

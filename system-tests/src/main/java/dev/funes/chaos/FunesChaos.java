@@ -34,10 +34,9 @@ public final class FunesChaos {
 
   static CommandLine commandLine() {
     return new CommandLine(new FunesChaos())
-        .setExitCodeExceptionMapper(
-            e ->
-                e instanceof CommandLine.ParameterException
-                    ? CommandLine.ExitCode.USAGE
-                    : ExitCodes.RUN_FAILED);
+        .setExitCodeExceptionMapper(e ->
+            e instanceof CommandLine.ParameterException
+                ? CommandLine.ExitCode.USAGE
+                : ExitCodes.RUN_FAILED);
   }
 }

@@ -111,17 +111,15 @@ class AccessTableTest {
     assertThat(differences.values().stream().sorted().collect(Collectors.joining("\n"))).isEmpty();
     List<String> acknowledged =
         cells.stream()
-            .flatMap(
-                cell ->
-                    cell.written.stream()
-                        .map(body -> Destinations.storedIn(cell.destination) + " " + body))
+            .flatMap(cell ->
+                cell.written.stream()
+                    .map(body -> Destinations.storedIn(cell.destination) + " " + body))
             .toList();
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(destinations.stored())
-                    .filteredOn(each -> !each.contains("#"))
-                    .containsExactlyInAnyOrderElementsOf(acknowledged));
+        .untilAsserted(() ->
+            assertThat(destinations.stored())
+                .filteredOn(each -> !each.contains("#"))
+                .containsExactlyInAnyOrderElementsOf(acknowledged));
   }
 
   private void addCells(Account account, Destinations destinations) throws Exception {
@@ -154,14 +152,13 @@ class AccessTableTest {
   private void inEachCell(String name, Step step) {
     try (ExecutorService threads = Executors.newFixedThreadPool(THREADS)) {
       for (Cell cell : cells) {
-        threads.execute(
-            () -> {
-              Throwable failure =
-                  differences.containsKey(cell) ? null : catchThrowable(() -> step.run(cell));
-              if (failure != null) {
-                differences.put(cell, cell + ", " + name + ": " + failure);
-              }
-            });
+        threads.execute(() -> {
+          Throwable failure =
+              differences.containsKey(cell) ? null : catchThrowable(() -> step.run(cell));
+          if (failure != null) {
+            differences.put(cell, cell + ", " + name + ": " + failure);
+          }
+        });
       }
     }
   }

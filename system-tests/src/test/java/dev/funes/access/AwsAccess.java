@@ -52,21 +52,19 @@ final class AwsAccess extends ProtocolClient {
   void subscribe() {
     if (!destination.isQueue()) {
       node.admin.queues().create(queue, QueueSettings.DEFAULTS);
-      sns.subscribe(
-          request ->
-              request
-                  .topicArn(ARN.formatted("sns", destination.name()))
-                  .protocol("sqs")
-                  .endpoint(ARN.formatted("sqs", queue))
-                  .attributes(Map.of("RawMessageDelivery", "true")));
+      sns.subscribe(request ->
+          request
+              .topicArn(ARN.formatted("sns", destination.name()))
+              .protocol("sqs")
+              .endpoint(ARN.formatted("sqs", queue))
+              .attributes(Map.of("RawMessageDelivery", "true")));
     }
   }
 
   @Override
   void poll() {
-    sqs.receiveMessage(
-            request ->
-                request.queueUrl(queueUrl()).maxNumberOfMessages(10).visibilityTimeout(3_600))
+    sqs.receiveMessage(request ->
+            request.queueUrl(queueUrl()).maxNumberOfMessages(10).visibilityTimeout(3_600))
         .messages()
         .forEach(each -> received.add(each.body()));
   }

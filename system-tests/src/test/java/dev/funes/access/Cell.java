@@ -50,14 +50,13 @@ final class Cell {
   void write(String phase) throws IOException {
     String body = this + " " + phase;
     Throwable failure =
-        catchThrowable(
-            () -> {
-              if (writer == null) {
-                writer = protocol.connect(node, login, destination);
-              }
-              writer.send(body);
-              written.add(body);
-            });
+        catchThrowable(() -> {
+          if (writer == null) {
+            writer = protocol.connect(node, login, destination);
+          }
+          writer.send(body);
+          written.add(body);
+        });
     if (failure != null) {
       closeWriter();
     }
@@ -73,12 +72,11 @@ final class Cell {
   /** A client that polls meets its denial only when it reads. */
   void subscribe() throws IOException {
     Throwable failure =
-        catchThrowable(
-            () -> {
-              reader = protocol.connect(node, login, destination);
-              readers.add(reader);
-              reader.subscribe();
-            });
+        catchThrowable(() -> {
+          reader = protocol.connect(node, login, destination);
+          readers.add(reader);
+          reader.subscribe();
+        });
     if (failure != null) {
       closeReader();
       expect("r", failure);

@@ -38,11 +38,10 @@ abstract class ProtocolClient {
   final void awaitMessage(String body) {
     eventually()
         .alias("the message " + body)
-        .until(
-            () -> {
-              poll();
-              return received.contains(body);
-            });
+        .until(() -> {
+          poll();
+          return received.contains(body);
+        });
   }
 
   /** Returns the reason why the client can read no more. */

@@ -189,15 +189,14 @@ class RoleAccessTest {
             new Role("bad", List.of(), List.of(RoleMember.user("*"))), "user",
             new Role("bad", List.of(), List.of(RoleMember.tokenGroup(""))), "token_group",
             new Role("bad", List.of(), many), "members")
-        .forEach(
-            (role, field) ->
-                assertThatThrownBy(() -> roles.create(role))
-                    .isInstanceOfSatisfying(
-                        FunesException.class,
-                        e -> {
-                          assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);
-                          assertThat(e.field()).isEqualTo(field);
-                        }));
+        .forEach((role, field) ->
+            assertThatThrownBy(() -> roles.create(role))
+                .isInstanceOfSatisfying(
+                    FunesException.class,
+                    e -> {
+                      assertThat(e.code()).isEqualTo(ErrorCode.INVALID_ARGUMENT);
+                      assertThat(e.field()).isEqualTo(field);
+                    }));
     assertThat(roles.list()).noneMatch(role -> role.name().startsWith("bad"));
   }
 

@@ -44,10 +44,9 @@ final class StompAccess extends ProtocolClient {
       options.setLogin(login.name()).setPasscode(login.secret());
     }
     client = StompClient.create(node.vertx, options);
-    client.errorFrameHandler(
-        frame ->
-            ended.completeExceptionally(
-                new IOException(frame.getHeader("code") + " " + frame.getBodyAsString())));
+    client.errorFrameHandler(frame ->
+        ended.completeExceptionally(
+            new IOException(frame.getHeader("code") + " " + frame.getBodyAsString())));
     connection = await(client.connect());
   }
 

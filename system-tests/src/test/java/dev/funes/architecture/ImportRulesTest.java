@@ -75,9 +75,8 @@ class ImportRulesTest {
   @TestFactory
   Stream<DynamicTest> aPackageImportsOnlyWhatItsRowAllows() throws IOException {
     return AllowList.read().entrySet().stream()
-        .map(
-            row ->
-                DynamicTest.dynamicTest(row.getKey(), () -> check(row.getKey(), row.getValue())));
+        .map(row ->
+            DynamicTest.dynamicTest(row.getKey(), () -> check(row.getKey(), row.getValue())));
   }
 
   @Test
@@ -94,12 +93,11 @@ class ImportRulesTest {
   void noRowAllowsTheSubpackagesOfTheGatewayOutsideIt() throws IOException {
     String internal = "dev.funes.gateway.";
     AllowList.read()
-        .forEach(
-            (name, allowed) -> {
-              if (!name.startsWith(internal)) {
-                assertThat(allowed).as(name).noneMatch(each -> each.startsWith(internal));
-              }
-            });
+        .forEach((name, allowed) -> {
+          if (!name.startsWith(internal)) {
+            assertThat(allowed).as(name).noneMatch(each -> each.startsWith(internal));
+          }
+        });
   }
 
   @Test

@@ -66,12 +66,11 @@ final class PublicApi {
             StoreSettings.class,
             FunesServer.class)) {
       Map<String, byte[]> classes = CompiledClasses.of(module);
-      classes.forEach(
-          (name, bytes) -> {
-            if (isGuarded(name) && isAccessible(name, classes)) {
-              api.put(name, signaturesOf(CLASS_FILE.parse(bytes), name));
-            }
-          });
+      classes.forEach((name, bytes) -> {
+        if (isGuarded(name) && isAccessible(name, classes)) {
+          api.put(name, signaturesOf(CLASS_FILE.parse(bytes), name));
+        }
+      });
     }
     return api;
   }
@@ -104,13 +103,12 @@ final class PublicApi {
 
   private static byte[] signaturesOf(ClassModel type, String name) {
     ClassTransform visibleMembers =
-        ClassTransform.dropping(
-            element ->
-                switch (element) {
-                  case FieldModel field -> !isVisible(field.flags());
-                  case MethodModel method -> !isVisible(method.flags()) || isInternal(name, method);
-                  default -> false;
-                });
+        ClassTransform.dropping(element ->
+            switch (element) {
+              case FieldModel field -> !isVisible(field.flags());
+              case MethodModel method -> !isVisible(method.flags()) || isInternal(name, method);
+              default -> false;
+            });
     return CLASS_FILE.transformClass(
         type,
         visibleMembers.andThen(

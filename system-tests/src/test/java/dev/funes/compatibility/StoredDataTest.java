@@ -204,10 +204,9 @@ class StoredDataTest {
     cli.run("produce " + topic + " -p 1 --atomic -K : -Z deleted: unused:");
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(cli.run("consume " + topic + " -o start -e -f %p:%k=%v\\n"))
-                    .containsExactlyInAnyOrder("0:deleted=old", "1:deleted="));
+        .untilAsserted(() ->
+            assertThat(cli.run("consume " + topic + " -o start -e -f %p:%k=%v\\n"))
+                .containsExactlyInAnyOrder("0:deleted=old", "1:deleted="));
   }
 
   private static ConditionFactory eventually() {

@@ -169,10 +169,9 @@ class DefinitionsAccessTest {
                 "unknown key 'roles[1].rules[0].principal'",
             "{name: first, users: [ann]}", "already defined on line 2");
     try (var admin = DefinitionsClient.as(CLUSTER, "admin")) {
-      problems.forEach(
-          (entry, problem) ->
-              assertThatThrownBy(() -> admin.apply("roles:\n- {name: first}\n- " + entry, false))
-                  .hasMessageContainingAll("f:3: ", problem));
+      problems.forEach((entry, problem) ->
+          assertThatThrownBy(() -> admin.apply("roles:\n- {name: first}\n- " + entry, false))
+              .hasMessageContainingAll("f:3: ", problem));
       assertThat(admin.export()).doesNotContain("name: first");
     }
   }

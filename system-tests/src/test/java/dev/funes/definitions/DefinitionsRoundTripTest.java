@@ -271,52 +271,48 @@ class DefinitionsRoundTripTest {
                 cluster,
                 SnsClient.builder().httpClientBuilder(UrlConnectionHttpClient.builder()))) {
       String arn = "arn:aws:sqs:us-east-1:000000000000:";
-      sqs.createQueue(
-          queue ->
-              queue.queueName("rejects.fifo").attributesWithStrings(Map.of("FifoQueue", "true")));
+      sqs.createQueue(queue ->
+          queue.queueName("rejects.fifo").attributesWithStrings(Map.of("FifoQueue", "true")));
       String url =
-          sqs.createQueue(
-                  queue ->
-                      queue
-                          .queueName("jobs.fifo")
-                          .tags(Map.of("team", "blue"))
-                          .attributesWithStrings(
-                              Map.of(
-                                  "FifoQueue",
-                                  "true",
-                                  "VisibilityTimeout",
-                                  "45",
-                                  "RedrivePolicy",
-                                  "{\"maxReceiveCount\":3,\"deadLetterTargetArn\":\""
-                                      + arn
-                                      + "rejects.fifo\"}")))
+          sqs.createQueue(queue ->
+                  queue
+                      .queueName("jobs.fifo")
+                      .tags(Map.of("team", "blue"))
+                      .attributesWithStrings(
+                          Map.of(
+                              "FifoQueue",
+                              "true",
+                              "VisibilityTimeout",
+                              "45",
+                              "RedrivePolicy",
+                              "{\"maxReceiveCount\":3,\"deadLetterTargetArn\":\""
+                                  + arn
+                                  + "rejects.fifo\"}")))
               .queueUrl();
       String topic =
-          sns.createTopic(
-                  each ->
-                      each.name("news.fifo")
-                          .attributes(
-                              Map.of(
-                                  "FifoTopic",
-                                  "true",
-                                  "ContentBasedDeduplication",
-                                  "true",
-                                  "DisplayName",
-                                  "blue")))
+          sns.createTopic(each ->
+                  each.name("news.fifo")
+                      .attributes(
+                          Map.of(
+                              "FifoTopic",
+                              "true",
+                              "ContentBasedDeduplication",
+                              "true",
+                              "DisplayName",
+                              "blue")))
               .topicArn();
-      sns.subscribe(
-          each ->
-              each.topicArn(topic)
-                  .protocol("sqs")
-                  .endpoint(arn + "jobs.fifo")
-                  .attributes(
-                      Map.of(
-                          "RawMessageDelivery",
-                          "true",
-                          "FilterPolicyScope",
-                          "MessageBody",
-                          "FilterPolicy",
-                          "{\"n\":[2]}")));
+      sns.subscribe(each ->
+          each.topicArn(topic)
+              .protocol("sqs")
+              .endpoint(arn + "jobs.fifo")
+              .attributes(
+                  Map.of(
+                      "RawMessageDelivery",
+                      "true",
+                      "FilterPolicyScope",
+                      "MessageBody",
+                      "FilterPolicy",
+                      "{\"n\":[2]}")));
       sns.publish(each -> each.topicArn(topic).messageGroupId("g").message("{\"n\":1}"));
       sns.publish(each -> each.topicArn(topic).messageGroupId("g").message("{\"n\":2}"));
       assertThat(sqs.receiveMessage(each -> each.queueUrl(url).waitTimeSeconds(20)).messages())

@@ -79,10 +79,9 @@ class ImpactTest {
     admin.alterTopicConfigs("sized", Map.of("retention.bytes", "1200000"), List.of());
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(lines(ProposedChange.deleteTopic("sized")))
-                    .startsWith("topic sized: 15 records would be deleted with it"));
+        .untilAsserted(() ->
+            assertThat(lines(ProposedChange.deleteTopic("sized")))
+                .startsWith("topic sized: 15 records would be deleted with it"));
   }
 
   @Test

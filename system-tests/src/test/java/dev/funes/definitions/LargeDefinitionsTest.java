@@ -59,10 +59,9 @@ class LargeDefinitionsTest {
       assertThatThrownBy(
               () -> node.applyDefinitions(request.setGzipFile(zeros.toByteString()).build()))
           .hasMessageContaining("is larger than 50331648 bytes");
-      assertThatThrownBy(
-              () ->
-                  node.applyDefinitions(
-                      request.setGzipFile(zeros.toByteString().substring(0, 99)).build()))
+      assertThatThrownBy(() ->
+              node.applyDefinitions(
+                  request.setGzipFile(zeros.toByteString().substring(0, 99)).build()))
           .hasMessageContaining("gzip_file is not valid gzip");
     } finally {
       channel.shutdownNow();

@@ -54,7 +54,8 @@ final class KafkaConnectTest {
             "source",
             """
             {"connector.class": "FileStreamSource", "file": "%s", "topic": "lines",
-             "exactly.once.support": "required"}"""
+             "exactly.once.support": "required"}\
+            """
                 .formatted(input));
         put(
             ports.get(1),
@@ -62,7 +63,8 @@ final class KafkaConnectTest {
             """
             {"connector.class": "FileStreamSink", "file": "%s", "topics": "lines",
              "consumer.override.isolation.level": "read_committed",
-             "consumer.override.session.timeout.ms": "6000"}"""
+             "consumer.override.session.timeout.ms": "6000"}\
+            """
                 .formatted(output));
         appendLines();
         awaitCopied();
@@ -95,10 +97,8 @@ final class KafkaConnectTest {
   /** A sink delivers at least once. */
   private void awaitCopied() {
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(output).stream().distinct().toList())
-                    .isEqualTo(lines));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(output).stream().distinct().toList()).isEqualTo(lines));
   }
 
   private KafkaProcess worker(int port) throws IOException {
@@ -135,12 +135,11 @@ final class KafkaConnectTest {
     try (HttpClient http = HttpClient.newHttpClient()) {
       patiently()
           .ignoreExceptionsInstanceOf(IOException.class)
-          .untilAsserted(
-              () -> {
-                HttpResponse<String> response =
-                    http.send(request, HttpResponse.BodyHandlers.ofString());
-                assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
-              });
+          .untilAsserted(() -> {
+            HttpResponse<String> response =
+                http.send(request, HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).as(response.body()).isIn(200, 201);
+          });
     }
   }
 

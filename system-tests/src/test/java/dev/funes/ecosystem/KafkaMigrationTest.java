@@ -98,9 +98,8 @@ final class KafkaMigrationTest {
     assertThat(funes.run(mirror("verify")))
         .filteredOn(line -> line.startsWith(TOPIC))
         .hasSize(OrderLoad.PARTITIONS)
-        .allMatch(
-            line ->
-                line.matches(".* %d +0 +same".formatted(written.size() / OrderLoad.PARTITIONS)));
+        .allMatch(line ->
+            line.matches(".* %d +0 +same".formatted(written.size() / OrderLoad.PARTITIONS)));
     assertThat(funes.run(mirror("promote") + " --from-registry " + url(registry)))
         .containsExactly("promoted topic " + TOPIC);
     assertNoWriteWasAttempted();
@@ -168,12 +167,10 @@ final class KafkaMigrationTest {
           .atMost(PATIENCE)
           .pollInSameThread()
           .failFast(() -> assertThat(copiers).as("see %s", directory).allMatch(Process::isAlive))
-          .untilAsserted(
-              () ->
-                  copy.endOffsets(OrderReader.PARTITIONS)
-                      .forEach(
-                          (partition, end) ->
-                              assertThat(end).isGreaterThanOrEqualTo(goals.get(partition))));
+          .untilAsserted(() ->
+              copy.endOffsets(OrderReader.PARTITIONS)
+                  .forEach((partition, end) ->
+                      assertThat(end).isGreaterThanOrEqualTo(goals.get(partition))));
     }
   }
 
@@ -182,10 +179,9 @@ final class KafkaMigrationTest {
     try (var admin = source.admin()) {
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  admin.listTransactions().all().get().stream()
-                      .allMatch(each -> each.state() == TransactionState.COMPLETE_ABORT));
+          .until(() ->
+              admin.listTransactions().all().get().stream()
+                  .allMatch(each -> each.state() == TransactionState.COMPLETE_ABORT));
     }
   }
 

@@ -116,11 +116,10 @@ final class MirrorMakerTest {
     Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
     cluster
         .read(TOPIC)
-        .forEach(
-            each ->
-                offsets.put(
-                    new TopicPartition(TOPIC, each.partition()),
-                    new OffsetAndMetadata(each.offset() + 1)));
+        .forEach(each ->
+            offsets.put(
+                new TopicPartition(TOPIC, each.partition()),
+                new OffsetAndMetadata(each.offset() + 1)));
     try (Admin admin = cluster.admin()) {
       admin.alterConsumerGroupOffsets(GROUP, offsets).all().get();
     }
@@ -133,23 +132,20 @@ final class MirrorMakerTest {
           admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get();
       return contents(
           cluster.read(TOPIC).stream()
-              .filter(
-                  each -> {
-                    OffsetAndMetadata next =
-                        committed.get(new TopicPartition(TOPIC, each.partition()));
-                    return next == null || each.offset() >= next.offset();
-                  }));
+              .filter(each -> {
+                OffsetAndMetadata next = committed.get(new TopicPartition(TOPIC, each.partition()));
+                return next == null || each.offset() >= next.offset();
+              }));
     }
   }
 
   private static void awaitEqual(KafkaAccess source, KafkaAccess target, KafkaProcess mirror) {
     for (String topic : List.of(TOPIC, "accounts")) {
       patiently(mirror)
-          .untilAsserted(
-              () ->
-                  assertThat(contents(target.read(topic).stream()))
-                      .isNotEmpty()
-                      .isEqualTo(contents(source.read(topic).stream())));
+          .untilAsserted(() ->
+              assertThat(contents(target.read(topic).stream()))
+                  .isNotEmpty()
+                  .isEqualTo(contents(source.read(topic).stream())));
     }
   }
 
@@ -157,15 +153,14 @@ final class MirrorMakerTest {
   private static List<String> contents(Stream<ConsumerRecord<String, String>> records) {
     return records
         .sorted(Comparator.comparingInt(ConsumerRecord::partition))
-        .map(
-            each ->
-                "%d %d %s=%s %s"
-                    .formatted(
-                        each.partition(),
-                        each.timestamp(),
-                        each.key(),
-                        each.value(),
-                        List.of(each.headers().toArray())))
+        .map(each ->
+            "%d %d %s=%s %s"
+                .formatted(
+                    each.partition(),
+                    each.timestamp(),
+                    each.key(),
+                    each.value(),
+                    List.of(each.headers().toArray())))
         .toList();
   }
 

@@ -177,10 +177,9 @@ final class RandomMigrationTest {
     // Kafka acknowledges the end of a transaction before it writes the markers.
     await()
         .atMost(RandomTopic.PATIENCE)
-        .until(
-            () ->
-                sourceAdmin.listTransactions().all().get().stream()
-                    .allMatch(each -> each.state().name().startsWith("COMPLETE")));
+        .until(() ->
+            sourceAdmin.listTransactions().all().get().stream()
+                .allMatch(each -> each.state().name().startsWith("COMPLETE")));
   }
 
   private ConsumerRecord<String, String> pick(RandomTopic topic, Random random) {
@@ -244,18 +243,17 @@ final class RandomMigrationTest {
       await()
           .atMost(RandomTopic.PATIENCE)
           .pollInSameThread()
-          .until(
-              () -> {
-                jobs.probe(producer, partitions, end);
-                for (var record : member.poll(Duration.ofMillis(500))) {
-                  if (end.equals(record.value())) {
-                    finished.add(record.partition());
-                  } else if (!RandomTopic.PROBE.equals(record.key())) {
-                    received.add(RandomTopic.describe(record));
-                  }
-                }
-                return finished.size() == partitions;
-              });
+          .until(() -> {
+            jobs.probe(producer, partitions, end);
+            for (var record : member.poll(Duration.ofMillis(500))) {
+              if (end.equals(record.value())) {
+                finished.add(record.partition());
+              } else if (!RandomTopic.PROBE.equals(record.key())) {
+                received.add(RandomTopic.describe(record));
+              }
+            }
+            return finished.size() == partitions;
+          });
       member.commitSync();
     }
     return received;

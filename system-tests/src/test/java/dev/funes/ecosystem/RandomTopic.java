@@ -161,11 +161,10 @@ record RandomTopic(String name, Kind kind, int partitions) {
           .atMost(PATIENCE)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofSeconds(1))
-          .until(
-              () -> {
-                probe(producer, partitions, "");
-                return condition.test(read(side));
-              });
+          .until(() -> {
+            probe(producer, partitions, "");
+            return condition.test(read(side));
+          });
     }
   }
 

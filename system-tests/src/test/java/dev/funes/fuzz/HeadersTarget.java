@@ -34,9 +34,8 @@ final class HeadersTarget implements FuzzTarget {
         new String(input, ISO_8859_1)
             .lines()
             .map(line -> line.split(":", 2))
-            .map(
-                parts ->
-                    new Header(parts[0], parts.length == 1 ? null : parts[1].getBytes(ISO_8859_1)))
+            .map(parts ->
+                new Header(parts[0], parts.length == 1 ? null : parts[1].getBytes(ISO_8859_1)))
             .toList();
     var message = new Message("e", "k", null, null, headers);
     var _ =

@@ -71,9 +71,8 @@ public final class Parsers {
     return ALL.stream()
         .filter(target -> target.name().equals(name))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    name + " is not one of " + ALL.stream().map(FuzzTarget::name).toList()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                name + " is not one of " + ALL.stream().map(FuzzTarget::name).toList()));
   }
 }

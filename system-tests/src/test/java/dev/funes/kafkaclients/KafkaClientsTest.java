@@ -294,10 +294,9 @@ final class KafkaClientsTest {
                 TOOLS + "consumer.ConsoleShareConsumer",
                 "--topic jobs --group jobs --reject --max-messages 1"))
         .containsExactly("bad");
-    eventually(
-        () ->
-            assertThat(shell.run("funes consume dlq.jobs -e -f '%h\\n'"))
-                .anyMatch(line -> line.contains("__dlq.errors.group=jobs")));
+    eventually(() ->
+        assertThat(shell.run("funes consume dlq.jobs -e -f '%h\\n'"))
+            .anyMatch(line -> line.contains("__dlq.errors.group=jobs")));
 
     assertThat(
             tool(SHARE_GROUPS, "--reset-offsets --group jobs --topic jobs --to-offset 0 --execute"))
@@ -347,16 +346,13 @@ final class KafkaClientsTest {
   private void transactions(Client client, String program, String name) throws Exception {
     String command = client.require();
     admin.createTopic(name, 3, TopicSettings.DEFAULTS);
-    eventually(
-        () ->
-            assertThat(CLUSTER.nodes())
-                .allMatch(node -> compacted(name).isCompactedOn(node.replica())));
+    eventually(() ->
+        assertThat(CLUSTER.nodes())
+            .allMatch(node -> compacted(name).isCompactedOn(node.replica())));
     Path pause = scratch.resolve("pause");
     var output =
-        new FutureTask<>(
-            () ->
-                shell.run(
-                    "%s %s $BROKERS %s \"$SCRATCH/pause\"".formatted(command, program, name)));
+        new FutureTask<>(() ->
+            shell.run("%s %s $BROKERS %s \"$SCRATCH/pause\"".formatted(command, program, name)));
     Thread.ofVirtual().start(output);
     eventually(() -> assertThat(Files.exists(pause) || output.isDone()).isTrue());
     if (Files.exists(pause)) {

@@ -39,10 +39,9 @@ record TopicWithFillers(String name) {
   boolean isCompactedOn(Replica replica) {
     PartitionLog log = replica.log(replica.view().topic(name).partition(0));
     return List.of(0, 2, 4).stream()
-        .allMatch(
-            offset ->
-                log.stored(offset, 1) instanceof PartitionLog.Fetch.Batches read
-                    && Filler.is(RecordBatch.split(read.bytes()).getFirst()));
+        .allMatch(offset ->
+            log.stored(offset, 1) instanceof PartitionLog.Fetch.Batches read
+                && Filler.is(RecordBatch.split(read.bytes()).getFirst()));
   }
 
   /** Waits for the response, so that every record has a batch of its own. */

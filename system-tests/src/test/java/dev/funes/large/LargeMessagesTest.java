@@ -84,11 +84,10 @@ class LargeMessagesTest {
     for (int i = 0; i < 12; i++) {
       Channel channel = amqp(1);
       channel.confirmSelect();
-      publishers.add(
-          () -> {
-            channel.basicPublish("", "busy", null, BODY);
-            return channel.waitForConfirms();
-          });
+      publishers.add(() -> {
+        channel.basicPublish("", "busy", null, BODY);
+        return channel.waitForConfirms();
+      });
     }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (var confirmed : threads.invokeAll(publishers)) {

@@ -77,13 +77,12 @@ class LargeRecordsTest {
     var partition = cluster.node(1).replica().view().topic("plain").partition(0);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.nodes().stream()
-                        .map(node -> node.replica().log(partition).digest())
-                        .distinct()
-                        .count()
-                    == 1);
+        .until(() ->
+            cluster.nodes().stream()
+                    .map(node -> node.replica().log(partition).digest())
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   @Test
@@ -143,10 +142,9 @@ class LargeRecordsTest {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofSeconds(2))
-        .untilAsserted(
-            () ->
-                assertThat(read("compacted", null, LargeRecordsTest::describe))
-                    .containsExactly("b " + digest(18 * MIB), "a " + digest(19 * MIB)));
+        .untilAsserted(() ->
+            assertThat(read("compacted", null, LargeRecordsTest::describe))
+                .containsExactly("b " + digest(18 * MIB), "a " + digest(19 * MIB)));
   }
 
   @Test
@@ -158,11 +156,10 @@ class LargeRecordsTest {
     var partition = cluster.node(1).replica().view().topic("tiered").partition(0);
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                cluster.nodes().stream()
-                    .map(node -> node.replica().log(partition))
-                    .allMatch(log -> log != null && log.localStartOffset() > 0));
+        .until(() ->
+            cluster.nodes().stream()
+                .map(node -> node.replica().log(partition))
+                .allMatch(log -> log != null && log.localStartOffset() > 0));
 
     assertThat(read("tiered", null, LargeRecordsTest::describe))
         .containsExactly("a " + digest(32 * MIB), "b " + digest(2 * MIB), "c " + digest(1));

@@ -24,17 +24,15 @@ class HandshakeQueueTest {
       CompletableFuture<List<String>> beforeOldest = new CompletableFuture<>();
       Runnable closed = () -> events.add("closed");
 
-      loop.execute(
-          () -> {
-            queue.add(() -> beforeOldest.complete(List.copyOf(events)));
-            queue.add(closed);
-            queue.add(
-                () -> {
-                  events.add("newest");
-                  loop.execute(() -> events.add("other work"));
-                });
-            queue.remove(closed);
-          });
+      loop.execute(() -> {
+        queue.add(() -> beforeOldest.complete(List.copyOf(events)));
+        queue.add(closed);
+        queue.add(() -> {
+          events.add("newest");
+          loop.execute(() -> events.add("other work"));
+        });
+        queue.remove(closed);
+      });
 
       assertThat(beforeOldest)
           .succeedsWithin(Duration.ofSeconds(30))

@@ -49,11 +49,10 @@ final class Changes {
     clients
         .admin()
         .listTopicsWithDetails()
-        .forEach(
-            topic ->
-                model.topics.put(
-                    topic.info().name(),
-                    TopicRules.of(topic, run.mirroring.isMirror(topic.info().name()))));
+        .forEach(topic ->
+            model.topics.put(
+                topic.info().name(),
+                TopicRules.of(topic, run.mirroring.isMirror(topic.info().name()))));
     model.queues.values().forEach(queue -> queue.alter(model.topics.get(queue.kind.topic())));
     run.subscribers.applyRetention();
   }
@@ -214,11 +213,8 @@ final class Changes {
     channel.queueBind(queue, Model.exchangeOf(exchange), "#");
     clients.post(
         "/topics/" + exchange + "/records?key=probe", "text/plain", "probe".getBytes(UTF_8));
-    eventually(
-        () ->
-            assertThat(channel.basicGet(queue, true))
-                .as("first record of %s", exchange)
-                .isNotNull());
+    eventually(() ->
+        assertThat(channel.basicGet(queue, true)).as("first record of %s", exchange).isNotNull());
     channel.queueDelete(queue);
   }
 }

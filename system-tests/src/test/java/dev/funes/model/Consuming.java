@@ -125,11 +125,10 @@ final class Consuming {
         settle(queue, lease, "ack");
       }
     }
-    eventually(
-        () ->
-            assertThat(clients.figures(queue.name).leased())
-                .as("leases of %s", queue.name)
-                .isEqualTo(held(queue).size()));
+    eventually(() ->
+        assertThat(clients.figures(queue.name).leased())
+            .as("leases of %s", queue.name)
+            .isEqualTo(held(queue).size()));
   }
 
   Map<Integer, QueuePosition> deadLetters(QueueModel queue) {
@@ -175,11 +174,10 @@ final class Consuming {
     }
     List<Copy> stuck = queue.copies(copy -> copy.state == Copy.State.DEAD);
     List<Integer> ids = stuck.stream().map(copy -> copy.message.id()).toList();
-    eventually(
-        () ->
-            assertThat(deadLetters(queue).keySet())
-                .as("dead letters that %s has not forwarded", queue.name)
-                .containsExactlyInAnyOrderElementsOf(ids));
+    eventually(() ->
+        assertThat(deadLetters(queue).keySet())
+            .as("dead letters that %s has not forwarded", queue.name)
+            .containsExactlyInAnyOrderElementsOf(ids));
     if (!stuck.isEmpty()) {
       clients.admin().queues().discardDeadLetters(queue.name);
     }
@@ -192,35 +190,29 @@ final class Consuming {
   /** Acknowledges everything in the queue, and checks that nothing else is unaccounted for. */
   void drain(QueueModel queue) throws Exception {
     settle(queue, "ack");
-    eventually(
-        () -> {
-          try {
-            receive(queue, "http", Integer.MAX_VALUE, "ack");
-          } catch (AssertionError e) {
-            throw new IllegalStateException(
-                e.getMessage(), e); // A wrong delivery must not be retried.
-          }
-          QueueFigures figures = clients.figures(queue.name);
-          assertThat(
-                  figures.ready()
-                      + figures.leased()
-                      + figures.delayed()
-                      + figures.behindTransaction())
-              .as("undeliverable messages in %s: %s", queue.name, figures)
-              .isZero();
-          Set<Integer> dead = deadLetters(queue).keySet();
-          queue.checkAccounts(dead, figures.dead() - dead.size(), figures.droppedTotal());
-          checkMetric(queue, figures.droppedTotal());
-        });
+    eventually(() -> {
+      try {
+        receive(queue, "http", Integer.MAX_VALUE, "ack");
+      } catch (AssertionError e) {
+        throw new IllegalStateException(e.getMessage(), e); // A wrong delivery must not be retried.
+      }
+      QueueFigures figures = clients.figures(queue.name);
+      assertThat(
+              figures.ready() + figures.leased() + figures.delayed() + figures.behindTransaction())
+          .as("undeliverable messages in %s: %s", queue.name, figures)
+          .isZero();
+      Set<Integer> dead = deadLetters(queue).keySet();
+      queue.checkAccounts(dead, figures.dead() - dead.size(), figures.droppedTotal());
+      checkMetric(queue, figures.droppedTotal());
+    });
   }
 
   /** The metric restarts with the node, and may include a former queue of the same name. */
   private void checkMetric(QueueModel queue, Map<String, Long> dropped) throws Exception {
     Map<String, Long> metric = clients.droppedMetric(queue.name);
-    dropped.forEach(
-        (reason, count) ->
-            assertThat(metric.get(reason))
-                .as("metric of '%s' in %s", reason, queue.name)
-                .isGreaterThanOrEqualTo(queue.sawRestart ? 0 : count));
+    dropped.forEach((reason, count) ->
+        assertThat(metric.get(reason))
+            .as("metric of '%s' in %s", reason, queue.name)
+            .isGreaterThanOrEqualTo(queue.sawRestart ? 0 : count));
   }
 }

@@ -111,12 +111,11 @@ record Lease(int id, String protocol, Settle settle) {
     var messages =
         clients
             .sqs()
-            .receiveMessage(
-                request ->
-                    request
-                        .queueUrl(url)
-                        .messageAttributeNames("All")
-                        .messageSystemAttributeNamesWithStrings("All"))
+            .receiveMessage(request ->
+                request
+                    .queueUrl(url)
+                    .messageAttributeNames("All")
+                    .messageSystemAttributeNamesWithStrings("All"))
             .messages();
     if (messages.isEmpty()) {
       return null;
@@ -138,12 +137,11 @@ record Lease(int id, String protocol, Settle settle) {
           } else {
             clients
                 .sqs()
-                .changeMessageVisibility(
-                    request ->
-                        request
-                            .queueUrl(url)
-                            .receiptHandle(message.receiptHandle())
-                            .visibilityTimeout(0));
+                .changeMessageVisibility(request ->
+                    request
+                        .queueUrl(url)
+                        .receiptHandle(message.receiptHandle())
+                        .visibilityTimeout(0));
           }
         });
   }

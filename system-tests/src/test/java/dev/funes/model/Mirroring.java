@@ -154,16 +154,15 @@ final class Mirroring {
   }
 
   void checkEndOffsets() {
-    mirrors.forEach(
-        (topic, mirror) -> {
-          for (int i = 0; isMirror(topic) && i < model.topics.get(topic).partitions(); i++) {
-            var partition = new TopicPartition(topic, i);
-            var ends = clients.admin().listOffsets(Map.of(partition, new LogPosition.End()));
-            assertThat(ends.get(partition).offset())
-                .as("end offset of %s", partition)
-                .isEqualTo(i == 0 ? mirror.end() : 0);
-          }
-        });
+    mirrors.forEach((topic, mirror) -> {
+      for (int i = 0; isMirror(topic) && i < model.topics.get(topic).partitions(); i++) {
+        var partition = new TopicPartition(topic, i);
+        var ends = clients.admin().listOffsets(Map.of(partition, new LogPosition.End()));
+        assertThat(ends.get(partition).offset())
+            .as("end offset of %s", partition)
+            .isEqualTo(i == 0 ? mirror.end() : 0);
+      }
+    });
   }
 
   /**
@@ -171,16 +170,15 @@ final class Mirroring {
    * removal.
    */
   void checkRecords() {
-    mirrors.forEach(
-        (topic, mirror) -> {
-          QueueModel queue = model.queues.get(QueueKind.of(topic));
-          List<LogRecord> found = read(new TopicPartition(topic, 0), mirror.end());
-          List<LogRecord> expected = new ArrayList<>(mirror.records());
-          if (queue.topicMayHaveLostRecords()) {
-            expected.retainAll(found);
-          }
-          assertThat(found).as("records of %s", topic).isEqualTo(expected);
-        });
+    mirrors.forEach((topic, mirror) -> {
+      QueueModel queue = model.queues.get(QueueKind.of(topic));
+      List<LogRecord> found = read(new TopicPartition(topic, 0), mirror.end());
+      List<LogRecord> expected = new ArrayList<>(mirror.records());
+      if (queue.topicMayHaveLostRecords()) {
+        expected.retainAll(found);
+      }
+      assertThat(found).as("records of %s", topic).isEqualTo(expected);
+    });
   }
 
   private List<LogRecord> read(TopicPartition partition, long end) {
@@ -189,11 +187,10 @@ final class Mirroring {
       consumer.assign(List.of(partition));
       consumer.seekToBeginning(List.of(partition));
       consumer.stopAt(Map.of(partition, end));
-      eventually(
-          () -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(each -> records.add(each.record()));
-            assertThat(consumer.atEnd()).as("a consumer reaches the end of %s", partition).isTrue();
-          });
+      eventually(() -> {
+        consumer.poll(Duration.ofMillis(100)).forEach(each -> records.add(each.record()));
+        assertThat(consumer.atEnd()).as("a consumer reaches the end of %s", partition).isTrue();
+      });
     }
     return records;
   }

@@ -32,10 +32,9 @@ final class Model {
   /** Returns the queues that get a message which is sent to the topic or its exchange. */
   List<QueueModel> targets(String topic) {
     return queues.values().stream()
-        .filter(
-            queue ->
-                queue.kind.topic().equals(topic)
-                    || queues.get(QueueKind.of(queue.kind.topic())).bindings.contains(topic))
+        .filter(queue ->
+            queue.kind.topic().equals(topic)
+                || queues.get(QueueKind.of(queue.kind.topic())).bindings.contains(topic))
         .toList();
   }
 

@@ -126,21 +126,19 @@ enum Protocol {
       String arn = "arn:aws:sns:us-east-1:000000000000:" + Model.exchangeOf(topic);
       clients
           .sns()
-          .publish(
-              request ->
-                  request.topicArn(arn).message(message.json()).messageGroupId(message.key()));
+          .publish(request ->
+              request.topicArn(arn).message(message.json()).messageGroupId(message.key()));
       return;
     }
     String deduplicationId = QueueKind.isFifo(topic) ? "id" + message.id() : null;
     clients
         .sqs()
-        .sendMessage(
-            request ->
-                request
-                    .queueUrl(clients.queueUrl(topic))
-                    .messageBody(message.json())
-                    .messageGroupId(message.key())
-                    .messageDeduplicationId(deduplicationId));
+        .sendMessage(request ->
+            request
+                .queueUrl(clients.queueUrl(topic))
+                .messageBody(message.json())
+                .messageGroupId(message.key())
+                .messageDeduplicationId(deduplicationId));
   }
 
   private static void sendStomp(Clients clients, String topic, Message message) throws IOException {

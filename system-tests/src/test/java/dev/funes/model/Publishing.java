@@ -222,13 +222,11 @@ final class Publishing implements AutoCloseable {
     }
     (commit ? transaction.commit() : transaction.abort()).run();
     close();
-    eventually(
-        () ->
-            assertThat(clients.admin().transactions().list())
-                .noneMatch(
-                    info ->
-                        info.state() == TransactionState.COMMITTING
-                            || info.state() == TransactionState.ABORTING));
+    eventually(() ->
+        assertThat(clients.admin().transactions().list())
+            .noneMatch(info ->
+                info.state() == TransactionState.COMMITTING
+                    || info.state() == TransactionState.ABORTING));
     statesAfterCommit.forEach((copy, state) -> copy.state = commit ? state : Copy.State.ABORTED);
     if (commit) {
       uncommittedForSubscribers.forEach(subscribers::expect);

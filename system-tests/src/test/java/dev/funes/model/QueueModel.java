@@ -137,12 +137,11 @@ final class QueueModel {
 
   private boolean mayBeSuperseded(Copy copy) {
     return copies.values().stream()
-        .anyMatch(
-            other ->
-                other.message.hasKeyOf(copy.message)
-                    && (other.message.id() > copy.message.id()
-                        || other.route != Copy.Route.DIRECT
-                        || copy.route != Copy.Route.DIRECT));
+        .anyMatch(other ->
+            other.message.hasKeyOf(copy.message)
+                && (other.message.id() > copy.message.id()
+                    || other.route != Copy.Route.DIRECT
+                    || copy.route != Copy.Route.DIRECT));
   }
 
   void allowDrop(String reason, Predicate<Copy> condition) {
@@ -184,10 +183,8 @@ final class QueueModel {
         && rules.partitions() == 1
         && copies(each -> each.state == Copy.State.UNCOMMITTED).isEmpty()) {
       assertThat(
-              copies(
-                  other ->
-                      isCertainlyReady(other)
-                          && kind.level(other.message) > kind.level(copy.message)))
+              copies(other ->
+                  isCertainlyReady(other) && kind.level(other.message) > kind.level(copy.message)))
           .as("messages with a higher priority that %s overtook in %s", copy, name)
           .isEmpty();
     }
@@ -226,17 +223,16 @@ final class QueueModel {
   void checkAccounts(Set<Integer> deadLetters, long emptyDeadLetters, Map<String, Long> dropped) {
     List<Copy> missing = new ArrayList<>();
     Set<String> allowed = new TreeSet<>(configuredReasons);
-    copies.forEach(
-        (id, copy) -> {
-          allowed.addAll(copy.dropReasons);
-          if (deadLetters.contains(id)) {
-            assertThat(copy.state == Copy.State.DEAD || copy.mayDie)
-                .withFailMessage("%s made %s a dead letter", name, copy)
-                .isTrue();
-          } else if (copy.isUnsettled() || copy.state == Copy.State.DROPPED) {
-            missing.add(copy);
-          }
-        });
+    copies.forEach((id, copy) -> {
+      allowed.addAll(copy.dropReasons);
+      if (deadLetters.contains(id)) {
+        assertThat(copy.state == Copy.State.DEAD || copy.mayDie)
+            .withFailMessage("%s made %s a dead letter", name, copy)
+            .isTrue();
+      } else if (copy.isUnsettled() || copy.state == Copy.State.DROPPED) {
+        missing.add(copy);
+      }
+    });
     assertThat(missing.stream().filter(copy -> copy.dropReasons.isEmpty()))
         .as("messages that %s lost; it counts %s", name, dropped)
         .isEmpty();
@@ -254,20 +250,19 @@ final class QueueModel {
           .withFailMessage("%s dropped %s, but counts only %s", name, dependent, dropped)
           .isGreaterThanOrEqualTo(dependent.size());
     }
-    dropped.forEach(
-        (reason, count) -> {
-          if (reason.equals("compacted") && count <= gapOffsets) {
-            return;
-          }
-          assertThat(reason).as("drop reason of %s", name).isIn(allowed);
-          List<Copy> candidates = copies(copy -> copy.dropReasons.contains(reason));
-          if (!configuredReasons.contains(reason)
-              && candidates.stream().allMatch(copy -> copy.route == Copy.Route.DIRECT)) {
-            assertThat(count)
-                .as("count of '%s' in %s", reason, name)
-                .isLessThanOrEqualTo(candidates.size());
-          }
-        });
+    dropped.forEach((reason, count) -> {
+      if (reason.equals("compacted") && count <= gapOffsets) {
+        return;
+      }
+      assertThat(reason).as("drop reason of %s", name).isIn(allowed);
+      List<Copy> candidates = copies(copy -> copy.dropReasons.contains(reason));
+      if (!configuredReasons.contains(reason)
+          && candidates.stream().allMatch(copy -> copy.route == Copy.Route.DIRECT)) {
+        assertThat(count)
+            .as("count of '%s' in %s", reason, name)
+            .isLessThanOrEqualTo(candidates.size());
+      }
+    });
   }
 
   private static List<Set<String>> subsets(Set<String> reasons) {

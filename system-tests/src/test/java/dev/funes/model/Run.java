@@ -53,12 +53,11 @@ final class Run implements AutoCloseable {
       publishing.endTransaction(true);
     }
     for (String topic : List.of(Model.FANOUT, Model.AMQ_TOPIC)) {
-      eventually(
-          () -> {
-            var exchange = clients.admin().exchanges().describe("/", Model.exchangeOf(topic));
-            assertThat(exchange.incomplete()).as("incomplete figures of %s", topic).isFalse();
-            assertThat(exchange.waiting()).as("unrouted records in %s", topic).isZero();
-          });
+      eventually(() -> {
+        var exchange = clients.admin().exchanges().describe("/", Model.exchangeOf(topic));
+        assertThat(exchange.incomplete()).as("incomplete figures of %s", topic).isFalse();
+        assertThat(exchange.waiting()).as("unrouted records in %s", topic).isZero();
+      });
     }
     consuming.awaitForwarding();
   }

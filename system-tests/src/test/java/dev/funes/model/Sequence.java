@@ -68,12 +68,10 @@ record Sequence(String name, List<Step> steps) {
       Map<String, String> arguments = new LinkedHashMap<>();
       action
           .parameters()
-          .forEach(
-              (name, values) -> {
-                String value = pick(values, random);
-                arguments.put(
-                    name, names.containsKey(value) ? pick(names.get(value), random) : value);
-              });
+          .forEach((name, values) -> {
+            String value = pick(values, random);
+            arguments.put(name, names.containsKey(value) ? pick(names.get(value), random) : value);
+          });
       steps.add(new Step(action, arguments));
     }
     steps.add(Step.parse("verify"));

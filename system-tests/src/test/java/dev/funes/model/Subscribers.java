@@ -82,15 +82,14 @@ final class Subscribers implements MqttCallback, AutoCloseable {
   }
 
   void verify() {
-    eventually(
-        () -> {
-          assertThat(missing(dueInSession, session))
-              .as("messages that the MQTT session lost")
-              .isEmpty();
-          assertThat(missing(dueInExclusive, exclusive))
-              .as("messages that the exclusive queue lost")
-              .isEmpty();
-        });
+    eventually(() -> {
+      assertThat(missing(dueInSession, session))
+          .as("messages that the MQTT session lost")
+          .isEmpty();
+      assertThat(missing(dueInExclusive, exclusive))
+          .as("messages that the exclusive queue lost")
+          .isEmpty();
+    });
     assertThat(ids(session)).as("deliveries to the MQTT session").isSubsetOf(published);
     assertThat(ids(session).stream().filter(id -> !delayed.contains(id)).toList())
         .as("undelayed deliveries to the MQTT session")

@@ -116,11 +116,10 @@ class ClientConnectionsTest {
 
       await()
           .atMost(WAIT)
-          .untilAsserted(
-              () -> {
-                kafka.listTopics().names().get();
-                assertThat(connections.list("billing", "kafka", 0).connections()).isNotEmpty();
-              });
+          .untilAsserted(() -> {
+            kafka.listTopics().names().get();
+            assertThat(connections.list("billing", "kafka", 0).connections()).isNotEmpty();
+          });
     }
   }
 

@@ -324,16 +324,11 @@ class PoisonProtocolsTest {
   private void expectOneDeadLetter() {
     assertThat(processed).containsExactlyInAnyOrderElementsOf(GOOD);
     assertThat(crashes).isEqualTo(3);
-    Clients.eventually(
-        () ->
-            assertThat(
-                    CLIENTS
-                        .admin()
-                        .queues()
-                        .deadLetters(queue, QueuePosition.FIRST, 10)
-                        .deadLetters())
-                .map(each -> new String(each.record().value(), UTF_8))
-                .containsExactly(POISON));
+    Clients.eventually(() ->
+        assertThat(
+                CLIENTS.admin().queues().deadLetters(queue, QueuePosition.FIRST, 10).deadLetters())
+            .map(each -> new String(each.record().value(), UTF_8))
+            .containsExactly(POISON));
   }
 
   private JsonNode post(String action, String body) throws Exception {

@@ -144,11 +144,8 @@ class ProtectionProtocolsTest {
     assertRejected(() -> CLIENTS.sqs().purgeQueue(it -> it.queueUrl(url)));
     assertRejected(() -> CLIENTS.sqs().deleteQueue(it -> it.queueUrl(url)));
     var shorter = Map.of("MessageRetentionPeriod", "60");
-    assertRejected(
-        () ->
-            CLIENTS
-                .sqs()
-                .setQueueAttributes(it -> it.queueUrl(url).attributesWithStrings(shorter)));
+    assertRejected(() ->
+        CLIENTS.sqs().setQueueAttributes(it -> it.queueUrl(url).attributesWithStrings(shorter)));
     assertThat(CLIENTS.sqs().createQueue(it -> it.queueName("sqs")).queueUrl()).isEqualTo(url);
     assertThat(admin.queues().describe("sqs").summary().info().settings().protect()).isTrue();
   }

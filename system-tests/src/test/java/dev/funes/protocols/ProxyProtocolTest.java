@@ -30,14 +30,14 @@ class ProxyProtocolTest {
       "GET /healthz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
   private static final String LISTENER =
       """
-    listen port-%1$d
-      bind 127.0.0.1:%1$d
-      timeout connect 1m
-      timeout client 1m
-      timeout server 1m
-      tcp-request connection set-src %3$s
-      server node 127.0.0.1:%2$d source 127.0.0.2 %4$s
-    """;
+      listen port-%1$d
+        bind 127.0.0.1:%1$d
+        timeout connect 1m
+        timeout client 1m
+        timeout server 1m
+        tcp-request connection set-src %3$s
+        server node 127.0.0.1:%2$d source 127.0.0.2 %4$s
+      """;
 
   @Test
   void onlyListedProxiesNameTheirClients(@TempDir Path directory) throws Exception {
@@ -46,13 +46,13 @@ class ProxyProtocolTest {
     Files.writeString(
         directory.resolve("cluster.yaml"),
         """
-    cluster: proxied
-    data: data
-    nodes:
-      - {id: 1, host: 127.0.0.1, port: %d, http-port: %d, amqp-port: %d, raft-port: %d,
-         proxies: [127.0.0.2], http-proxies: [127.0.0.2/31, "::/0"], amqp-proxies: [127.0.0.0/8]}
-    security: {ca: security/ca.pem, certificate: "security/{id}.pem", key: "security/{id}.key", super-users: [admin], tls-mode: allowed}
-    """
+        cluster: proxied
+        data: data
+        nodes:
+          - {id: 1, host: 127.0.0.1, port: %d, http-port: %d, amqp-port: %d, raft-port: %d,
+             proxies: [127.0.0.2], http-proxies: [127.0.0.2/31, "::/0"], amqp-proxies: [127.0.0.0/8]}
+        security: {ca: security/ca.pem, certificate: "security/{id}.pem", key: "security/{id}.key", super-users: [admin], tls-mode: allowed}
+        """
             .formatted(ports.get(0), ports.get(1), ports.get(2), ports.get(3)));
     Path balancer =
         Files.writeString(
@@ -89,11 +89,10 @@ class ProxyProtocolTest {
           .contains(" 404 ");
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(directory.resolve("data/audit/audit.log"))
-                      .content()
-                      .contains("192.0.2.2"));
+          .untilAsserted(() ->
+              assertThat(directory.resolve("data/audit/audit.log"))
+                  .content()
+                  .contains("192.0.2.2"));
 
       String header = "PROXY TCP4 192.0.2.9 127.0.0.1 1 2\r\n";
       assertThat(send("127.0.0.3", ports.get(1), header + REQUEST)).contains(" 200 ");

@@ -120,14 +120,13 @@ class TracePropagationTest {
     assertThat(extract(receive("parked"))).isEqualTo(mail);
 
     byte[] query = "{\"traceId\": \"%s\"}".formatted(ROOT.getTraceId()).getBytes(UTF_8);
-    Clients.eventually(
-        () ->
-            assertThat(
-                    CLIENTS
-                        .post("/topics/exchange.shop/trace", "application/json", query)
-                        .findParents("state"))
-                .map(queue -> queue.get("name").asText() + " " + queue.get("state").asText())
-                .containsExactly("mail forwarded", "parked leased"));
+    Clients.eventually(() ->
+        assertThat(
+                CLIENTS
+                    .post("/topics/exchange.shop/trace", "application/json", query)
+                    .findParents("state"))
+            .map(queue -> queue.get("name").asText() + " " + queue.get("state").asText())
+            .containsExactly("mail forwarded", "parked leased"));
   }
 
   @Test
@@ -154,11 +153,10 @@ class TracePropagationTest {
   void snsPassesTheContextOnWithoutAnAttribute() {
     CLIENTS
         .sns()
-        .publish(
-            r ->
-                r.topicArn("arn:aws:sns:us-east-1:000000000000:news")
-                    .message("x")
-                    .overrideConfiguration(call -> inject(XRAY, ROOT).forEach(call::putHeader)));
+        .publish(r ->
+            r.topicArn("arn:aws:sns:us-east-1:000000000000:news")
+                .message("x")
+                .overrideConfiguration(call -> inject(XRAY, ROOT).forEach(call::putHeader)));
 
     for (String queue : List.of("raw", "wrapped")) {
       Message message = receive(queue);
@@ -222,23 +220,21 @@ class TracePropagationTest {
   private static void send(String queue, int bytes, String header) {
     CLIENTS
         .sqs()
-        .sendMessage(
-            r ->
-                r.queueUrl(queue)
-                    .messageBody("x".repeat(bytes))
-                    .overrideConfiguration(call -> call.putHeader(XRAY_HEADER, header)));
+        .sendMessage(r ->
+            r.queueUrl(queue)
+                .messageBody("x".repeat(bytes))
+                .overrideConfiguration(call -> call.putHeader(XRAY_HEADER, header)));
   }
 
   private static Message receive(String queue) {
     return CLIENTS
         .sqs()
-        .receiveMessage(
-            r ->
-                r.queueUrl(queue)
-                    .waitTimeSeconds(20)
-                    .visibilityTimeout(600)
-                    .messageAttributeNames("All")
-                    .messageSystemAttributeNames(MessageSystemAttributeName.AWS_TRACE_HEADER))
+        .receiveMessage(r ->
+            r.queueUrl(queue)
+                .waitTimeSeconds(20)
+                .visibilityTimeout(600)
+                .messageAttributeNames("All")
+                .messageSystemAttributeNames(MessageSystemAttributeName.AWS_TRACE_HEADER))
         .messages()
         .getFirst();
   }

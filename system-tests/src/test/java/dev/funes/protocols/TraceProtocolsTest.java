@@ -177,13 +177,12 @@ class TraceProtocolsTest {
     publish("crowd", "k", "extra");
     CLIENTS.channel().basicGet("tight", true);
 
-    Clients.eventually(
-        () ->
-            assertThat(
-                    expect(TraceQuery.byMessageId("exchange.crowd", "extra"), "roomy@1 WAITING")
-                        .notes()
-                        .toString())
-                .contains("queue tight may have refused", "1 queue-full"));
+    Clients.eventually(() ->
+        assertThat(
+                expect(TraceQuery.byMessageId("exchange.crowd", "extra"), "roomy@1 WAITING")
+                    .notes()
+                    .toString())
+            .contains("queue tight may have refused", "1 queue-full"));
     assertThat(
             CLIENTS
                 .admin()
@@ -212,11 +211,10 @@ class TraceProtocolsTest {
     try (var consumer =
         new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
       consumer.subscribe(List.of("fresh"));
-      Clients.eventually(
-          () -> {
-            consumer.poll(Duration.ofMillis(100));
-            assertThat(consumer.assignment()).isNotEmpty();
-          });
+      Clients.eventually(() -> {
+        consumer.poll(Duration.ofMillis(100));
+        assertThat(consumer.assignment()).isNotEmpty();
+      });
 
       assertThat(expect(TraceQuery.byOffset("fresh", 0), "fresh@0 WAITING").record().groups())
           .map(group -> group.name() + " " + group.committedOffset())
@@ -369,12 +367,8 @@ class TraceProtocolsTest {
     String id =
         CLIENTS
             .sns()
-            .publish(
-                send ->
-                    send.topicArn(topic)
-                        .message("b")
-                        .messageGroupId("g")
-                        .messageDeduplicationId("d"))
+            .publish(send ->
+                send.topicArn(topic).message("b").messageGroupId("g").messageDeduplicationId("d"))
             .messageId();
     produce("exchange.steps.fifo", "g");
 
@@ -385,18 +379,17 @@ class TraceProtocolsTest {
   /** Waits for one match with these states. Names of queues lack their hash. */
   private static MessageTrace expect(TraceQuery query, String... states) {
     List<MessageTrace> matches = new ArrayList<>();
-    Clients.eventually(
-        () -> {
-          matches.clear();
-          matches.addAll(CLIENTS.admin().diagnostics().trace(query).matches());
-          assertThat(matches).hasSize(1);
-          MessageTrace trace = matches.getFirst();
-          assertThat(
-                  Stream.concat(Stream.of(trace.record()), trace.copies().stream())
-                      .flatMap(TraceProtocolsTest::states))
-              .as("%s", trace)
-              .containsExactlyInAnyOrder(states);
-        });
+    Clients.eventually(() -> {
+      matches.clear();
+      matches.addAll(CLIENTS.admin().diagnostics().trace(query).matches());
+      assertThat(matches).hasSize(1);
+      MessageTrace trace = matches.getFirst();
+      assertThat(
+              Stream.concat(Stream.of(trace.record()), trace.copies().stream())
+                  .flatMap(TraceProtocolsTest::states))
+          .as("%s", trace)
+          .containsExactlyInAnyOrder(states);
+    });
     return matches.getFirst();
   }
 
@@ -406,15 +399,14 @@ class TraceProtocolsTest {
 
   private static Stream<String> states(TracedRecord record) {
     return record.queues().stream()
-        .map(
-            each ->
-                "%s@%d %s %s"
-                    .formatted(
-                        each.queue().replaceFirst("--.*", ""),
-                        record.offset(),
-                        each.state(),
-                        Objects.toString(each.reason(), ""))
-                    .strip());
+        .map(each ->
+            "%s@%d %s %s"
+                .formatted(
+                    each.queue().replaceFirst("--.*", ""),
+                    record.offset(),
+                    each.state(),
+                    Objects.toString(each.reason(), ""))
+                .strip());
   }
 
   private static void bind(String exchange, String queue, String key, Map<String, Object> arguments)
@@ -437,12 +429,11 @@ class TraceProtocolsTest {
   }
 
   private static void reject(String queue) {
-    Clients.eventually(
-        () -> {
-          var delivery = CLIENTS.channel().basicGet(queue, false);
-          assertThat(delivery).isNotNull();
-          CLIENTS.channel().basicReject(delivery.getEnvelope().getDeliveryTag(), false);
-        });
+    Clients.eventually(() -> {
+      var delivery = CLIENTS.channel().basicGet(queue, false);
+      assertThat(delivery).isNotNull();
+      CLIENTS.channel().basicReject(delivery.getEnvelope().getDeliveryTag(), false);
+    });
   }
 
   private static void produce(String topic, String key) {
@@ -466,11 +457,10 @@ class TraceProtocolsTest {
     sqsQueue(queue, ofQueue);
     CLIENTS
         .sns()
-        .subscribe(
-            add ->
-                add.topicArn(topic)
-                    .protocol("sqs")
-                    .endpoint(QUEUE_ARN + queue)
-                    .attributes(ofSubscription));
+        .subscribe(add ->
+            add.topicArn(topic)
+                .protocol("sqs")
+                .endpoint(QUEUE_ARN + queue)
+                .attributes(ofSubscription));
   }
 }

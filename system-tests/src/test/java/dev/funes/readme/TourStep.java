@@ -32,11 +32,10 @@ record TourStep(List<String> commands, List<String> shownOutput) {
     return BLOCK
         .matcher(text)
         .results()
-        .map(
-            block ->
-                new TourStep(
-                    block.group(1).lines().toList(),
-                    Objects.requireNonNullElse(block.group(2), "").lines().toList()))
+        .map(block ->
+            new TourStep(
+                block.group(1).lines().toList(),
+                Objects.requireNonNullElse(block.group(2), "").lines().toList()))
         .toList();
   }
 }

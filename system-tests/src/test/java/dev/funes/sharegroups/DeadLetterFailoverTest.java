@@ -63,11 +63,10 @@ final class DeadLetterFailoverTest {
       CLUSTER.kill(target);
       eventually()
           .atMost(Duration.ofMinutes(3))
-          .untilAsserted(
-              () -> {
-                reject(member);
-                assertAllArrived(reader);
-              });
+          .untilAsserted(() -> {
+            reject(member);
+            assertAllArrived(reader);
+          });
     }
   }
 

@@ -39,11 +39,10 @@ final class DeadLetterReader {
               .map(each -> new TopicPartition(topic, each.partition()))
               .toList());
       eventually()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(50)).forEach(all::add);
-                return all.size() >= count;
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(50)).forEach(all::add);
+            return all.size() >= count;
+          });
     }
     return all;
   }
@@ -58,10 +57,9 @@ final class DeadLetterReader {
   static void awaitProblem(Admin funes, String queue, String text) {
     eventually()
         .pollInterval(Duration.ofMillis(100))
-        .untilAsserted(
-            () ->
-                assertThat(funes.diagnostics().explainQueue(queue).findings())
-                    .extracting(Finding::advice)
-                    .anyMatch(advice -> advice.contains(text)));
+        .untilAsserted(() ->
+            assertThat(funes.diagnostics().explainQueue(queue).findings())
+                .extracting(Finding::advice)
+                .anyMatch(advice -> advice.contains(text)));
   }
 }

@@ -205,13 +205,12 @@ final class DeadLetterTopicTest {
         Map.of("max.message.bytes", "2000", "schema.subject", name, "schema.mode", "plain"));
 
     assertThat(read(target, 4))
-        .extracting(
-            each ->
-                "%s %s %s"
-                    .formatted(
-                        headers(each).get("__dlq.errors.offset"),
-                        headers(each).get("funes-omitted"),
-                        each.value()))
+        .extracting(each ->
+            "%s %s %s"
+                .formatted(
+                    headers(each).get("__dlq.errors.offset"),
+                    headers(each).get("funes-omitted"),
+                    each.value()))
         .containsExactlyInAnyOrder(
             "0 removed null", "1 too-large null", "2 invalid null", "3 null \"fits\"");
     eventually().until(() -> figures().dead() == 0);
@@ -227,11 +226,10 @@ final class DeadLetterTopicTest {
     awaitProblem("does not exist");
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(
-                        () -> group.admin.deleteShareGroupOffsets(name, Set.of(name)).all().get())
-                    .hasMessageContaining("dead letters wait"));
+        .untilAsserted(() ->
+            assertThatThrownBy(
+                    () -> group.admin.deleteShareGroupOffsets(name, Set.of(name)).all().get())
+                .hasMessageContaining("dead letters wait"));
     assertThatThrownBy(() -> group.admin.deleteShareGroups(List.of(name)).all().get())
         .hasCauseInstanceOf(GroupNotEmptyException.class);
 

@@ -62,13 +62,10 @@ final class ShareClients implements AutoCloseable {
       Consumer<ConsumerRecord<String, String>> action) {
     AtomicInteger seen = new AtomicInteger();
     eventually()
-        .until(
-            () -> {
-              consumer
-                  .poll(Duration.ofMillis(50))
-                  .forEach(action.andThen(_ -> seen.incrementAndGet()));
-              return seen.get() >= count;
-            });
+        .until(() -> {
+          consumer.poll(Duration.ofMillis(50)).forEach(action.andThen(_ -> seen.incrementAndGet()));
+          return seen.get() >= count;
+        });
     assertThat(consumer.commitSync().values()).allSatisfy(error -> assertThat(error).isEmpty());
   }
 

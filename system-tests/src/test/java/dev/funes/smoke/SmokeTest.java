@@ -158,11 +158,10 @@ class SmokeTest {
 
     clients.post("/topics/visits/records", "application/octet-stream", bytes("home"));
 
-    eventually(
-        () ->
-            assertThat(clients.get("/topics/visits/records").get("records"))
-                .extracting(record -> record.get("value").asText())
-                .containsExactly("home"));
+    eventually(() ->
+        assertThat(clients.get("/topics/visits/records").get("records"))
+            .extracting(record -> record.get("value").asText())
+            .containsExactly("home"));
   }
 
   @Test
@@ -197,11 +196,10 @@ class SmokeTest {
       connection
           .consumerBuilder()
           .queue("parcels")
-          .messageHandler(
-              (context, message) -> {
-                context.accept();
-                received.complete(text(message.body()));
-              })
+          .messageHandler((context, message) -> {
+            context.accept();
+            received.complete(text(message.body()));
+          })
           .build();
       Publisher publisher = connection.publisherBuilder().queue("parcels").build();
       var outcome = new CompletableFuture<Publisher.Context>();
@@ -305,11 +303,10 @@ class SmokeTest {
     List<String> values = new ArrayList<>();
     try (Consumer consumer = Consumer.open(clients.config(), group)) {
       consumer.subscribe(Subscription.to(topic));
-      eventually(
-          () -> {
-            consumer.poll(POLL).forEach(each -> values.add(text(each.record().value())));
-            assertThat(values).hasSizeGreaterThanOrEqualTo(count);
-          });
+      eventually(() -> {
+        consumer.poll(POLL).forEach(each -> values.add(text(each.record().value())));
+        assertThat(values).hasSizeGreaterThanOrEqualTo(count);
+      });
       consumer.commit();
     }
     return values;

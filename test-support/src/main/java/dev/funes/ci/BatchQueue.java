@@ -41,11 +41,10 @@ final class BatchQueue {
    */
   synchronized Optional<TestBatch> take() {
     Optional<TestBatch> next = waiting.stream().filter(this::mayStart).findFirst();
-    next.ifPresent(
-        batch -> {
-          waiting.remove(batch);
-          systemBatchesRunning += isSystem(batch) ? 1 : 0;
-        });
+    next.ifPresent(batch -> {
+      waiting.remove(batch);
+      systemBatchesRunning += isSystem(batch) ? 1 : 0;
+    });
     return next;
   }
 

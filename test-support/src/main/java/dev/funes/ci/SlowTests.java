@@ -107,11 +107,10 @@ public final class SlowTests {
       for (int id = 0; id < WORKERS; id++) {
         int worker = id;
         workers.add(
-            threads.submit(
-                () -> {
-                  work(worker);
-                  return null;
-                }));
+            threads.submit(() -> {
+              work(worker);
+              return null;
+            }));
       }
     }
     for (Future<?> worker : workers) {

@@ -63,19 +63,16 @@ final class TestPlan {
     List<TestBatch> batches = new ArrayList<>();
     classes.stream()
         .collect(groupingBy(TestClass::module, LinkedHashMap::new, toList()))
-        .forEach(
-            (module, own) -> {
-              int sizeMax =
-                  module.equals(TestBatch.SYSTEM_TESTS)
-                      ? SYSTEM_BATCH_CLASSES_MAX
-                      : BATCH_CLASSES_MAX;
-              int count = Math.ceilDiv(own.size(), sizeMax);
-              for (int i = 0; i < count; i++) {
-                List<TestClass> part =
-                    own.subList(i * own.size() / count, (i + 1) * own.size() / count);
-                batches.add(new TestBatch(priority, module, part));
-              }
-            });
+        .forEach((module, own) -> {
+          int sizeMax =
+              module.equals(TestBatch.SYSTEM_TESTS) ? SYSTEM_BATCH_CLASSES_MAX : BATCH_CLASSES_MAX;
+          int count = Math.ceilDiv(own.size(), sizeMax);
+          for (int i = 0; i < count; i++) {
+            List<TestClass> part =
+                own.subList(i * own.size() / count, (i + 1) * own.size() / count);
+            batches.add(new TestBatch(priority, module, part));
+          }
+        });
     batches.sort(Comparator.comparingInt(batch -> classes.indexOf(batch.classes().getFirst())));
     return batches;
   }

@@ -58,11 +58,10 @@ class TestPlanTest {
 
     assertThat(flatten(plan)).containsExactlyInAnyOrderElementsOf(CLASSES);
     assertThat(plan)
-        .allSatisfy(
-            batch ->
-                assertThat(batch.classes())
-                    .hasSizeBetween(1, 30)
-                    .allMatch(test -> test.module().equals(batch.module())));
+        .allSatisfy(batch ->
+            assertThat(batch.classes())
+                .hasSizeBetween(1, 30)
+                .allMatch(test -> test.module().equals(batch.module())));
   }
 
   @Test

@@ -65,11 +65,10 @@ final class ServerJava {
         .filter(home -> version(home) >= VERSION_MIN)
         .findFirst()
         .map(ServerJava::executable)
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "the Funes server needs Java %d or newer, and none was found; install it and set %s or -D%s to its directory (the tests can keep their Java version)"
-                        .formatted(VERSION_MIN, VARIABLE, PROPERTY)));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "the Funes server needs Java %d or newer, and none was found; install it and set %s or -D%s to its directory (the tests can keep their Java version)"
+                    .formatted(VERSION_MIN, VARIABLE, PROPERTY)));
   }
 
   private static Path selected(String setting, Path home) {

@@ -43,11 +43,10 @@ class BenchmarksTest {
 
     assertThat(results).extracting(BenchmarksTest::subject).containsAll(SUBJECTS);
     assertThat(results)
-        .allSatisfy(
-            result ->
-                assertThat(result.getPrimaryResult().getScore())
-                    .as(result.getParams().id())
-                    .isPositive());
+        .allSatisfy(result ->
+            assertThat(result.getPrimaryResult().getScore())
+                .as(result.getParams().id())
+                .isPositive());
   }
 
   private static String subject(RunResult result) {

@@ -39,12 +39,11 @@ final class BacklogReplay implements Application {
         measured += records.count();
       }
       // Each partition restarts by itself, because a fetch at the end would wait for new records.
-      ends.forEach(
-          (partition, end) -> {
-            if (topic.consumer.position(partition) >= end) {
-              topic.consumer.seek(partition, 0);
-            }
-          });
+      ends.forEach((partition, end) -> {
+        if (topic.consumer.position(partition) >= end) {
+          topic.consumer.seek(partition, 0);
+        }
+      });
     }
     return Map.of("mib_per_s", period.perSecond(measured) * RECORD_BYTES / (1 << 20));
   }

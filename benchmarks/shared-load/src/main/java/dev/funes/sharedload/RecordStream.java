@@ -59,10 +59,9 @@ final class RecordStream implements Application {
     CompletableFuture<Void> produced =
         CompletableFuture.allOf(
             producers.stream()
-                .map(
-                    each ->
-                        CompletableFuture.runAsync(
-                            () -> produce(each, period, acknowledged), SharedLoad.THREADS))
+                .map(each ->
+                    CompletableFuture.runAsync(
+                        () -> produce(each, period, acknowledged), SharedLoad.THREADS))
                 .toArray(CompletableFuture<?>[]::new));
     while ((!produced.isDone() || consumed.total() < acknowledged.total())
         && System.nanoTime() - period.endNanos() < DRAIN_NANOS_MAX) {

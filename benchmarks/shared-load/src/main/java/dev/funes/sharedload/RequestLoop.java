@@ -96,15 +96,14 @@ final class RequestLoop implements Application {
     List<Future<?>> running = new ArrayList<>();
     for (Operation client : clients) {
       running.add(
-          SharedLoad.THREADS.submit(
-              () -> {
-                for (long count = 0; !period.isOver(); count++) {
-                  long start = System.nanoTime();
-                  client.run(count);
-                  finished.add(start, System.nanoTime());
-                }
-                return null;
-              }));
+          SharedLoad.THREADS.submit(() -> {
+            for (long count = 0; !period.isOver(); count++) {
+              long start = System.nanoTime();
+              client.run(count);
+              finished.add(start, System.nanoTime());
+            }
+            return null;
+          }));
     }
     for (Future<?> each : running) {
       each.get();

@@ -131,10 +131,9 @@ class AmqpFailoverTest {
     try (Admin admin = Admin.open(ClientConfig.builder().servers(cluster.addresses()).build())) {
       eventually()
           .ignoreExceptions()
-          .until(
-              () ->
-                  admin.diagnostics().explainQueue(queue).findings().stream()
-                      .anyMatch(each -> (each.text() + each.advice()).contains("no queue")));
+          .until(() ->
+              admin.diagnostics().explainQueue(queue).findings().stream()
+                  .anyMatch(each -> (each.text() + each.advice()).contains("no queue")));
     }
 
     String dead = queue(survivor);

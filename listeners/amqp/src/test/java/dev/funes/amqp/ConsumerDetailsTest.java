@@ -154,10 +154,9 @@ class ConsumerDetailsTest {
   private void awaitFinding(String code, String text) {
     await()
         .atMost(Amqp.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(admin.diagnostics().explainQueue(queue).findings())
-                    .anyMatch(each -> each.code().equals(code) && each.text().contains(text)));
+        .untilAsserted(() ->
+            assertThat(admin.diagnostics().explainQueue(queue).findings())
+                .anyMatch(each -> each.code().equals(code) && each.text().contains(text)));
   }
 
   private Channel withMessages(int count, Map<String, Object> arguments) throws Exception {

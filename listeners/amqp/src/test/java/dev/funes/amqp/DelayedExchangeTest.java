@@ -79,12 +79,8 @@ class DelayedExchangeTest {
     channel.queueDelete(after);
     channel.queueDelete(exclusive);
     eventually()
-        .until(
-            () ->
-                !admin.exchanges().list().stream()
-                    .map(ExchangeInfo::name)
-                    .toList()
-                    .contains(exchange));
+        .until(() ->
+            !admin.exchanges().list().stream().map(ExchangeInfo::name).toList().contains(exchange));
   }
 
   @Test
@@ -222,10 +218,9 @@ class DelayedExchangeTest {
 
     assertThat(text(get(channel, queue).getBody())).isEqualTo("soon");
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(admin.exchanges().describe("/", exchange).droppedTotal())
-                    .isEqualTo(Map.of("unroutable", 1L)));
+        .untilAsserted(() ->
+            assertThat(admin.exchanges().describe("/", exchange).droppedTotal())
+                .isEqualTo(Map.of("unroutable", 1L)));
   }
 
   private String delayed(String type) throws Exception {

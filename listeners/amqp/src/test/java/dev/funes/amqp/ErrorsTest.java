@@ -100,11 +100,10 @@ class ErrorsTest {
     assertThat(errorOf(c -> c.basicAck(7, false))).endsWith("unknown delivery tag 7");
     assertThat(errorOf(Channel::txCommit)).endsWith("channel is not transactional");
     assertThat(
-            errorOf(
-                c -> {
-                  c.txSelect();
-                  c.confirmSelect();
-                }))
+            errorOf(c -> {
+              c.txSelect();
+              c.confirmSelect();
+            }))
         .endsWith("cannot switch from tx to confirm mode");
     assertThat(errorOf(c -> new Inbox(c, "amq.rabbitmq.reply-to", false)))
         .endsWith("reply consumer cannot acknowledge");
@@ -150,14 +149,9 @@ class ErrorsTest {
     }
     String queue = queue(connection.createChannel(), Map.of("x-queue-mode", "lazy"));
     assertThat(
-            errorOf(
-                c ->
-                    c.basicConsume(
-                        queue,
-                        true,
-                        Map.of("x-stream-filter", "a"),
-                        (_, _) -> {},
-                        (String _) -> {})))
+            errorOf(c ->
+                c.basicConsume(
+                    queue, true, Map.of("x-stream-filter", "a"), (_, _) -> {}, (String _) -> {})))
         .contains("406", "'x-stream-filter'");
     assertThat(errorOf(c -> queue(c, Map.of("x-max-priority", 256))))
         .contains("406", "'x-max-priority'", "0 to 255");

@@ -28,12 +28,12 @@ class FormerJmsQueuesTest {
     List<Integer> ports = FreePorts.pick(3);
     String config =
         """
-      cluster: former
-      data: %s/data
-      raft-groups: 1
-      former-behaviors: [unlimited-jms-queues]
-      nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d, amqp-port: %d}]
-      """
+        cluster: former
+        data: %s/data
+        raft-groups: 1
+        former-behaviors: [unlimited-jms-queues]
+        nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d, amqp-port: %d}]
+        """
             .formatted(directory, ports.get(0), ports.get(1), ports.get(2));
     Path file = Files.writeString(directory.resolve("cluster.yaml"), config);
     List<String> fatal = new CopyOnWriteArrayList<>();

@@ -59,9 +59,8 @@ class GetTest {
       }
 
       Amqp.eventually()
-          .until(
-              () ->
-                  admin.queues().describe(queue).summary().figures().ackedTotal() == BODIES.length);
+          .until(() ->
+              admin.queues().describe(queue).summary().figures().ackedTotal() == BODIES.length);
     }
   }
 }

@@ -135,14 +135,11 @@ class JmsFailuresTest {
       send(session, queue, "b");
 
       Amqp.eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(admin.diagnostics().checkNodes().getFirst().checks())
-                      .anyMatch(
-                          each ->
-                              each.advice()
-                                  .contains(
-                                      "funes queue alter " + older + " --dead-letters keep")));
+          .untilAsserted(() ->
+              assertThat(admin.diagnostics().checkNodes().getFirst().checks())
+                  .anyMatch(each ->
+                      each.advice()
+                          .contains("funes queue alter " + older + " --dead-letters keep")));
       admin.queues().delete(older);
     }
   }

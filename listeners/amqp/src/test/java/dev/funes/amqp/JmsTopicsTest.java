@@ -92,12 +92,11 @@ class JmsTopicsTest {
         Admin.open(ClientConfig.builder().servers(BROKER.cluster().addresses()).build())) {
       await()
           .atMost(Amqp.PATIENCE)
-          .untilAsserted(
-              () -> {
-                var figures = admin.queues().describe(queue).summary().figures();
-                assertThat(figures.droppedTotal()).isEqualTo(Map.of("filtered", 18L));
-                assertThat(figures.dead()).isEqualTo(2);
-              });
+          .untilAsserted(() -> {
+            var figures = admin.queues().describe(queue).summary().figures();
+            assertThat(figures.droppedTotal()).isEqualTo(Map.of("filtered", 18L));
+            assertThat(figures.dead()).isEqualTo(2);
+          });
     }
   }
 

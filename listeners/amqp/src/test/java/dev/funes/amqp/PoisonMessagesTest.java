@@ -87,13 +87,12 @@ class PoisonMessagesTest {
   void aListenerThatThrows(Kind kind) throws Exception {
     List<String> seen = new CopyOnWriteArrayList<>();
     consumeThree(kind, connection.createSession())
-        .setMessageListener(
-            message -> {
-              seen.add(text(message));
-              if (text(message).equals("bad")) {
-                throw new IllegalStateException("cannot handle it");
-              }
-            });
+        .setMessageListener(message -> {
+          seen.add(text(message));
+          if (text(message).equals("bad")) {
+            throw new IllegalStateException("cannot handle it");
+          }
+        });
     Amqp.eventually().until(() -> seen.size() >= 12);
     send(connection.createSession(), destination, "d");
     Amqp.eventually().until(() -> seen.contains("d"));
@@ -121,10 +120,8 @@ class PoisonMessagesTest {
       assertThat(admin.queues().describe(queue).summary().info().settings().delayedRetryMinMillis())
           .isEqualTo(50);
       Amqp.eventually()
-          .until(
-              () ->
-                  admin.queues().deadLetters(queue, QueuePosition.FIRST, 9).deadLetters().size()
-                      == 1);
+          .until(() ->
+              admin.queues().deadLetters(queue, QueuePosition.FIRST, 9).deadLetters().size() == 1);
     }
   }
 

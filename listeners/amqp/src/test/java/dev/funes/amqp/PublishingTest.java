@@ -120,15 +120,14 @@ class PublishingTest {
   @Test
   void anUnroutableMandatoryMessageIsReturnedBeforeItsConfirm() throws Exception {
     List<String> events = new CopyOnWriteArrayList<>();
-    channel.addReturnListener(
-        returned ->
-            events.add(
-                "%d %s %s %s"
-                    .formatted(
-                        returned.getReplyCode(),
-                        returned.getReplyText(),
-                        returned.getProperties().getHeaders(),
-                        text(returned.getBody()))));
+    channel.addReturnListener(returned ->
+        events.add(
+            "%d %s %s %s"
+                .formatted(
+                    returned.getReplyCode(),
+                    returned.getReplyText(),
+                    returned.getProperties().getHeaders(),
+                    text(returned.getBody()))));
     channel.addConfirmListener((tag, _) -> events.add("ack " + tag), (_, _) -> events.add("nack"));
     String direct = exchange(channel, "direct");
     channel.confirmSelect();

@@ -142,17 +142,16 @@ class QueueBacklogsTest {
       var service = QueueServiceGrpc.newBlockingStub(channel);
       await()
           .ignoreExceptions()
-          .until(
-              () -> {
-                long left = count - figures().leased();
-                for (int got = 1; left > 0 && got > 0; left -= got) {
-                  got =
-                      service
-                          .receive(request.setRecordsMax((int) Math.min(1_000, left)).build())
-                          .getDeliveriesCount();
-                }
-                return left == 0;
-              });
+          .until(() -> {
+            long left = count - figures().leased();
+            for (int got = 1; left > 0 && got > 0; left -= got) {
+              got =
+                  service
+                      .receive(request.setRecordsMax((int) Math.min(1_000, left)).build())
+                      .getDeliveriesCount();
+            }
+            return left == 0;
+          });
     } finally {
       channel.shutdownNow();
     }

@@ -139,14 +139,13 @@ class SchemasTest {
     try {
       var request = ListDeadLettersRequest.newBuilder().setQueue(source).build();
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          QueueServiceGrpc.newBlockingStub(grpc)
-                              .listDeadLetters(request)
-                              .getDeadLettersList())
-                      .extracting(letter -> letter.getPosition().getOffset())
-                      .containsExactly(0L));
+          .untilAsserted(() ->
+              assertThat(
+                      QueueServiceGrpc.newBlockingStub(grpc)
+                          .listDeadLetters(request)
+                          .getDeadLettersList())
+                  .extracting(letter -> letter.getPosition().getOffset())
+                  .containsExactly(0L));
     } finally {
       grpc.shutdownNow();
     }

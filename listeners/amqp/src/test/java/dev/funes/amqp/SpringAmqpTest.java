@@ -112,10 +112,9 @@ final class SpringAmqpTest {
       assertThat(dead.getBody()).asString().isEqualTo("poison");
       assertThat(dead.getMessageProperties().getXDeathHeader())
           .singleElement()
-          .satisfies(
-              death ->
-                  assertThat(List.of(death.get("queue"), death.get("reason"), death.get("count")))
-                      .isEqualTo(List.of("spring.work", "rejected", 1L)));
+          .satisfies(death ->
+              assertThat(List.of(death.get("queue"), death.get("reason"), death.get("count")))
+                  .isEqualTo(List.of("spring.work", "rejected", 1L)));
     } finally {
       container.stop();
     }

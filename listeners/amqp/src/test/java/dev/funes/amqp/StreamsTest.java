@@ -253,10 +253,9 @@ class StreamsTest {
           .containsExactly("committed");
       assertThat(error(() -> read(topic, 0))).contains("406", "x-stream-partition from 0 to 1");
       assertThat(
-              error(
-                  () ->
-                      channel.queueDeclare(
-                          topic, true, false, false, typed(Map.of("x-max-age", "1s")))))
+              error(() ->
+                  channel.queueDeclare(
+                      topic, true, false, false, typed(Map.of("x-max-age", "1s")))))
           .contains("406", "another retention");
       admin.deleteTopic(topic);
       assertThat(inbox.cancelled).succeedsWithin(Amqp.PATIENCE);

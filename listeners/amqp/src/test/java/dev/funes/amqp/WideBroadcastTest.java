@@ -70,13 +70,12 @@ class WideBroadcastTest {
     List<Callable<Void>> tasks = new ArrayList<>();
     for (Channel channel : channels) {
       String prefix = tasks.size() + ".";
-      tasks.add(
-          () -> {
-            for (int i = 0; i < QUEUES_EACH; i++) {
-              work.run(channel, prefix + i);
-            }
-            return null;
-          });
+      tasks.add(() -> {
+        for (int i = 0; i < QUEUES_EACH; i++) {
+          work.run(channel, prefix + i);
+        }
+        return null;
+      });
     }
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (var result : threads.invokeAll(tasks)) {

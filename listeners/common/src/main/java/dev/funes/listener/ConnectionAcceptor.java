@@ -126,12 +126,11 @@ public final class ConnectionAcceptor {
       var _ =
           channel
               .closeFuture()
-              .addListener(
-                  _ -> {
-                    if (queue.remove(start)) {
-                      hello.release();
-                    }
-                  });
+              .addListener(_ -> {
+                if (queue.remove(start)) {
+                  hello.release();
+                }
+              });
     }
 
     private void startHandshake(ChannelHandlerContext context, SslContext engines, ByteBuf hello) {

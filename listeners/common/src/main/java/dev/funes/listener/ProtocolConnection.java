@@ -94,15 +94,13 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
 
   /** Ends the output after what has been written; on a WebSocket, with a Close frame. */
   protected final void closeOutput(SocketOutput output) {
-    output.whenSent(
-        () -> {
-          var _ =
-              WebSocketStream.endOutput(client.channel())
-                  .addListener(
-                      _ -> {
-                        var _ = client.channel().shutdownOutput();
-                      });
-        });
+    output.whenSent(() -> {
+      var _ =
+          WebSocketStream.endOutput(client.channel())
+              .addListener(_ -> {
+                var _ = client.channel().shutdownOutput();
+              });
+    });
   }
 
   /** Lets the client close the socket first, because closing with unread input can lose output. */
@@ -131,13 +129,12 @@ public abstract class ProtocolConnection extends ChannelInboundHandlerAdapter im
     large.close();
     var _ =
         release()
-            .whenComplete(
-                (_, _) -> {
-                  memory.close();
-                  spool.close();
-                  client.connection().close();
-                  ended.complete(null);
-                });
+            .whenComplete((_, _) -> {
+              memory.close();
+              spool.close();
+              client.connection().close();
+              ended.complete(null);
+            });
   }
 
   @Override

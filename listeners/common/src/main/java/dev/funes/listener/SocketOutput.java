@@ -332,14 +332,13 @@ public class SocketOutput {
     var _ =
         socket
             .write(frames)
-            .addListener(
-                _ -> {
-                  sendingBytes -= bytes;
-                  count(-bytes, -responses);
-                  if (hasUnsent()) {
-                    scheduleFlush();
-                  }
-                  context.drained.run();
-                });
+            .addListener(_ -> {
+              sendingBytes -= bytes;
+              count(-bytes, -responses);
+              if (hasUnsent()) {
+                scheduleFlush();
+              }
+              context.drained.run();
+            });
   }
 }

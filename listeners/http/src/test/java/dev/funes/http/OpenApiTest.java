@@ -38,11 +38,10 @@ class OpenApiTest {
 
     List<String> described = new ArrayList<>();
     operations()
-        .forEach(
-            (name, operation) -> {
-              boolean isPublic = operation.has("security") && operation.get("security").isEmpty();
-              described.add(name + (isPublic ? " public" : ""));
-            });
+        .forEach((name, operation) -> {
+          boolean isPublic = operation.has("security") && operation.get("security").isEmpty();
+          described.add(name + (isPublic ? " public" : ""));
+        });
 
     assertThat(described).containsExactlyInAnyOrderElementsOf(routes);
   }
@@ -71,29 +70,27 @@ class OpenApiTest {
     assertThat(operations.values().stream().map(each -> each.path("operationId").asText()))
         .doesNotContain("")
         .doesNotHaveDuplicates();
-    operations.forEach(
-        (name, operation) ->
-            assertThat(operation.get("responses").has("default")).as(name).isTrue());
+    operations.forEach((name, operation) ->
+        assertThat(operation.get("responses").has("default")).as(name).isTrue());
   }
 
   @Test
   void everyPathParameterIsDeclared() {
     operations()
-        .forEach(
-            (name, operation) -> {
-              String path = name.substring(name.indexOf('/'));
-              List<String> declared =
-                  Stream.of(DESCRIPTION.get("paths").get(path), operation)
-                      .flatMap(owner -> owner.path("parameters").valueStream())
-                      .map(OpenApiTest::resolved)
-                      .filter(parameter -> parameter.get("in").asText().equals("path"))
-                      .map(parameter -> "{" + parameter.get("name").asText() + "}")
-                      .toList();
-              assertThat(declared)
-                  .as(name)
-                  .containsExactlyInAnyOrderElementsOf(
-                      Stream.of(path.split("/", -1)).filter(each -> each.startsWith("{")).toList());
-            });
+        .forEach((name, operation) -> {
+          String path = name.substring(name.indexOf('/'));
+          List<String> declared =
+              Stream.of(DESCRIPTION.get("paths").get(path), operation)
+                  .flatMap(owner -> owner.path("parameters").valueStream())
+                  .map(OpenApiTest::resolved)
+                  .filter(parameter -> parameter.get("in").asText().equals("path"))
+                  .map(parameter -> "{" + parameter.get("name").asText() + "}")
+                  .toList();
+          assertThat(declared)
+              .as(name)
+              .containsExactlyInAnyOrderElementsOf(
+                  Stream.of(path.split("/", -1)).filter(each -> each.startsWith("{")).toList());
+        });
   }
 
   @Test
@@ -101,9 +98,8 @@ class OpenApiTest {
     assertThat(
             DESCRIPTION.findValues("application/json").stream().filter(each -> each.has("example")))
         .isNotEmpty()
-        .allSatisfy(
-            body ->
-                assertThat(ApiContract.errors(body.get("schema"), body.get("example"))).isEmpty());
+        .allSatisfy(body ->
+            assertThat(ApiContract.errors(body.get("schema"), body.get("example"))).isEmpty());
   }
 
   @Test

@@ -28,11 +28,10 @@ class AbandonedConnectTest {
       CompletableFuture<Void> asked = new CompletableFuture<>();
       broker
           .holders()
-          .onRecall(
-              _ -> {
-                asked.complete(null);
-                return new CompletableFuture<>();
-              });
+          .onRecall(_ -> {
+            asked.complete(null);
+            return new CompletableFuture<>();
+          });
       impatient.send(persistent("id").build());
       asked.get();
 

@@ -56,11 +56,10 @@ class MqttMoveTest {
             .atMost(Duration.ofMinutes(1))
             .pollInSameThread()
             .pollInterval(Duration.ofMillis(1))
-            .until(
-                () -> {
-                  publishAndReceive(publisher);
-                  return admin.partitionMoves().list().isEmpty();
-                });
+            .until(() -> {
+              publishAndReceive(publisher);
+              return admin.partitionMoves().list().isEmpty();
+            });
         assertThat(raftGroup(admin)).isEqualTo(target);
         publishAndReceive(publisher);
       }

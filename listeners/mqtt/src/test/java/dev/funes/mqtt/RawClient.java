@@ -74,11 +74,10 @@ final class RawClient implements AutoCloseable {
 
   RawClient(Socket socket) {
     this.socket = socket;
-    io(
-        () -> {
-          socket.setSoTimeout((int) PATIENCE.toMillis());
-          socket.setTcpNoDelay(true);
-        });
+    io(() -> {
+      socket.setSoTimeout((int) PATIENCE.toMillis());
+      socket.setTcpNoDelay(true);
+    });
   }
 
   static ConnectBuilder connect(String clientId, MqttProperty<?>... properties) {

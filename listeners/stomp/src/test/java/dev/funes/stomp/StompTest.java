@@ -396,11 +396,10 @@ class StompTest {
         socket.sendBinary(UTF_8.encode(queue + "\n\nhé\0"), true).get();
         Awaitility.await()
             .atMost(PATIENCE)
-            .untilAsserted(
-                () ->
-                    assertThat(String.join("", received))
-                        .startsWith("CONNECTED\n")
-                        .endsWith("\n\nhé\0"));
+            .untilAsserted(() ->
+                assertThat(String.join("", received))
+                    .startsWith("CONNECTED\n")
+                    .endsWith("\n\nhé\0"));
         socket.sendText("UNKNOWN\n\n\0", true).get();
         assertThat(closed).succeedsWithin(PATIENCE).isEqualTo(WebSocket.NORMAL_CLOSURE);
         assertThat(String.join("", received)).contains("ERROR\n");

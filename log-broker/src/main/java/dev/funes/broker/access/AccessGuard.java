@@ -111,20 +111,17 @@ final class AccessGuard {
     String role = authorizer.allowingRole(context, need.operation(), need.resource());
     return CompletableFuture.completedFuture(operation)
         .thenCompose(Supplier::get)
-        .whenComplete(
-            (response, failure) -> {
-              String result =
-                  failure == null
-                      ? "ok"
-                      : BrokerErrors.unwrap(failure) instanceof BrokerException rejection
-                          ? rejection.error().code().name()
-                          : ErrorCode.INTERNAL.name();
-              List<String> details = failure == null ? detailsOf.apply(response) : change.details();
-              details.forEach(
-                  detail ->
-                      audit.adminCall(
-                          context, change.call(), need.resource(), detail, result, role));
-            });
+        .whenComplete((response, failure) -> {
+          String result =
+              failure == null
+                  ? "ok"
+                  : BrokerErrors.unwrap(failure) instanceof BrokerException rejection
+                      ? rejection.error().code().name()
+                      : ErrorCode.INTERNAL.name();
+          List<String> details = failure == null ? detailsOf.apply(response) : change.details();
+          details.forEach(detail ->
+              audit.adminCall(context, change.call(), need.resource(), detail, result, role));
+        });
   }
 
   /** Returns an error for each topic on which the operation is not allowed. Never fails. */
@@ -133,23 +130,19 @@ final class AccessGuard {
     Set<String> names = topics.collect(Collectors.toSet());
     return authorizer
         .denied(context, operation, ResourceType.TOPIC, names)
-        .handle(
-            (denied, failure) -> {
-              Map<String, BrokerError> errors = new HashMap<>();
-              if (failure == null) {
-                denied.forEach(
-                    name ->
-                        errors.put(
-                            name,
-                            RequiredPermission.onTopic(operation, name)
-                                .denial(context.principal())));
-              } else {
-                BrokerError error = BrokerErrors.from(failure);
-                names.stream()
-                    .filter(name -> !allows(context, RequiredPermission.onTopic(operation, name)))
-                    .forEach(name -> errors.put(name, error));
-              }
-              return errors;
-            });
+        .handle((denied, failure) -> {
+          Map<String, BrokerError> errors = new HashMap<>();
+          if (failure == null) {
+            denied.forEach(name ->
+                errors.put(
+                    name, RequiredPermission.onTopic(operation, name).denial(context.principal())));
+          } else {
+            BrokerError error = BrokerErrors.from(failure);
+            names.stream()
+                .filter(name -> !allows(context, RequiredPermission.onTopic(operation, name)))
+                .forEach(name -> errors.put(name, error));
+          }
+          return errors;
+        });
   }
 }

@@ -43,14 +43,13 @@ final class AffectedTopics {
       return CompletableFuture.completedFuture(request);
     }
     return committed(context, request.getGroup())
-        .thenCompose(
-            topics -> {
-              if (topics.isEmpty()) {
-                throw new BrokerException(BrokerErrors.unknownGroup(request.getGroup()));
-              }
-              return require(context, topics.stream())
-                  .thenApply(_ -> request.toBuilder().addAllTopics(topics).build());
-            });
+        .thenCompose(topics -> {
+          if (topics.isEmpty()) {
+            throw new BrokerException(BrokerErrors.unknownGroup(request.getGroup()));
+          }
+          return require(context, topics.stream())
+              .thenApply(_ -> request.toBuilder().addAllTopics(topics).build());
+        });
   }
 
   /** Returns the request to execute. */
@@ -61,10 +60,9 @@ final class AffectedTopics {
     }
     return offsets
         .reset(context, request.toBuilder().setDryRun(true).build())
-        .thenCompose(
-            plan ->
-                require(context, plan.getResetsList().stream().map(ResetOffset::getTopic))
-                    .thenApply(_ -> request.hasUndo() ? request : limitedTo(plan, request)));
+        .thenCompose(plan ->
+            require(context, plan.getResetsList().stream().map(ResetOffset::getTopic))
+                .thenApply(_ -> request.hasUndo() ? request : limitedTo(plan, request)));
   }
 
   CompletableFuture<Void> authorize(RequestContext context, PutBookmarkRequest request) {
@@ -73,11 +71,10 @@ final class AffectedTopics {
     }
     return committed(context, request.getGroup())
         .thenCompose(topics -> require(context, topics.stream()))
-        .thenCompose(
-            _ ->
-                request.getReplace()
-                    ? authorizeBookmark(context, request.getGroup(), request.getName())
-                    : CompletableFuture.completedFuture(null));
+        .thenCompose(_ ->
+            request.getReplace()
+                ? authorizeBookmark(context, request.getGroup(), request.getName())
+                : CompletableFuture.completedFuture(null));
   }
 
   /** Authorizes the removal of a bookmark, which need not exist. */
@@ -87,22 +84,20 @@ final class AffectedTopics {
     }
     return offsets
         .listBookmarks(context, ListBookmarksRequest.newBuilder().setGroup(group).build())
-        .thenCompose(
-            found ->
-                require(
-                    context,
-                    found.getBookmarksList().stream()
-                        .filter(bookmark -> bookmark.getName().equals(name))
-                        .flatMap(bookmark -> bookmark.getOffsetsList().stream())
-                        .map(StoredOffset::getTopic)));
+        .thenCompose(found ->
+            require(
+                context,
+                found.getBookmarksList().stream()
+                    .filter(bookmark -> bookmark.getName().equals(name))
+                    .flatMap(bookmark -> bookmark.getOffsetsList().stream())
+                    .map(StoredOffset::getTopic)));
   }
 
   private CompletableFuture<List<String>> committed(RequestContext context, String group) {
     return offsets
         .fetch(context, FetchOffsetsRequest.newBuilder().setGroup(group).build())
-        .thenApply(
-            found ->
-                found.getOffsetsList().stream().map(StoredOffset::getTopic).distinct().toList());
+        .thenApply(found ->
+            found.getOffsetsList().stream().map(StoredOffset::getTopic).distinct().toList());
   }
 
   private CompletableFuture<Void> require(RequestContext context, Stream<String> topics) {

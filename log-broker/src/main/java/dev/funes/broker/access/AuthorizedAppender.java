@@ -55,15 +55,14 @@ final class AuthorizedAppender implements Appender {
         .authorizer()
         .require(context, guard.all(context, extra == null ? List.of(need) : List.of(extra, need)))
         .handle((_, failure) -> Optional.ofNullable(failure).map(BrokerErrors::from))
-        .thenCompose(
-            denial -> {
-              context.connection().quota().end(request.sizeBytes());
-              if (denial.isEmpty()) {
-                return allowed(context, request, queued);
-              }
-              queued.run();
-              return CompletableFuture.completedFuture(new AppendResult.Failed(denial.get()));
-            });
+        .thenCompose(denial -> {
+          context.connection().quota().end(request.sizeBytes());
+          if (denial.isEmpty()) {
+            return allowed(context, request, queued);
+          }
+          queued.run();
+          return CompletableFuture.completedFuture(new AppendResult.Failed(denial.get()));
+        });
   }
 
   @Override

@@ -36,25 +36,23 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
   public CompletableFuture<Joined> join(RequestContext context, String group, Join join) {
     return guard
         .call(context, read(group), () -> groups.join(context, group, join))
-        .thenApply(
-            joined -> {
-              if (joined.status() == Status.OK || joined.status() == Status.MEMBER_ID_REQUIRED) {
-                remember(context, group, joined.memberId(), join.sessionTimeoutMillis());
-              }
-              return joined;
-            });
+        .thenApply(joined -> {
+          if (joined.status() == Status.OK || joined.status() == Status.MEMBER_ID_REQUIRED) {
+            remember(context, group, joined.memberId(), join.sessionTimeoutMillis());
+          }
+          return joined;
+        });
   }
 
   @Override
   public CompletableFuture<Synced> sync(RequestContext context, String group, Sync sync) {
     return guard
         .call(context, read(group), () -> groups.sync(context, group, sync))
-        .thenCompose(
-            synced -> {
-              List<RequiredPermission> needs =
-                  RequiredPermission.onTopics(Operation.DESCRIBE, synced.resolvedTopics().stream());
-              return guard.call(context, needs, () -> CompletableFuture.completedFuture(synced));
-            });
+        .thenCompose(synced -> {
+          List<RequiredPermission> needs =
+              RequiredPermission.onTopics(Operation.DESCRIBE, synced.resolvedTopics().stream());
+          return guard.call(context, needs, () -> CompletableFuture.completedFuture(synced));
+        });
   }
 
   @Override
@@ -62,15 +60,14 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
       RequestContext context, String group, Identity member, int generation) {
     return guard
         .call(context, read(group), () -> groups.heartbeat(context, group, member, generation))
-        .thenApply(
-            status -> {
-              if (status == Status.OK || status == Status.REBALANCING) {
-                MemberPrincipals.Membership known = memberships.get(group, member.memberId());
-                long millis = known == null ? SESSION_MILLIS_ASSUMED : known.sessionMillis();
-                remember(context, group, member.memberId(), millis);
-              }
-              return status;
-            });
+        .thenApply(status -> {
+          if (status == Status.OK || status == Status.REBALANCING) {
+            MemberPrincipals.Membership known = memberships.get(group, member.memberId());
+            long millis = known == null ? SESSION_MILLIS_ASSUMED : known.sessionMillis();
+            remember(context, group, member.memberId(), millis);
+          }
+          return status;
+        });
   }
 
   @Override
@@ -86,19 +83,18 @@ final class AuthorizedClassicGroups implements ClassicGroupApi {
             context,
             RequiredPermission.onGroup(Operation.DESCRIBE, group),
             () -> groups.describe(context, group))
-        .thenApply(
-            record ->
-                new ClassicRecord(
-                    record.version(),
-                    record.generation(),
-                    record.phase(),
-                    record.protocolType(),
-                    record.protocol(),
-                    record.leaderId(),
-                    record.emptySinceMillis(),
-                    record.members().stream()
-                        .map(member -> shown(context, record.protocolType(), member))
-                        .toList()));
+        .thenApply(record ->
+            new ClassicRecord(
+                record.version(),
+                record.generation(),
+                record.phase(),
+                record.protocolType(),
+                record.protocol(),
+                record.leaderId(),
+                record.emptySinceMillis(),
+                record.members().stream()
+                    .map(member -> shown(context, record.protocolType(), member))
+                    .toList()));
   }
 
   private void remember(RequestContext context, String group, String memberId, long sessionMillis) {

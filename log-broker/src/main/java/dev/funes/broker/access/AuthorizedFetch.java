@@ -55,11 +55,10 @@ final class AuthorizedFetch implements FetchSession {
             .authorizer()
             .require(context, requirement)
             .thenRun(this::begin)
-            .exceptionally(
-                failure -> {
-                  fail(BrokerErrors.from(failure));
-                  return null;
-                });
+            .exceptionally(failure -> {
+              fail(BrokerErrors.from(failure));
+              return null;
+            });
   }
 
   @Override

@@ -59,18 +59,17 @@ final class AuthorizedGroups implements GroupApi {
             context,
             RequiredPermission.onGroup(Operation.DESCRIBE, group),
             () -> groups.snapshot(context, group))
-        .thenCompose(
-            snapshot -> {
-              Stream<String> topics =
-                  Stream.concat(
-                      members.topicNames(snapshot.subscribed()),
-                      snapshot.record().members().stream().flatMap(each -> each.topics().stream()));
-              List<RequiredPermission> needs =
-                  RequiredPermission.onTopics(Operation.DESCRIBE, topics).stream()
-                      .map(need -> need.shownAs("one of the topics of the group"))
-                      .toList();
-              return guard.call(context, needs, () -> CompletableFuture.completedFuture(snapshot));
-            });
+        .thenCompose(snapshot -> {
+          Stream<String> topics =
+              Stream.concat(
+                  members.topicNames(snapshot.subscribed()),
+                  snapshot.record().members().stream().flatMap(each -> each.topics().stream()));
+          List<RequiredPermission> needs =
+              RequiredPermission.onTopics(Operation.DESCRIBE, topics).stream()
+                  .map(need -> need.shownAs("one of the topics of the group"))
+                  .toList();
+          return guard.call(context, needs, () -> CompletableFuture.completedFuture(snapshot));
+        });
   }
 
   /** The coordinator authorizes a relayed stream. */
@@ -89,12 +88,11 @@ final class AuthorizedGroups implements GroupApi {
       RequestContext context, ListGroupsRequest request) {
     return guard
         .list(context, () -> groups.list(context, request))
-        .thenApply(
-            all ->
-                all.toBuilder()
-                    .clearGroups()
-                    .addAllGroups(visible(context, all.getGroupsList()))
-                    .build());
+        .thenApply(all ->
+            all.toBuilder()
+                .clearGroups()
+                .addAllGroups(visible(context, all.getGroupsList()))
+                .build());
   }
 
   @Override
@@ -142,10 +140,9 @@ final class AuthorizedGroups implements GroupApi {
     return guard.allows(context, RequiredPermission.onCluster(Operation.DESCRIBE))
         ? all
         : all.stream()
-            .filter(
-                each ->
-                    guard.allows(
-                        context, RequiredPermission.onGroup(Operation.DESCRIBE, each.getGroup())))
+            .filter(each ->
+                guard.allows(
+                    context, RequiredPermission.onGroup(Operation.DESCRIBE, each.getGroup())))
             .toList();
   }
 

@@ -69,12 +69,11 @@ final class AuthorizedLog implements LogApi {
       RequestContext context, List<OffsetQuery> queries) {
     return guard
         .topicErrors(context, Operation.DESCRIBE, queries.stream().map(OffsetQuery::topic))
-        .thenCompose(
-            errors ->
-                log.listOffsets(
-                        context,
-                        queries.stream().filter(each -> !errors.containsKey(each.topic())).toList())
-                    .thenApply(found -> merge(queries, errors, found.iterator())));
+        .thenCompose(errors ->
+            log.listOffsets(
+                    context,
+                    queries.stream().filter(each -> !errors.containsKey(each.topic())).toList())
+                .thenApply(found -> merge(queries, errors, found.iterator())));
   }
 
   @Override

@@ -69,21 +69,19 @@ final class AuthorizedMember implements MemberSession {
         guard
             .authorizer()
             .require(context, requirement)
-            .thenRun(
-                () -> {
-                  Subscription previous = subscription;
-                  // The session rejects a join that names another group.
-                  if (previous == null || previous.group().equals(next.group())) {
-                    subscription = next;
-                    watch(requirement);
-                  }
-                  session.join(request);
-                })
-            .exceptionally(
-                failure -> {
-                  session.reject(BrokerErrors.from(failure));
-                  return null;
-                });
+            .thenRun(() -> {
+              Subscription previous = subscription;
+              // The session rejects a join that names another group.
+              if (previous == null || previous.group().equals(next.group())) {
+                subscription = next;
+                watch(requirement);
+              }
+              session.join(request);
+            })
+            .exceptionally(failure -> {
+              session.reject(BrokerErrors.from(failure));
+              return null;
+            });
   }
 
   @Override

@@ -46,13 +46,12 @@ final class AuthorizedMirrors implements MirrorApi {
                         || guard.allows(context, create)
                     ? null
                     : create)
-        .thenCompose(
-            _ ->
-                guard.change(
-                    context,
-                    alter(request.getTopic()),
-                    change,
-                    () -> mirrors.create(context, request)));
+        .thenCompose(_ ->
+            guard.change(
+                context,
+                alter(request.getTopic()),
+                change,
+                () -> mirrors.create(context, request)));
   }
 
   @Override

@@ -153,18 +153,15 @@ final class AuthorizedOffsets implements OffsetApi {
             .and(RequiredPermission.onTopics(Operation.DESCRIBE, request.getTopicsList().stream()));
     return guard
         .call(context, needs, () -> offsets.fetch(context, request))
-        .thenApply(
-            found ->
-                found.toBuilder()
-                    .clearOffsets()
-                    .addAllOffsets(visible(context, found.getOffsetsList(), StoredOffset::getTopic))
-                    .clearNegative()
-                    .addAllNegative(
-                        visible(context, found.getNegativeList(), StoredOffset::getTopic))
-                    .clearPending()
-                    .addAllPending(
-                        visible(context, found.getPendingList(), PendingOffset::getTopic))
-                    .build());
+        .thenApply(found ->
+            found.toBuilder()
+                .clearOffsets()
+                .addAllOffsets(visible(context, found.getOffsetsList(), StoredOffset::getTopic))
+                .clearNegative()
+                .addAllNegative(visible(context, found.getNegativeList(), StoredOffset::getTopic))
+                .clearPending()
+                .addAllPending(visible(context, found.getPendingList(), PendingOffset::getTopic))
+                .build());
   }
 
   @Override
@@ -176,14 +173,9 @@ final class AuthorizedOffsets implements OffsetApi {
             context,
             needs(Operation.DELETE, group, request.getTopicsList().stream()),
             () -> affected.authorize(context, request))
-        .thenCompose(
-            checked ->
-                audited(
-                    context,
-                    Operation.DELETE,
-                    group,
-                    request,
-                    () -> offsets.delete(context, checked)));
+        .thenCompose(checked ->
+            audited(
+                context, Operation.DELETE, group, request, () -> offsets.delete(context, checked)));
   }
 
   @Override
@@ -199,16 +191,13 @@ final class AuthorizedOffsets implements OffsetApi {
             context,
             needs(Operation.READ, group, named),
             () -> affected.authorize(context, request))
-        .thenCompose(
-            checked ->
-                audited(
-                    context, Operation.READ, group, request, () -> offsets.reset(context, checked)))
-        .thenApply(
-            done ->
-                done.toBuilder()
-                    .clearResets()
-                    .addAllResets(visible(context, done.getResetsList(), ResetOffset::getTopic))
-                    .build());
+        .thenCompose(checked ->
+            audited(context, Operation.READ, group, request, () -> offsets.reset(context, checked)))
+        .thenApply(done ->
+            done.toBuilder()
+                .clearResets()
+                .addAllResets(visible(context, done.getResetsList(), ResetOffset::getTopic))
+                .build());
   }
 
   @Override
@@ -217,17 +206,16 @@ final class AuthorizedOffsets implements OffsetApi {
     RequiredPermission need = RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
     return guard
         .call(context, need, () -> offsets.history(context, request))
-        .thenApply(
-            found -> {
-              // An entry stays even without changes, because the next page starts at its id.
-              OffsetHistoryResponse.Builder response = found.toBuilder();
-              for (HistoryEntry.Builder entry : response.getEntriesBuilderList()) {
-                List<OffsetChange> changes =
-                    visible(context, entry.getChangesList(), OffsetChange::getTopic);
-                entry.clearChanges().addAllChanges(changes);
-              }
-              return response.build();
-            });
+        .thenApply(found -> {
+          // An entry stays even without changes, because the next page starts at its id.
+          OffsetHistoryResponse.Builder response = found.toBuilder();
+          for (HistoryEntry.Builder entry : response.getEntriesBuilderList()) {
+            List<OffsetChange> changes =
+                visible(context, entry.getChangesList(), OffsetChange::getTopic);
+            entry.clearChanges().addAllChanges(changes);
+          }
+          return response.build();
+        });
   }
 
   @Override
@@ -239,14 +227,13 @@ final class AuthorizedOffsets implements OffsetApi {
             context,
             RequiredPermission.onGroup(Operation.READ, group),
             () -> affected.authorize(context, request))
-        .thenCompose(
-            _ ->
-                audited(
-                    context,
-                    Operation.READ,
-                    group,
-                    request,
-                    () -> offsets.putBookmark(context, request)))
+        .thenCompose(_ ->
+            audited(
+                context,
+                Operation.READ,
+                group,
+                request,
+                () -> offsets.putBookmark(context, request)))
         .thenApply(put -> put.toBuilder().setBookmark(shown(context, put.getBookmark())).build());
   }
 
@@ -256,15 +243,12 @@ final class AuthorizedOffsets implements OffsetApi {
     RequiredPermission need = RequiredPermission.onGroup(Operation.DESCRIBE, request.getGroup());
     return guard
         .call(context, need, () -> offsets.listBookmarks(context, request))
-        .thenApply(
-            found ->
-                found.toBuilder()
-                    .clearBookmarks()
-                    .addAllBookmarks(
-                        found.getBookmarksList().stream()
-                            .map(each -> shown(context, each))
-                            .toList())
-                    .build());
+        .thenApply(found ->
+            found.toBuilder()
+                .clearBookmarks()
+                .addAllBookmarks(
+                    found.getBookmarksList().stream().map(each -> shown(context, each)).toList())
+                .build());
   }
 
   @Override
@@ -276,14 +260,13 @@ final class AuthorizedOffsets implements OffsetApi {
             context,
             RequiredPermission.onGroup(Operation.READ, group),
             () -> affected.authorizeBookmark(context, group, request.getName()))
-        .thenCompose(
-            _ ->
-                audited(
-                    context,
-                    Operation.READ,
-                    group,
-                    request,
-                    () -> offsets.deleteBookmark(context, request)));
+        .thenCompose(_ ->
+            audited(
+                context,
+                Operation.READ,
+                group,
+                request,
+                () -> offsets.deleteBookmark(context, request)));
   }
 
   /** Runs the operation for the items whose topic may be read, and adds errors for the others. */
@@ -296,29 +279,27 @@ final class AuthorizedOffsets implements OffsetApi {
     Stream<String> topics = items.stream().map(partitionOf).map(NamedPartition::topic);
     return guard
         .call(context, onGroup, () -> guard.topicErrors(context, Operation.READ, topics))
-        .thenCompose(
-            errors -> {
-              List<T> allowed = new ArrayList<>();
-              Map<NamedPartition, BrokerError> rejected = new HashMap<>();
-              for (T item : items) {
-                NamedPartition partition = partitionOf.apply(item);
-                BrokerError error = errors.get(partition.topic());
-                if (error == null) {
-                  allowed.add(item);
-                } else {
-                  rejected.put(partition, error);
-                }
-              }
-              return allowed.isEmpty() && !rejected.isEmpty()
-                  ? CompletableFuture.completedFuture(rejected)
-                  : operation
-                      .apply(allowed)
-                      .thenApply(
-                          others -> {
-                            rejected.putAll(others);
-                            return rejected;
-                          });
-            });
+        .thenCompose(errors -> {
+          List<T> allowed = new ArrayList<>();
+          Map<NamedPartition, BrokerError> rejected = new HashMap<>();
+          for (T item : items) {
+            NamedPartition partition = partitionOf.apply(item);
+            BrokerError error = errors.get(partition.topic());
+            if (error == null) {
+              allowed.add(item);
+            } else {
+              rejected.put(partition, error);
+            }
+          }
+          return allowed.isEmpty() && !rejected.isEmpty()
+              ? CompletableFuture.completedFuture(rejected)
+              : operation
+                  .apply(allowed)
+                  .thenApply(others -> {
+                    rejected.putAll(others);
+                    return rejected;
+                  });
+        });
   }
 
   private <T> CompletableFuture<T> audited(

@@ -290,15 +290,14 @@ final class AuthorizedQueues implements QueueApi {
     return guard
         .authorizer()
         .require(context, requirement)
-        .thenCompose(
-            _ ->
-                audited
-                    ? guard.audited(
-                        context,
-                        RequiredPermission.onGroup(operation, queue),
-                        AuditedChange.of(request),
-                        run)
-                    : run.get());
+        .thenCompose(_ ->
+            audited
+                ? guard.audited(
+                    context,
+                    RequiredPermission.onGroup(operation, queue),
+                    AuditedChange.of(request),
+                    run)
+                : run.get());
   }
 
   /** Dead letters are written to the target on behalf of the principal that named it. */

@@ -88,15 +88,14 @@ final class AuthorizedSecurity implements SecurityApi {
         .require(
             context,
             () -> guard.allows(context, ALTER) ? null : missingAsAdministrator(context, updates))
-        .thenCompose(
-            _ ->
-                guard.audited(
-                    context,
-                    ALTER,
-                    change,
-                    response ->
-                        accountLines(response.getChangedList().stream().map(updates::get).toList()),
-                    () -> security.alterAccounts(context, request)));
+        .thenCompose(_ ->
+            guard.audited(
+                context,
+                ALTER,
+                change,
+                response ->
+                    accountLines(response.getChangedList().stream().map(updates::get).toList()),
+                () -> security.alterAccounts(context, request)));
   }
 
   /** The password of a name that has rules or roles would give an administrator those rules. */
@@ -126,13 +125,12 @@ final class AuthorizedSecurity implements SecurityApi {
   private static List<String> accountLines(List<AccountUpdate> updates) {
     return lines(
         updates.stream()
-            .map(
-                each ->
-                    each.hasPut()
-                        ? each.toBuilder()
-                            .setPut(each.getPut().toBuilder().clearPassword().clearPasswordHash())
-                            .build()
-                        : each)
+            .map(each ->
+                each.hasPut()
+                    ? each.toBuilder()
+                        .setPut(each.getPut().toBuilder().clearPassword().clearPasswordHash())
+                        .build()
+                    : each)
             .toList());
   }
 

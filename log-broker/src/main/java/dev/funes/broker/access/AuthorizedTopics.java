@@ -54,13 +54,9 @@ final class AuthorizedTopics implements TopicApi {
     return guard
         .authorizer()
         .require(context, requirement)
-        .thenCompose(
-            _ ->
-                guard.audited(
-                    context,
-                    need,
-                    AuditedChange.of(request),
-                    () -> topics.create(context, request)))
+        .thenCompose(_ ->
+            guard.audited(
+                context, need, AuditedChange.of(request), () -> topics.create(context, request)))
         .thenApply(
             created -> created.toBuilder().setTopic(shown(context, created.getTopic())).build());
   }
@@ -127,15 +123,14 @@ final class AuthorizedTopics implements TopicApi {
     Predicate<String> visible = guard.visibleTopics(context);
     return guard
         .list(context, () -> topics.list(context, request))
-        .thenApply(
-            all ->
-                ListTopicsResponse.newBuilder()
-                    .addAllTopics(
-                        all.getTopicsList().stream()
-                            .filter(topic -> visible.test(topic.getName()))
-                            .map(topic -> shown(context, topic))
-                            .toList())
-                    .build());
+        .thenApply(all ->
+            ListTopicsResponse.newBuilder()
+                .addAllTopics(
+                    all.getTopicsList().stream()
+                        .filter(topic -> visible.test(topic.getName()))
+                        .map(topic -> shown(context, topic))
+                        .toList())
+                .build());
   }
 
   @Override

@@ -55,13 +55,12 @@ final class AuthorizedTopology implements TopologyApi {
             context,
             RequiredPermission.onCluster(Operation.DESCRIBE),
             () -> topology.storage(context))
-        .thenApply(
-            all -> {
-              ClusterView view = guard.authorizer().view().withOnly(guard.visibleTopics(context));
-              Map<PartitionId, Long> sizes = new HashMap<>(all.partitionBytes());
-              sizes.keySet().removeIf(partition -> view.topic(partition.topicId()) == null);
-              return new NodeStorage(all.directory(), all.totalBytes(), all.freeBytes(), sizes);
-            });
+        .thenApply(all -> {
+          ClusterView view = guard.authorizer().view().withOnly(guard.visibleTopics(context));
+          Map<PartitionId, Long> sizes = new HashMap<>(all.partitionBytes());
+          sizes.keySet().removeIf(partition -> view.topic(partition.topicId()) == null);
+          return new NodeStorage(all.directory(), all.totalBytes(), all.freeBytes(), sizes);
+        });
   }
 
   @Override

@@ -65,12 +65,10 @@ final class AuthorizedTransactions implements TransactionApi {
             () ->
                 guard.topicErrors(
                     context, Operation.WRITE, partitions.stream().map(NamedPartition::topic)))
-        .thenCompose(
-            denied ->
-                denied.isEmpty()
-                    ? api.addPartitions(context, producer, partitions)
-                    : CompletableFuture.completedFuture(
-                        new Added(0, byPartition(denied, partitions))));
+        .thenCompose(denied ->
+            denied.isEmpty()
+                ? api.addPartitions(context, producer, partitions)
+                : CompletableFuture.completedFuture(new Added(0, byPartition(denied, partitions))));
   }
 
   @Override
@@ -139,10 +137,9 @@ final class AuthorizedTransactions implements TransactionApi {
     return guard
         .authorizer()
         .require(context, either)
-        .thenCompose(
-            _ ->
-                guard.audited(
-                    context, write, AuditedChange.of(request), () -> api.abort(context, request)));
+        .thenCompose(_ ->
+            guard.audited(
+                context, write, AuditedChange.of(request), () -> api.abort(context, request)));
   }
 
   /**
@@ -154,26 +151,22 @@ final class AuthorizedTransactions implements TransactionApi {
       int limit,
       ListTransactionsResponse.Builder response) {
     return api.list(context, request)
-        .thenCompose(
-            page -> {
-              for (TransactionSummary summary : page.getTransactionsList()) {
-                if (guard.allows(context, toDescribe(summary.getTransactionalId()))) {
-                  if (response.getTransactionsCount() == limit) {
-                    return CompletableFuture.completedFuture(response.setTruncated(true).build());
-                  }
-                  response.addTransactions(summary);
-                }
+        .thenCompose(page -> {
+          for (TransactionSummary summary : page.getTransactionsList()) {
+            if (guard.allows(context, toDescribe(summary.getTransactionalId()))) {
+              if (response.getTransactionsCount() == limit) {
+                return CompletableFuture.completedFuture(response.setTruncated(true).build());
               }
-              if (!page.getTruncated()) {
-                return CompletableFuture.completedFuture(response.build());
-              }
-              String last = page.getTransactionsList().getLast().getTransactionalId();
-              return fill(
-                  context,
-                  request.toBuilder().setAfter(last).clearLimit().build(),
-                  limit,
-                  response);
-            });
+              response.addTransactions(summary);
+            }
+          }
+          if (!page.getTruncated()) {
+            return CompletableFuture.completedFuture(response.build());
+          }
+          String last = page.getTransactionsList().getLast().getTransactionalId();
+          return fill(
+              context, request.toBuilder().setAfter(last).clearLimit().build(), limit, response);
+        });
   }
 
   private DescribeTransactionResponse visible(

@@ -39,23 +39,22 @@ record GroupMembers(
             context,
             RequiredPermission.onGroup(Operation.READ, group).and(leaves ? List.of() : topics),
             () -> groups.heartbeat(context, group, heartbeat))
-        .thenApply(
-            result -> {
-              if (result instanceof HeartbeatResult.Accepted accepted) {
-                String id = accepted.memberId();
-                accepted(context, group, id, topics, heartbeat.settings().sessionTimeoutMillis());
-                List<PartitionId> assignment = accepted.assignment();
-                if (assignment != null
-                    && !topicNames(assignment).allMatch(guard.visibleTopics(context))) {
-                  // It took over the partitions of another principal's member.
-                  coordinator.remove(group, id);
-                  return new HeartbeatResult.Fenced();
-                }
-              } else if (heartbeat.epoch() == PollingHeartbeat.LEAVE) {
-                memberships.forget(group, heartbeat.memberId());
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          if (result instanceof HeartbeatResult.Accepted accepted) {
+            String id = accepted.memberId();
+            accepted(context, group, id, topics, heartbeat.settings().sessionTimeoutMillis());
+            List<PartitionId> assignment = accepted.assignment();
+            if (assignment != null
+                && !topicNames(assignment).allMatch(guard.visibleTopics(context))) {
+              // It took over the partitions of another principal's member.
+              coordinator.remove(group, id);
+              return new HeartbeatResult.Fenced();
+            }
+          } else if (heartbeat.epoch() == PollingHeartbeat.LEAVE) {
+            memberships.forget(group, heartbeat.memberId());
+          }
+          return result;
+        });
   }
 
   /** Records the principal of a member, which decides the topics that its pattern matches. */

@@ -105,17 +105,16 @@ final class MemberPrincipals implements TopicVisibility {
 
   void sweep() {
     long now = System.nanoTime();
-    entries.forEach(
-        (key, entry) -> {
-          // Twice the session timeout, because the coordinator's clock stops during a pause.
-          if (TimeUnit.NANOSECONDS.toMillis(now - entry.heardNanos)
-              > 2 * entry.membership.sessionMillis()) {
-            entries.remove(key, entry);
-          } else if (entry.permit.isValid()) {
-            entry.validNanos = now;
-          } else if (now - entry.validNanos > GRACE_NANOS && entries.remove(key, entry)) {
-            entry.membership.remove().run();
-          }
-        });
+    entries.forEach((key, entry) -> {
+      // Twice the session timeout, because the coordinator's clock stops during a pause.
+      if (TimeUnit.NANOSECONDS.toMillis(now - entry.heardNanos)
+          > 2 * entry.membership.sessionMillis()) {
+        entries.remove(key, entry);
+      } else if (entry.permit.isValid()) {
+        entry.validNanos = now;
+      } else if (now - entry.validNanos > GRACE_NANOS && entries.remove(key, entry)) {
+        entry.membership.remove().run();
+      }
+    });
   }
 }

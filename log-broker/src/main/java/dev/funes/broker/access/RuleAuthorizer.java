@@ -144,13 +144,12 @@ final class RuleAuthorizer implements Authorizer {
       return CompletableFuture.completedFuture(null);
     }
     return refresh(context)
-        .thenRun(
-            () -> {
-              BrokerError error = check(context, requirement);
-              if (error != null) {
-                throw new BrokerException(error);
-              }
-            });
+        .thenRun(() -> {
+          BrokerError error = check(context, requirement);
+          if (error != null) {
+            throw new BrokerException(error);
+          }
+        });
   }
 
   /**
@@ -187,13 +186,12 @@ final class RuleAuthorizer implements Authorizer {
       return CompletableFuture.completedFuture(Set.of());
     }
     return refresh(context)
-        .thenApply(
-            _ -> {
-              Set<String> denied = new LinkedHashSet<>(names);
-              denied.removeIf(name -> allows(context, operation, new Resource(type, name)));
-              denied.forEach(name -> auditDenial(context, operation, new Resource(type, name)));
-              return denied;
-            });
+        .thenApply(_ -> {
+          Set<String> denied = new LinkedHashSet<>(names);
+          denied.removeIf(name -> allows(context, operation, new Resource(type, name)));
+          denied.forEach(name -> auditDenial(context, operation, new Resource(type, name)));
+          return denied;
+        });
   }
 
   @Override
@@ -322,13 +320,12 @@ final class RuleAuthorizer implements Authorizer {
     return routing
         .barriers()
         .sharedView()
-        .thenAccept(
-            _ -> {
-              caughtUp = true;
-              if (isRevoked(context.principal())) {
-                throw new BrokerException(revoked(context.principal()));
-              }
-            });
+        .thenAccept(_ -> {
+          caughtUp = true;
+          if (isRevoked(context.principal())) {
+            throw new BrokerException(revoked(context.principal()));
+          }
+        });
   }
 
   /** Starts the first read barrier, so that requests rarely have to wait for it. */

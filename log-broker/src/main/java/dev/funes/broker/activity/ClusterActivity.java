@@ -74,10 +74,8 @@ public final class ClusterActivity implements ActivityApi, AutoCloseable {
 
   /** Starts sampling. */
   public void start() {
-    queues.addListener(
-        (before, after) ->
-            redefinedQueues.add(
-                Objects.requireNonNull(after == null ? before : after).getQueueId()));
+    queues.addListener((before, after) ->
+        redefinedQueues.add(Objects.requireNonNull(after == null ? before : after).getQueueId()));
     schedule(ActivitySampler.ROUND_MILLIS / 2);
   }
 

@@ -72,23 +72,21 @@ final class GaugeFamily {
         shown.merge(other, entry.getValue(), combine::applyAsDouble);
       }
     }
-    cells.forEach(
-        (key, cell) -> {
-          if (!shown.containsKey(key) && cell.gauge != null) {
-            registry.remove(cell.gauge);
-          }
-        });
+    cells.forEach((key, cell) -> {
+      if (!shown.containsKey(key) && cell.gauge != null) {
+        registry.remove(cell.gauge);
+      }
+    });
     cells.keySet().retainAll(shown.keySet());
-    shown.forEach(
-        (key, value) -> {
-          Cell cell = cells.get(key);
-          if (cell == null) {
-            cells.put(key, register(key, value));
-          } else {
-            double before = counts ? cell.value : 0;
-            cell.value = before + value;
-          }
-        });
+    shown.forEach((key, value) -> {
+      Cell cell = cells.get(key);
+      if (cell == null) {
+        cells.put(key, register(key, value));
+      } else {
+        double before = counts ? cell.value : 0;
+        cell.value = before + value;
+      }
+    });
   }
 
   private Cell register(List<String> key, double value) {

@@ -82,11 +82,10 @@ final class GroupProgress {
         all.stream().collect(Collectors.groupingBy(GroupOffset::topicId));
     boolean consumed = keyed.resets(name, 0, 1).stream().allMatch(reset -> reset.id() <= historyId);
     topics.keySet().retainAll(offsets.keySet());
-    offsets.forEach(
-        (id, list) ->
-            topics
-                .computeIfAbsent(id, _ -> new TopicProgress(id, round))
-                .update(list, consumed, round));
+    offsets.forEach((id, list) ->
+        topics
+            .computeIfAbsent(id, _ -> new TopicProgress(id, round))
+            .update(list, consumed, round));
     historyId = newestId;
     usedMillis =
         all.stream()

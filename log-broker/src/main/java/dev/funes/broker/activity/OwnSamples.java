@@ -83,9 +83,8 @@ final class OwnSamples {
   private void addTopicTraffic(SampleNodeResponse.Builder response, long knownNanos) {
     traffic
         .takeChangedTotals()
-        .forEach(
-            (id, totals) ->
-                topicTraffic.putLast(id, new Changed(totals, response.getUptimeNanos())));
+        .forEach((id, totals) ->
+            topicTraffic.putLast(id, new Changed(totals, response.getUptimeNanos())));
     sweep.run(topicTraffic.keySet(), replica.view());
     for (Map.Entry<Long, Changed> each : topicTraffic.reversed().entrySet()) {
       if (each.getValue().uptimeNanos <= knownNanos) {

@@ -36,9 +36,8 @@ final class PartitionTraffic {
       rounds++;
       round
           .topics()
-          .forEach(
-              (id, each) ->
-                  rates.merge(id, each.getProducedBytes() + each.getFetchedBytes(), Double::sum));
+          .forEach((id, each) ->
+              rates.merge(id, each.getProducedBytes() + each.getFetchedBytes(), Double::sum));
     }
   }
 

@@ -134,12 +134,11 @@ final class RaftGroupReports {
 
   PartitionTable partitions(Placement placement) {
     Map<Integer, PartitionsSample> valid = new HashMap<>();
-    partitions.forEach(
-        (id, held) -> {
-          if (isValid(held)) {
-            valid.put(id, held.sample);
-          }
-        });
+    partitions.forEach((id, held) -> {
+      if (isValid(held)) {
+        valid.put(id, held.sample);
+      }
+    });
     Map<PartitionId, Row> rows = new HashMap<>();
     departed.forEach((id, held) -> rows.put(id, held.sample));
     return new PartitionTable(placement, valid, rows);

@@ -59,12 +59,11 @@ final class ReceivedSamples<K, V> {
     changed.addAll(removed);
     changes
         .samples()
-        .forEach(
-            (key, sample) -> {
-              if (!sample.equals(copy.samples.put(key, sample))) {
-                changed.add(key);
-              }
-            });
+        .forEach((key, sample) -> {
+          if (!sample.equals(copy.samples.put(key, sample))) {
+            changed.add(key);
+          }
+        });
     copy.term = term;
     copy.version = changes.version();
     copy.ageRounds = 0;

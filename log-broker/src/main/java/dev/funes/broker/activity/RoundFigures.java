@@ -52,12 +52,11 @@ final class RoundFigures {
     }
     round
         .topics()
-        .forEach(
-            (id, rates) -> {
-              if (!TopicResolver.isDeleted(view, id)) {
-                addRates(Scope.TOPIC, id, rates);
-              }
-            });
+        .forEach((id, rates) -> {
+          if (!TopicResolver.isDeleted(view, id)) {
+            addRates(Scope.TOPIC, id, rates);
+          }
+        });
   }
 
   private void addRates(Scope scope, long id, Rates rates) {

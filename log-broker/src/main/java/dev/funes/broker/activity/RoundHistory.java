@@ -159,11 +159,10 @@ final class RoundHistory {
 
   private void setQueue(long id, @Nullable QueueSample sample) {
     queues.set(SeriesKey.of(Scope.QUEUE, id, Measure.GAP), sample == null ? Double.NaN : 0);
-    RoundFigures.OF_QUEUE.forEach(
-        (measure, value) ->
-            queues.set(
-                SeriesKey.of(Scope.QUEUE, id, measure),
-                sample == null ? 0 : value.applyAsDouble(sample)));
+    RoundFigures.OF_QUEUE.forEach((measure, value) ->
+        queues.set(
+            SeriesKey.of(Scope.QUEUE, id, measure),
+            sample == null ? 0 : value.applyAsDouble(sample)));
   }
 
   private static boolean isDetail(SeriesKey figure) {

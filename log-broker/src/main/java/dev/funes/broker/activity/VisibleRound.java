@@ -69,9 +69,8 @@ record VisibleRound(ActivityRound round, ClusterView view, ActivityVisibility vi
 
   @Override
   public List<GroupActivity> groupsOf(Set<Long> topicIds) {
-    return described(
-        group ->
-            group.getTopicsList().stream().anyMatch(lag -> topicIds.contains(lag.getTopicId())));
+    return described(group ->
+        group.getTopicsList().stream().anyMatch(lag -> topicIds.contains(lag.getTopicId())));
   }
 
   @Override

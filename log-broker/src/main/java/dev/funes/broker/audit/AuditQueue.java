@@ -98,12 +98,11 @@ final class AuditQueue {
   }
 
   private void endWindow(Kind kind, Lane lane) {
-    lane.repeats.forEach(
-        (event, count) -> {
-          if (count > 0) {
-            lines.add(new AuditLine(windowStart, kind, event, count));
-          }
-        });
+    lane.repeats.forEach((event, count) -> {
+      if (count > 0) {
+        lines.add(new AuditLine(windowStart, kind, event, count));
+      }
+    });
     if (lane.dropped > 0) {
       lines.add(new AuditLine(windowStart, kind, null, lane.dropped));
     }

@@ -32,11 +32,10 @@ final class AccessKeyVerifier {
     // The secret of a key never changes, so only a missing key needs current metadata.
     return store
         .forAccepting(CREDENTIAL)
-        .thenCompose(
-            view ->
-                find.apply(view) == null
-                    ? store.forRejecting(CREDENTIAL)
-                    : CompletableFuture.completedFuture(view))
+        .thenCompose(view ->
+            find.apply(view) == null
+                ? store.forRejecting(CREDENTIAL)
+                : CompletableFuture.completedFuture(view))
         .thenCompose(view -> decide(attempt, find.apply(view), isSignedWith));
   }
 

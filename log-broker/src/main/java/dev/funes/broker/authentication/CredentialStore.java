@@ -45,11 +45,10 @@ final class CredentialStore {
     return routing
         .barriers()
         .sharedView()
-        .thenApply(
-            view -> {
-              caughtUp = true;
-              return Optional.of(view);
-            })
+        .thenApply(view -> {
+          caughtUp = true;
+          return Optional.of(view);
+        })
         .exceptionally(_ -> Optional.empty())
         .completeOnTimeout(Optional.empty(), BARRIER_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }

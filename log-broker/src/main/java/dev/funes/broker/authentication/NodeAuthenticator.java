@@ -129,11 +129,10 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     }
     return passwords
         .tryAccept(new LoginAttempt(audit, connection, mechanism), user, secret)
-        .thenCompose(
-            match ->
-                match
-                    .map(CompletableFuture::completedFuture)
-                    .orElseGet(() -> token(connection, mechanism, "", secret)));
+        .thenCompose(match ->
+            match
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> token(connection, mechanism, "", secret)));
   }
 
   @Override

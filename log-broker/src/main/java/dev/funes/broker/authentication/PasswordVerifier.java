@@ -32,14 +32,9 @@ final class PasswordVerifier {
   CompletableFuture<Principal> verify(LoginAttempt attempt, String user, String password) {
     return store
         .forAccepting(CREDENTIAL)
-        .thenCompose(
-            known ->
-                verify(
-                    attempt,
-                    user,
-                    password,
-                    PasswordAccount.of(known, user, admits(attempt)),
-                    true));
+        .thenCompose(known ->
+            verify(
+                attempt, user, password, PasswordAccount.of(known, user, admits(attempt)), true));
   }
 
   /** Like {@link #verify}, but a mismatch is empty, and is neither confirmed nor audited. */
@@ -59,11 +54,10 @@ final class PasswordVerifier {
     // The salt is sent before the result is known, so every exchange waits for current metadata.
     return store
         .current()
-        .thenApply(
-            current -> {
-              ClusterView view = current.or(store::local).orElseThrow(PasswordVerifier::undecided);
-              return new Scram(attempt, mechanism, view, current.isPresent());
-            });
+        .thenApply(current -> {
+          ClusterView view = current.or(store::local).orElseThrow(PasswordVerifier::undecided);
+          return new Scram(attempt, mechanism, view, current.isPresent());
+        });
   }
 
   private CompletableFuture<Principal> verify(
@@ -73,15 +67,14 @@ final class PasswordVerifier {
       PasswordAccount account,
       boolean mayBeStale) {
     return match(attempt, account, password)
-        .thenCompose(
-            match -> {
-              if (match.isPresent()) {
-                return CompletableFuture.completedFuture(attempt.accept(match.get()));
-              }
-              return mayBeStale
-                  ? confirmMismatch(attempt, user, password, account)
-                  : attempt.reject(user, WRONG);
-            });
+        .thenCompose(match -> {
+          if (match.isPresent()) {
+            return CompletableFuture.completedFuture(attempt.accept(match.get()));
+          }
+          return mayBeStale
+              ? confirmMismatch(attempt, user, password, account)
+              : attempt.reject(user, WRONG);
+        });
   }
 
   private CompletableFuture<Optional<Principal>> match(
@@ -94,13 +87,12 @@ final class PasswordVerifier {
       LoginAttempt attempt, String user, String password, PasswordAccount tried) {
     return store
         .forRejecting(CREDENTIAL)
-        .thenCompose(
-            current -> {
-              PasswordAccount account = PasswordAccount.of(current, user, admits(attempt));
-              return account.principal() == null || account.equals(tried)
-                  ? attempt.reject(user, WRONG)
-                  : verify(attempt, user, password, account, false);
-            });
+        .thenCompose(current -> {
+          PasswordAccount account = PasswordAccount.of(current, user, admits(attempt));
+          return account.principal() == null || account.equals(tried)
+              ? attempt.reject(user, WRONG)
+              : verify(attempt, user, password, account, false);
+        });
   }
 
   private Predicate<User> admits(LoginAttempt attempt) {

@@ -45,22 +45,20 @@ final class TokenLogin {
   /** Call this on a login thread. */
   CompletableFuture<Principal> run() {
     return verify(_ -> verifier.refreshKeys().thenCompose(this::repeat))
-        .whenComplete(
-            (_, failure) ->
-                (failure == null ? verifier.logins().accepted() : verifier.logins().rejected())
-                    .increment());
+        .whenComplete((_, failure) ->
+            (failure == null ? verifier.logins().accepted() : verifier.logins().rejected())
+                .increment());
   }
 
   /** Clients give up after a failed login, so an outage of the provider must not look like one. */
   private CompletableFuture<Principal> repeat(boolean keysAreCurrent) {
-    return submit(
-        reason ->
-            keysAreCurrent
-                ? attempt.reject(user, reason)
-                : attempt.reject(
-                    user,
-                    BrokerErrors.unavailable(
-                        reason + ", and the node cannot download the current keys")));
+    return submit(reason ->
+        keysAreCurrent
+            ? attempt.reject(user, reason)
+            : attempt.reject(
+                user,
+                BrokerErrors.unavailable(
+                    reason + ", and the node cannot download the current keys")));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // thenCompose unwraps the nested future

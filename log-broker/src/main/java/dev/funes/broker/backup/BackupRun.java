@@ -148,10 +148,9 @@ final class BackupRun implements Runnable {
             "",
             true,
             (done, uploaded) ->
-                update(
-                    next ->
-                        next.setDoneBytes(next.getDoneBytes() + done)
-                            .setUploadedBytes(next.getUploadedBytes() + uploaded)));
+                update(next ->
+                    next.setDoneBytes(next.getDoneBytes() + done)
+                        .setUploadedBytes(next.getUploadedBytes() + uploaded)));
     writer.add(MetadataBackup.FILE, "", bytes.length, ByteSource.of(bytes));
     List<BackupFile> parts = new ArrayList<>(List.of(writer.finish()));
     groups.forEach(
@@ -193,11 +192,10 @@ final class BackupRun implements Runnable {
   }
 
   private void report(List<RunBackupStepResponse> groups) throws IOException {
-    update(
-        next ->
-            next.setTotalBytes(sum(groups, RunBackupStepResponse::getTotalBytes))
-                .setDoneBytes(sum(groups, RunBackupStepResponse::getDoneBytes))
-                .setUploadedBytes(sum(groups, RunBackupStepResponse::getUploadedBytes)));
+    update(next ->
+        next.setTotalBytes(sum(groups, RunBackupStepResponse::getTotalBytes))
+            .setDoneBytes(sum(groups, RunBackupStepResponse::getDoneBytes))
+            .setUploadedBytes(sum(groups, RunBackupStepResponse::getUploadedBytes)));
     for (int i = 0; i < groups.size(); i++) {
       if (!groups.get(i).getProblem().isEmpty()) {
         throw new IOException("raft group " + (i + 1) + ": " + groups.get(i).getProblem());

@@ -134,11 +134,10 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
           BrokerErrors.invalid("id", "id must be such as 20260131-235900-3fa9"));
     }
     return find(backup -> backup.getId().equals(id))
-        .thenApply(
-            found ->
-                DescribeBackupResponse.newBuilder()
-                    .setBackup(found.orElseThrow(() -> unknown(id)))
-                    .build());
+        .thenApply(found ->
+            DescribeBackupResponse.newBuilder()
+                .setBackup(found.orElseThrow(() -> unknown(id)))
+                .build());
   }
 
   @Override
@@ -187,14 +186,12 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
     CompletableFuture<?>[] calls =
         context.routing().replica().placement().nodes().stream()
             .filter(node -> !context.routing().leaders().isSelf(node.id()))
-            .map(
-                node ->
-                    ask(node.id())
-                        .thenAccept(
-                            all ->
-                                all.stream()
-                                    .filter(wanted)
-                                    .forEach(match -> found.complete(Optional.of(match)))))
+            .map(node ->
+                ask(node.id())
+                    .thenAccept(all ->
+                        all.stream()
+                            .filter(wanted)
+                            .forEach(match -> found.complete(Optional.of(match)))))
             .toArray(CompletableFuture<?>[]::new);
     var _ = CompletableFuture.allOf(calls).whenComplete((_, _) -> found.complete(Optional.empty()));
     return found;

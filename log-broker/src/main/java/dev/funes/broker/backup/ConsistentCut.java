@@ -78,10 +78,9 @@ final class ConsistentCut implements AutoCloseable {
   /** Does not wait: a node that misses the request discards its part after a timeout. */
   @Override
   public void close() {
-    leaders.forEach(
-        (group, node) -> {
-          var _ = send(node, group, Step.STEP_DISCARD);
-        });
+    leaders.forEach((group, node) -> {
+      var _ = send(node, group, Step.STEP_DISCARD);
+    });
   }
 
   private void syncMetadata() throws InterruptedException {
@@ -111,16 +110,14 @@ final class ConsistentCut implements AutoCloseable {
     CompletableFuture<Void> failed = new CompletableFuture<>();
     List<CompletableFuture<T>> calls =
         groups.stream()
-            .map(
-                group ->
-                    CompletableFuture.completedFuture(group)
-                        .thenCompose(call)
-                        .whenComplete(
-                            (_, failure) -> {
-                              if (failure != null) {
-                                failed.completeExceptionally(inGroup(group, failure));
-                              }
-                            }))
+            .map(group ->
+                CompletableFuture.completedFuture(group)
+                    .thenCompose(call)
+                    .whenComplete((_, failure) -> {
+                      if (failure != null) {
+                        failed.completeExceptionally(inGroup(group, failure));
+                      }
+                    }))
             .toList();
     await(
         CompletableFuture.anyOf(

@@ -45,10 +45,9 @@ final class LastBackup {
     return stored(runs.stream().filter(run -> !Backups.isRunning(run)).toList())
         .copy()
         .completeOnTimeout(NO_RESPONSE, WAIT_SECONDS_MAX, TimeUnit.SECONDS)
-        .thenApply(
-            found ->
-                new BackupOverview(
-                    true, found.last(), found.storeProblem(), attempt(runs, found.last())));
+        .thenApply(found ->
+            new BackupOverview(
+                true, found.last(), found.storeProblem(), attempt(runs, found.last())));
   }
 
   private synchronized CompletableFuture<BackupOverview> stored(List<BackupStatus> ended) {
@@ -65,13 +64,9 @@ final class LastBackup {
       BackupOverview.Stored last =
           new BackupStore(context.store().get())
               .newest(context::isOwn)
-              .map(
-                  backup ->
-                      new BackupOverview.Stored(
-                          backup.id(),
-                          backup.timeMillis(),
-                          backup.sizeBytes(),
-                          backup.uploadedBytes()))
+              .map(backup ->
+                  new BackupOverview.Stored(
+                      backup.id(), backup.timeMillis(), backup.sizeBytes(), backup.uploadedBytes()))
               .orElse(null);
       return new BackupOverview(true, last, null, null);
     } catch (StoreException e) {
@@ -84,10 +79,9 @@ final class LastBackup {
     // Within one second the order is unknown, so a failure is shown rather than hidden.
     return runs.stream()
         .filter(run -> run.getState() != BackupState.BACKUP_STATE_COMPLETE)
-        .filter(
-            run ->
-                runs.stream()
-                    .noneMatch(other -> BackupManifest.startedBefore(run.getId(), other.getId())))
+        .filter(run ->
+            runs.stream()
+                .noneMatch(other -> BackupManifest.startedBefore(run.getId(), other.getId())))
         .filter(run -> last == null || !BackupManifest.startedBefore(run.getId(), last.id()))
         .max(Comparator.comparing(Backups::isRunning))
         .map(run -> run.toBuilder().clearProblem().build())

@@ -66,12 +66,11 @@ final class LocalParts {
   }
 
   void discardIdle() {
-    parts.forEach(
-        (key, part) -> {
-          if (part.idleNanos() > TimeUnit.SECONDS.toNanos(IDLE_SECONDS_MAX)) {
-            discard(key);
-          }
-        });
+    parts.forEach((key, part) -> {
+      if (part.idleNanos() > TimeUnit.SECONDS.toNanos(IDLE_SECONDS_MAX)) {
+        discard(key);
+      }
+    });
   }
 
   void discardAll() {

@@ -95,15 +95,14 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     replica
         .metadata()
         .groupState()
-        .addCatalogListener(
-            update -> {
-              try {
-                listener.accept(update);
-              } catch (RuntimeException e) {
-                // On the apply thread, it would stop every node at the same entry.
-                LOG.error("a catalog listener failed at version {}", update.after().version(), e);
-              }
-            });
+        .addCatalogListener(update -> {
+          try {
+            listener.accept(update);
+          } catch (RuntimeException e) {
+            // On the apply thread, it would stop every node at the same entry.
+            LOG.error("a catalog listener failed at version {}", update.after().version(), e);
+          }
+        });
   }
 
   @Override
@@ -120,9 +119,8 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
     return Retry.forMillis(RETRY_MILLIS_MAX)
         .on(executor)
         .until(() -> closed)
-        .idempotentAttempts(
-            retried ->
-                onLeader(change).thenApply(response -> CatalogMessages.result(response, retried)));
+        .idempotentAttempts(retried ->
+            onLeader(change).thenApply(response -> CatalogMessages.result(response, retried)));
   }
 
   private CompletableFuture<ChangeCatalogResponse> onLeader(CatalogChange change) {
@@ -149,13 +147,12 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
             growth.name(),
             growth.cost(),
             () -> recreations.create(createdTopics(change), () -> replica.changeCatalog(change)))
-        .thenApply(
-            outcome -> {
-              if (outcome instanceof CatalogOutcome.Changed) {
-                deletions.log(change, replica.view());
-              }
-              return CatalogMessages.response(outcome, replica.placement());
-            });
+        .thenApply(outcome -> {
+          if (outcome instanceof CatalogOutcome.Changed) {
+            deletions.log(change, replica.view());
+          }
+          return CatalogMessages.response(outcome, replica.placement());
+        });
   }
 
   /** Never fails, because the outcome is already known. */

@@ -149,11 +149,10 @@ public final class ClusterAdmin implements ClusterApi {
   private CompletableFuture<RemoveNodeResponse> remove(NodeId node) {
     return cluster
         .describe()
-        .thenCompose(
-            now -> {
-              NodeRemovalCheck.requireRemovable(node, now);
-              return changes.remove(node);
-            })
+        .thenCompose(now -> {
+          NodeRemovalCheck.requireRemovable(node, now);
+          return changes.remove(node);
+        })
         .thenApply(_ -> RemoveNodeResponse.getDefaultInstance());
   }
 
@@ -168,11 +167,10 @@ public final class ClusterAdmin implements ClusterApi {
         () ->
             changes
                 .duty(drained, duty, request.getDryRun())
-                .thenApply(
-                    moves ->
-                        DrainNodeResponse.newBuilder()
-                            .addAllMoves(ClusterNodes.toProto(moves))
-                            .build()),
+                .thenApply(moves ->
+                    DrainNodeResponse.newBuilder()
+                        .addAllMoves(ClusterNodes.toProto(moves))
+                        .build()),
         request.toBuilder().setForwarded(true).build(),
         DrainNodeResponse.class);
   }
@@ -189,11 +187,10 @@ public final class ClusterAdmin implements ClusterApi {
             upgrade
                 .checkNewcomer(context, successor, "successor")
                 .thenCompose(_ -> changes.replace(old, successor, request.getDryRun()))
-                .thenApply(
-                    moves ->
-                        ReplaceNodeResponse.newBuilder()
-                            .addAllMoves(ClusterNodes.toProto(moves))
-                            .build()),
+                .thenApply(moves ->
+                    ReplaceNodeResponse.newBuilder()
+                        .addAllMoves(ClusterNodes.toProto(moves))
+                        .build()),
         request.toBuilder().setForwarded(true).build(),
         ReplaceNodeResponse.class);
   }
@@ -206,11 +203,8 @@ public final class ClusterAdmin implements ClusterApi {
         () ->
             balancing
                 .balance(!request.getStop(), request.getDryRun())
-                .thenApply(
-                    moves ->
-                        BalanceResponse.newBuilder()
-                            .addAllMoves(ClusterNodes.toProto(moves))
-                            .build()),
+                .thenApply(moves ->
+                    BalanceResponse.newBuilder().addAllMoves(ClusterNodes.toProto(moves)).build()),
         request.toBuilder().setForwarded(true).build(),
         BalanceResponse.class);
   }
@@ -221,20 +215,18 @@ public final class ClusterAdmin implements ClusterApi {
     // Checked first, because an older metadata leader does not know the request.
     return features
         .require(FeatureLevel.GROWTH, "adding raft groups")
-        .thenCompose(
-            _ ->
-                changes.onLeader(
-                    context,
-                    () ->
-                        balancing
-                            .addRaftGroups(request.getTotal(), request.getDryRun())
-                            .thenApply(
-                                moves ->
-                                    AddRaftGroupsResponse.newBuilder()
-                                        .addAllMoves(ClusterNodes.toProto(moves))
-                                        .build()),
-                    request.toBuilder().setForwarded(true).build(),
-                    AddRaftGroupsResponse.class));
+        .thenCompose(_ ->
+            changes.onLeader(
+                context,
+                () ->
+                    balancing
+                        .addRaftGroups(request.getTotal(), request.getDryRun())
+                        .thenApply(moves ->
+                            AddRaftGroupsResponse.newBuilder()
+                                .addAllMoves(ClusterNodes.toProto(moves))
+                                .build()),
+                request.toBuilder().setForwarded(true).build(),
+                AddRaftGroupsResponse.class));
   }
 
   @Override
@@ -261,11 +253,10 @@ public final class ClusterAdmin implements ClusterApi {
             TransferLeaderResponse.class);
     return context.forwarded()
         ? preferred
-        : preferred.thenApply(
-            response -> {
-              requestTransfer(request, group, to, context.peers());
-              return response;
-            });
+        : preferred.thenApply(response -> {
+          requestTransfer(request, group, to, context.peers());
+          return response;
+        });
   }
 
   /** Speeds up the transfer, which would otherwise happen some seconds later. */

@@ -42,11 +42,10 @@ final class ClusterBalancing {
   CompletableFuture<List<ReplicaMove>> addRaftGroups(int total, boolean dryRun) {
     return barriers
         .view()
-        .thenCompose(
-            view -> {
-              validate(view, total);
-              return grow(view, total, false, dryRun);
-            });
+        .thenCompose(view -> {
+          validate(view, total);
+          return grow(view, total, false, dryRun);
+        });
   }
 
   private CompletableFuture<List<ReplicaMove>> start(ClusterView view, boolean dryRun) {
@@ -72,9 +71,8 @@ final class ClusterBalancing {
     boolean grows = placement.growth().target() > placement.dataRaftGroupCount();
     return changes
         .done(metadata.setBalancing(false))
-        .thenCompose(
-            _ ->
-                grows ? changes.done(metadata.setRaftGroupTarget(0, false)) : completedFuture(null))
+        .thenCompose(_ ->
+            grows ? changes.done(metadata.setRaftGroupTarget(0, false)) : completedFuture(null))
         .thenApply(_ -> moves);
   }
 

@@ -77,18 +77,17 @@ final class ClusterChanges {
   CompletableFuture<List<ReplicaMove>> duty(NodeId node, NodeDuty duty, boolean dryRun) {
     return barriers
         .view()
-        .thenCompose(
-            view -> {
-              String problem = view.dutyProblem(node, duty);
-              if (problem != null) {
-                throw new BrokerException(BrokerErrors.invalid("node_id", problem));
-              }
-              List<ReplicaMove> moves =
-                  PlacementPlan.of(view.placement(), view.members().withDuty(node, duty));
-              return dryRun
-                  ? CompletableFuture.completedFuture(moves)
-                  : done(metadata.setDuty(node, duty)).thenApply(_ -> moves);
-            });
+        .thenCompose(view -> {
+          String problem = view.dutyProblem(node, duty);
+          if (problem != null) {
+            throw new BrokerException(BrokerErrors.invalid("node_id", problem));
+          }
+          List<ReplicaMove> moves =
+              PlacementPlan.of(view.placement(), view.members().withDuty(node, duty));
+          return dryRun
+              ? CompletableFuture.completedFuture(moves)
+              : done(metadata.setDuty(node, duty)).thenApply(_ -> moves);
+        });
   }
 
   /** Adds the successor and marks the old node as replaced. */
@@ -96,17 +95,16 @@ final class ClusterChanges {
     NodeDuty duty = new NodeDuty.Replaced(successor.id());
     return barriers
         .view()
-        .thenCompose(
-            view -> {
-              if (view.placement().node(old) == null) {
-                throw new BrokerException(
-                    BrokerErrors.invalid("node_id", "node " + old + " is not in the cluster"));
-              }
-              if (dryRun) {
-                return CompletableFuture.completedFuture(withSuccessor(view, old, successor));
-              }
-              return add(successor).thenCompose(_ -> duty(old, duty, false));
-            });
+        .thenCompose(view -> {
+          if (view.placement().node(old) == null) {
+            throw new BrokerException(
+                BrokerErrors.invalid("node_id", "node " + old + " is not in the cluster"));
+          }
+          if (dryRun) {
+            return CompletableFuture.completedFuture(withSuccessor(view, old, successor));
+          }
+          return add(successor).thenCompose(_ -> duty(old, duty, false));
+        });
   }
 
   private static List<ReplicaMove> withSuccessor(

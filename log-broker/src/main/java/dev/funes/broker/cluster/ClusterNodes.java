@@ -60,13 +60,12 @@ final class ClusterNodes {
 
   static List<RaftGroupMove> toProto(List<PlacementPlan.ReplicaMove> moves) {
     return moves.stream()
-        .map(
-            move ->
-                RaftGroupMove.newBuilder()
-                    .setRaftGroup(move.group().value())
-                    .addAllFrom(values(move.from()))
-                    .addAllTo(values(move.to()))
-                    .build())
+        .map(move ->
+            RaftGroupMove.newBuilder()
+                .setRaftGroup(move.group().value())
+                .addAllFrom(values(move.from()))
+                .addAllTo(values(move.to()))
+                .build())
         .toList();
   }
 

@@ -191,18 +191,17 @@ final class ClusterStatus {
       RaftGroup leading = leader == null ? null : seen.get(leader);
       states.add(moving.isEmpty() && leading != null ? leading.getState() : moving);
     }
-    seen.forEach(
-        (node, report) -> {
-          if (report.getReplicasCount() > 0 && report.getReplicas(0).hasCopying() && stays(node)) {
-            CheckpointCopy copy = report.getReplicas(0).getCopying();
-            states.add(
-                "node %s has copied %d of %d bytes"
-                    .formatted(node, copy.getDoneBytes(), copy.getTotalBytes()));
-          }
-          if (!node.equals(leader) && !report.getState().isEmpty()) {
-            states.add("node " + node + " " + report.getState());
-          }
-        });
+    seen.forEach((node, report) -> {
+      if (report.getReplicasCount() > 0 && report.getReplicas(0).hasCopying() && stays(node)) {
+        CheckpointCopy copy = report.getReplicas(0).getCopying();
+        states.add(
+            "node %s has copied %d of %d bytes"
+                .formatted(node, copy.getDoneBytes(), copy.getTotalBytes()));
+      }
+      if (!node.equals(leader) && !report.getState().isEmpty()) {
+        states.add("node " + node + " " + report.getState());
+      }
+    });
     states.removeIf(String::isEmpty);
     return String.join(", ", states);
   }

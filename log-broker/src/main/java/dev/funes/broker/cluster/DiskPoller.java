@@ -75,36 +75,32 @@ final class DiskPoller {
                 DiskStateResponse.class,
                 RESPONSE_MILLIS_MAX,
                 BrokerErrors::unavailable)
-            .thenAccept(
-                response -> {
-                  replica
-                      .monitor()
-                      .paths()
-                      .callSucceeded(
-                          node,
-                          response.getUnreachedNodeIdsList().stream()
-                              .map(NodeId::new)
-                              .collect(Collectors.toSet()));
-                  replica
-                      .diskReserve()
-                      .updatePeer(
-                          node,
-                          new DiskReserve.State(
-                              response.getFreeBytes(),
-                              response.getReserveBytes(),
-                              response.getShort()),
-                          mark);
-                  replica
-                      .heapBudget()
-                      .updatePeer(
-                          node,
-                          new HeapBudget.State(
-                              response.getHeapBudgetBytes(), response.getHeapLocalBytes()));
-                })
-            .exceptionally(
-                _ -> {
-                  replica.monitor().paths().callFailed(node);
-                  return null; // The next poll retries.
-                });
+            .thenAccept(response -> {
+              replica
+                  .monitor()
+                  .paths()
+                  .callSucceeded(
+                      node,
+                      response.getUnreachedNodeIdsList().stream()
+                          .map(NodeId::new)
+                          .collect(Collectors.toSet()));
+              replica
+                  .diskReserve()
+                  .updatePeer(
+                      node,
+                      new DiskReserve.State(
+                          response.getFreeBytes(), response.getReserveBytes(), response.getShort()),
+                      mark);
+              replica
+                  .heapBudget()
+                  .updatePeer(
+                      node,
+                      new HeapBudget.State(
+                          response.getHeapBudgetBytes(), response.getHeapLocalBytes()));
+            })
+            .exceptionally(_ -> {
+              replica.monitor().paths().callFailed(node);
+              return null; // The next poll retries.
+            });
   }
 }

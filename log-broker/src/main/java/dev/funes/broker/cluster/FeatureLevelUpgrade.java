@@ -65,21 +65,20 @@ final class FeatureLevelUpgrade {
     }
     requireSemanticsKept(current, level);
     return describe()
-        .thenCompose(
-            cluster -> {
-              // Also checked before forwarding, because a leader that is too old lacks this call.
-              requireSupport(level, cluster);
-              return dryRun
-                  ? CompletableFuture.completedFuture(response)
-                  : changes.onLeader(
-                      context,
-                      () -> propose(level, cluster).thenApply(_ -> response),
-                      UpgradeClusterRequest.newBuilder()
-                          .setFeatureLevel(level)
-                          .setForwarded(true)
-                          .build(),
-                      UpgradeClusterResponse.class);
-            });
+        .thenCompose(cluster -> {
+          // Also checked before forwarding, because a leader that is too old lacks this call.
+          requireSupport(level, cluster);
+          return dryRun
+              ? CompletableFuture.completedFuture(response)
+              : changes.onLeader(
+                  context,
+                  () -> propose(level, cluster).thenApply(_ -> response),
+                  UpgradeClusterRequest.newBuilder()
+                      .setFeatureLevel(level)
+                      .setForwarded(true)
+                      .build(),
+                  UpgradeClusterResponse.class);
+        });
   }
 
   /** The levels 10 to 12 cannot record which objects are older than they are. */
@@ -98,15 +97,13 @@ final class FeatureLevelUpgrade {
   private CompletableFuture<DescribeClusterResponse> describe() {
     return status
         .describe()
-        .thenCompose(
-            first ->
-                first.getNodesList().stream().allMatch(Node::getReachable)
-                    ? CompletableFuture.completedFuture(first)
-                    : CompletableFuture.supplyAsync(
-                            () -> status,
-                            CompletableFuture.delayedExecutor(
-                                RECONNECT_MILLIS, TimeUnit.MILLISECONDS))
-                        .thenCompose(ClusterStatus::describe));
+        .thenCompose(first ->
+            first.getNodesList().stream().allMatch(Node::getReachable)
+                ? CompletableFuture.completedFuture(first)
+                : CompletableFuture.supplyAsync(
+                        () -> status,
+                        CompletableFuture.delayedExecutor(RECONNECT_MILLIS, TimeUnit.MILLISECONDS))
+                    .thenCompose(ClusterStatus::describe));
   }
 
   /** Proposes a level. Throws {@link BrokerException} unless every described node supports it. */
@@ -145,15 +142,14 @@ final class FeatureLevelUpgrade {
   CompletableFuture<Void> checkNewcomer(RequestContext context, NodeEndpoint node, String field) {
     return barriers
         .view()
-        .thenCompose(
-            view ->
-                view.featureLevel() == FeatureLevel.BASE || view.placement().node(node.id()) != null
-                    ? CompletableFuture.completedFuture(null)
-                    : context
-                        .peers()
-                        .describe(node)
-                        .exceptionally(_ -> DescribeClusterResponse.getDefaultInstance())
-                        .thenAccept(own -> checkNewcomer(node, own, view.featureLevel(), field)));
+        .thenCompose(view ->
+            view.featureLevel() == FeatureLevel.BASE || view.placement().node(node.id()) != null
+                ? CompletableFuture.completedFuture(null)
+                : context
+                    .peers()
+                    .describe(node)
+                    .exceptionally(_ -> DescribeClusterResponse.getDefaultInstance())
+                    .thenAccept(own -> checkNewcomer(node, own, view.featureLevel(), field)));
   }
 
   private static void checkNewcomer(

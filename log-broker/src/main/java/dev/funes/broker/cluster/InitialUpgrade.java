@@ -58,13 +58,12 @@ final class InitialUpgrade {
         CompletableFuture.completedFuture(status)
             .thenCompose(ClusterStatus::describe)
             .thenCompose(this::raise)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null) {
-                    LOG.debug("the initial feature level is not set yet", failure);
-                  }
-                  schedule(Math.min(2 * delayMillis, DELAY_MILLIS_MAX));
-                });
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                LOG.debug("the initial feature level is not set yet", failure);
+              }
+              schedule(Math.min(2 * delayMillis, DELAY_MILLIS_MAX));
+            });
   }
 
   private CompletableFuture<Void> raise(DescribeClusterResponse cluster) {

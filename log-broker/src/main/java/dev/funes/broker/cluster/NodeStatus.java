@@ -99,11 +99,10 @@ final class NodeStatus {
     PeerPaths paths = replica.monitor().paths();
     return paths
         .refresh()
-        .thenApply(
-            _ ->
-                DescribeClusterResponse.newBuilder()
-                    .addNodes(Node.newBuilder().addAllBrokenPaths(BrokenPaths.of(paths)))
-                    .build());
+        .thenApply(_ ->
+            DescribeClusterResponse.newBuilder()
+                .addNodes(Node.newBuilder().addAllBrokenPaths(BrokenPaths.of(paths)))
+                .build());
   }
 
   /** Adds the cluster metadata as this node has applied it. */

@@ -50,13 +50,12 @@ final class PlacementDriver {
         cluster
             .describe()
             .thenCompose(status -> step(view, status))
-            .whenComplete(
-                (_, failure) -> {
-                  busy = false;
-                  if (failure != null) {
-                    LOG.warn("the replica placement check failed and will be retried", failure);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              busy = false;
+              if (failure != null) {
+                LOG.warn("the replica placement check failed and will be retried", failure);
+              }
+            });
   }
 
   private static boolean hasWork(ClusterView view) {
@@ -167,12 +166,11 @@ final class PlacementDriver {
             .toList();
     return !lacking.isEmpty()
         && lacking.stream()
-            .noneMatch(
-                replica ->
-                    replica.hasAppliedIndex()
-                        || view.members()
-                            .duty(new NodeId(replica.getAddress().getNodeId()))
-                            .isActive());
+            .noneMatch(replica ->
+                replica.hasAppliedIndex()
+                    || view.members()
+                        .duty(new NodeId(replica.getAddress().getNodeId()))
+                        .isActive());
   }
 
   private static boolean isAwaited(RaftGroup group, int node) {
@@ -183,13 +181,11 @@ final class PlacementDriver {
 
   private static CompletableFuture<PlacementOutcome> logIfRejected(
       CompletableFuture<PlacementOutcome> change) {
-    return change.thenApply(
-        outcome -> {
-          if (!(outcome instanceof PlacementOutcome.Done)) {
-            LOG.info(
-                "the replica placement change was not applied and will be retried: {}", outcome);
-          }
-          return outcome;
-        });
+    return change.thenApply(outcome -> {
+      if (!(outcome instanceof PlacementOutcome.Done)) {
+        LOG.info("the replica placement change was not applied and will be retried: {}", outcome);
+      }
+      return outcome;
+    });
   }
 }

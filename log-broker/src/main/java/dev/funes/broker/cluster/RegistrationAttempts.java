@@ -36,15 +36,14 @@ final class RegistrationAttempts {
       response = CompletableFuture.failedFuture(e);
     }
     var _ =
-        response.whenComplete(
-            (_, failure) -> {
-              if (failure == null) {
-                dueNanos = nanoClock.getAsLong() + REPEAT_AFTER_NANOS;
-              }
-              inFlight = false;
-              if (failure != null) {
-                onFailure.accept(failure);
-              }
-            });
+        response.whenComplete((_, failure) -> {
+          if (failure == null) {
+            dueNanos = nanoClock.getAsLong() + REPEAT_AFTER_NANOS;
+          }
+          inFlight = false;
+          if (failure != null) {
+            onFailure.accept(failure);
+          }
+        });
   }
 }

@@ -38,18 +38,17 @@ final class ScrubStarts {
     }
     List<CompletableFuture<Boolean>> starts = nodes.stream().map(this::start).toList();
     return CompletableFuture.allOf(starts.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              StartScrubResponse.Builder response = StartScrubResponse.newBuilder();
-              for (int i = 0; i < nodes.size(); i++) {
-                if (starts.get(i).join()) {
-                  response.addNodeIds(nodes.get(i).value());
-                } else {
-                  response.addUnreachableNodeIds(nodes.get(i).value());
-                }
-              }
-              return response.build();
-            });
+        .thenApply(_ -> {
+          StartScrubResponse.Builder response = StartScrubResponse.newBuilder();
+          for (int i = 0; i < nodes.size(); i++) {
+            if (starts.get(i).join()) {
+              response.addNodeIds(nodes.get(i).value());
+            } else {
+              response.addUnreachableNodeIds(nodes.get(i).value());
+            }
+          }
+          return response.build();
+        });
   }
 
   private CompletableFuture<Boolean> start(NodeId node) {

@@ -55,10 +55,9 @@ public final class SecurityStatus {
     for (TokenVerifier issuer : security.issuers().all()) {
       issuer
           .keyProblem()
-          .map(
-              problem ->
-                  "node %s cannot refresh its token keys: %s (issuer %s)"
-                      .formatted(node, problem, issuer.settings().name()))
+          .map(problem ->
+              "node %s cannot refresh its token keys: %s (issuer %s)"
+                  .formatted(node, problem, issuer.settings().name()))
           .ifPresent(warnings::add);
     }
     return warnings;

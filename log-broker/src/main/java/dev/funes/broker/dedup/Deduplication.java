@@ -140,27 +140,26 @@ public final class Deduplication implements DeduplicationApi {
     return routing
         .topics()
         .find(request.getTopic(), request.getTopicId(), request.getPartitionCount() - 1)
-        .thenCompose(
-            topic -> {
-              if (TopicResolver.isRecreated(topic, request.getTopicId())
-                  || request.getPartitionCount() > topic.partitionCount()) {
-                throw new BrokerException(BrokerErrors.unknownTopic(topic.name()));
-              }
-              PartitionId id = TopicResolver.partition(topic, request.getPartition());
-              return routing
-                  .router()
-                  .route(
-                      routing.topics().raftGroup(id),
-                      forwarded,
-                      () -> search.find(led(topic, id), request),
-                      leader ->
-                          peers.callDetached(
-                              leader,
-                              request,
-                              FindIdsResponse.class,
-                              CALL_MILLIS_MAX,
-                              BrokerErrors::unavailable));
-            });
+        .thenCompose(topic -> {
+          if (TopicResolver.isRecreated(topic, request.getTopicId())
+              || request.getPartitionCount() > topic.partitionCount()) {
+            throw new BrokerException(BrokerErrors.unknownTopic(topic.name()));
+          }
+          PartitionId id = TopicResolver.partition(topic, request.getPartition());
+          return routing
+              .router()
+              .route(
+                  routing.topics().raftGroup(id),
+                  forwarded,
+                  () -> search.find(led(topic, id), request),
+                  leader ->
+                      peers.callDetached(
+                          leader,
+                          request,
+                          FindIdsResponse.class,
+                          CALL_MILLIS_MAX,
+                          BrokerErrors::unavailable));
+        });
   }
 
   private LedPartition led(Topic topic, PartitionId id) {
@@ -203,11 +202,10 @@ public final class Deduplication implements DeduplicationApi {
         ? append(topic, id, batch)
         : schemas
             .batch(topic, batch.bytes())
-            .thenCompose(
-                error ->
-                    error.isPresent()
-                        ? CompletableFuture.failedFuture(new BrokerException(error.get()))
-                        : append(topic, id, batch));
+            .thenCompose(error ->
+                error.isPresent()
+                    ? CompletableFuture.failedFuture(new BrokerException(error.get()))
+                    : append(topic, id, batch));
   }
 
   private static RecordBatch valid(AppendOnceRequest request) {

@@ -55,29 +55,27 @@ final class FormerPartitions implements IdLookup.Elsewhere {
   public CompletableFuture<Map<Integer, FirstCopy>> find(
       Topic topic, int partition, List<RecordIds> records, IdWindow window) {
     return formerCounts(topic)
-        .thenCompose(
-            formers -> {
-              Set<Integer> counts = new HashSet<>();
-              for (FormerCount former : formers) {
-                if (former.matters(window.windowMillis(), window.nowMillis())) {
-                  counts.add(former.partitionCount());
-                  // The writer of this batch may be the one that has an old count.
-                  counts.add(topic.partitionCount());
-                }
-              }
-              return ask(topic, candidates(partition, records, counts), window);
-            });
+        .thenCompose(formers -> {
+          Set<Integer> counts = new HashSet<>();
+          for (FormerCount former : formers) {
+            if (former.matters(window.windowMillis(), window.nowMillis())) {
+              counts.add(former.partitionCount());
+              // The writer of this batch may be the one that has an old count.
+              counts.add(topic.partitionCount());
+            }
+          }
+          return ask(topic, candidates(partition, records, counts), window);
+        });
   }
 
   /** Like {@link #find}, on any node, and also asks the record's own partition. */
   CompletableFuture<Boolean> hasAnywhere(
       Topic topic, int partition, RecordIds record, IdWindow window) {
     return ask(topic, Map.of(partition, List.of(record)), window)
-        .thenCompose(
-            found ->
-                found.isEmpty() && topic.mayHaveGrown()
-                    ? find(topic, partition, List.of(record), window)
-                    : CompletableFuture.completedFuture(found))
+        .thenCompose(found ->
+            found.isEmpty() && topic.mayHaveGrown()
+                ? find(topic, partition, List.of(record), window)
+                : CompletableFuture.completedFuture(found))
         .thenApply(found -> !found.isEmpty());
   }
 
@@ -110,15 +108,14 @@ final class FormerPartitions implements IdLookup.Elsewhere {
             partition -> {
               List<RecordIds> records = Objects.requireNonNull(candidates.get(partition));
               return call(request(topic, partition, records, window))
-                  .thenAccept(
-                      response -> {
-                        for (DuplicateRecord first : response.getFoundList()) {
-                          String messageId = first.hasMessageId() ? first.getMessageId() : null;
-                          found.put(
-                              records.get(first.getIndex()).index(),
-                              new FirstCopy(partition, first.getOffset(), messageId));
-                        }
-                      });
+                  .thenAccept(response -> {
+                    for (DuplicateRecord first : response.getFoundList()) {
+                      String messageId = first.hasMessageId() ? first.getMessageId() : null;
+                      found.put(
+                          records.get(first.getIndex()).index(),
+                          new FirstCopy(partition, first.getOffset(), messageId));
+                    }
+                  });
             })
         .thenApply(_ -> found);
   }
@@ -144,16 +141,14 @@ final class FormerPartitions implements IdLookup.Elsewhere {
             IntStream.range(0, topic.partitionCount()).boxed().toList(),
             partition ->
                 call(request(topic, partition).build())
-                    .thenAccept(
-                        response ->
-                            response
-                                .getFormerCountsMap()
-                                .forEach((count, ended) -> ends.merge(count, ended, Math::max))))
-        .thenApply(
-            _ ->
-                ends.entrySet().stream()
-                    .map(end -> new FormerCount(end.getKey(), end.getValue()))
-                    .collect(Collectors.toUnmodifiableSet()));
+                    .thenAccept(response ->
+                        response
+                            .getFormerCountsMap()
+                            .forEach((count, ended) -> ends.merge(count, ended, Math::max))))
+        .thenApply(_ ->
+            ends.entrySet().stream()
+                .map(end -> new FormerCount(end.getKey(), end.getValue()))
+                .collect(Collectors.toUnmodifiableSet()));
   }
 
   private static CompletableFuture<Void> forEach(
@@ -169,13 +164,12 @@ final class FormerPartitions implements IdLookup.Elsewhere {
   /** Another partition's error, such as NOT_LEADER, would mislead the writer. */
   private CompletableFuture<FindIdsResponse> call(FindIdsRequest request) {
     return Futures.call(() -> leaders.apply(request))
-        .exceptionally(
-            failure -> {
-              String message =
-                  "partition %d may have the same id, and cannot tell now: %s"
-                      .formatted(request.getPartition(), BrokerErrors.from(failure).message());
-              throw new BrokerException(BrokerErrors.retry(message, RETRY_MILLIS));
-            });
+        .exceptionally(failure -> {
+          String message =
+              "partition %d may have the same id, and cannot tell now: %s"
+                  .formatted(request.getPartition(), BrokerErrors.from(failure).message());
+          throw new BrokerException(BrokerErrors.retry(message, RETRY_MILLIS));
+        });
   }
 
   private static FindIdsRequest request(

@@ -117,13 +117,12 @@ final class IdExpiry {
                   return outcome instanceof Outcome.Done && !due.isEmpty();
                 },
                 executor)
-            .whenComplete(
-                (continues, failure) -> {
-                  if (failure == null && continues) {
-                    proposeNext(group, due);
-                  } else {
-                    busy.remove(group.id());
-                  }
-                });
+            .whenComplete((continues, failure) -> {
+              if (failure == null && continues) {
+                proposeNext(group, due);
+              } else {
+                busy.remove(group.id());
+              }
+            });
   }
 }

@@ -56,17 +56,15 @@ final class IdLookup {
     long transaction = batch.isTransactional() ? batch.producerId() : StoredId.NO_TRANSACTION;
     return claims
         .claim(partition.id(), () -> RecordIds.of(batch, readsRecent, window))
-        .thenCompose(
-            claim -> {
-              var at = new IdWindow(window.millis(), clock.moment().expiryMillis(), transaction);
-              return Futures.call(() -> find(partition, topic, claim, at))
-                  .whenComplete(
-                      (_, failure) -> {
-                        if (failure != null) {
-                          claim.release();
-                        }
-                      });
-            });
+        .thenCompose(claim -> {
+          var at = new IdWindow(window.millis(), clock.moment().expiryMillis(), transaction);
+          return Futures.call(() -> find(partition, topic, claim, at))
+              .whenComplete((_, failure) -> {
+                if (failure != null) {
+                  claim.release();
+                }
+              });
+        });
   }
 
   private CompletableFuture<ClaimedIds> find(

@@ -70,12 +70,11 @@ final class IdSearch {
     }
     return partition
         .raisePartitionCount(partitionCount)
-        .thenAccept(
-            outcome -> {
-              if (!(outcome instanceof Outcome.Done)) {
-                throw new BrokerException(partition.error(outcome));
-              }
-            });
+        .thenAccept(outcome -> {
+          if (!(outcome instanceof Outcome.Done)) {
+            throw new BrokerException(partition.error(outcome));
+          }
+        });
   }
 
   private FindIdsResponse read(LedPartition partition, RowReader rows, FindIdsRequest request) {
@@ -101,12 +100,11 @@ final class IdSearch {
     PartitionLog log = partition.log();
     Map<Long, String> messageIds =
         log == null ? Map.of() : StoredIds.messageIds(log, new TreeSet<>(offsets.values()));
-    offsets.forEach(
-        (index, offset) -> {
-          var found = DuplicateRecord.newBuilder().setIndex(index).setOffset(offset);
-          String messageId = messageIds.getOrDefault(offset, "");
-          response.addFound(messageId.isEmpty() ? found : found.setMessageId(messageId));
-        });
+    offsets.forEach((index, offset) -> {
+      var found = DuplicateRecord.newBuilder().setIndex(index).setOffset(offset);
+      String messageId = messageIds.getOrDefault(offset, "");
+      response.addFound(messageId.isEmpty() ? found : found.setMessageId(messageId));
+    });
     for (FormerCount former : IdRows.summary(rows, id).formerCounts()) {
       response.putFormerCounts(former.partitionCount(), former.endedMillis());
     }

@@ -83,14 +83,12 @@ final class PartitionDeduplicator {
   /** Also drops the records that the topic's window has. */
   CompletableFuture<AppendOnceResponse> append(
       RecordBatch batch, Supplier<CompletableFuture<ClaimedIds>> lookup) {
-    return inTurn(
-        () ->
-            lookup
-                .get()
-                .thenCompose(
-                    window ->
-                        Futures.call(() -> write(batch, window.claim().records(), window))
-                            .whenComplete((_, _) -> window.claim().release())));
+    return inTurn(() ->
+        lookup
+            .get()
+            .thenCompose(window ->
+                Futures.call(() -> write(batch, window.claim().records(), window))
+                    .whenComplete((_, _) -> window.claim().release())));
   }
 
   private synchronized CompletableFuture<AppendOnceResponse> inTurn(
@@ -175,16 +173,15 @@ final class PartitionDeduplicator {
     // The timestamp tells later leaders when the five minutes began.
     ByteBuffer kept = selection.build(OptionalLong.of(clock.millis()));
     return propose(proposal(kept, selection.windowedIds(), window), false)
-        .thenApply(
-            baseOffset -> {
-              selection.addTo(ids, baseOffset, now);
-              meters.duplicates().increment(selection.duplicateCount());
-              return selection
-                  .response(baseOffset, messageIds)
-                  .setWrittenRecords(selection.keptCount())
-                  .setWrittenBytes(kept.remaining())
-                  .build();
-            });
+        .thenApply(baseOffset -> {
+          selection.addTo(ids, baseOffset, now);
+          meters.duplicates().increment(selection.duplicateCount());
+          return selection
+              .response(baseOffset, messageIds)
+              .setWrittenRecords(selection.keptCount())
+              .setWrittenBytes(kept.remaining())
+              .build();
+        });
   }
 
   /** Repeats the selection of a stored attempt. It fails if ids have expired since. */

@@ -59,11 +59,10 @@ public final class ChangeGuard {
 
   public CompletableFuture<Void> alter(RequestContext context, Topic before, Topic after) {
     return CompletableFuture.allOf()
-        .thenCompose(
-            _ ->
-                isMirror(before) && !before.isProtected()
-                    ? CompletableFuture.allOf()
-                    : protection.checkChange(context, before, after))
+        .thenCompose(_ ->
+            isMirror(before) && !before.isProtected()
+                ? CompletableFuture.allOf()
+                : protection.checkChange(context, before, after))
         .thenCompose(_ -> checkDependants(context, before, after));
   }
 
@@ -139,21 +138,20 @@ public final class ChangeGuard {
     }
     return describer
         .describe(toDescribe)
-        .thenAccept(
-            described -> {
-              for (DescribeQueueResponse each : described) {
-                if (each.getSummary().getIncomplete()) {
-                  throw new BrokerException(
-                      BrokerErrors.unavailable(
-                          "cannot check the queues of topic %s, because a partition did not respond"
-                              .formatted(topic.name())));
-                }
-                if (isAffected.test(each)) {
-                  long id = each.getSummary().getQueue().getQueueId();
-                  throw rejection(context, topic, Objects.requireNonNull(byQueue.get(id)));
-                }
-              }
-            });
+        .thenAccept(described -> {
+          for (DescribeQueueResponse each : described) {
+            if (each.getSummary().getIncomplete()) {
+              throw new BrokerException(
+                  BrokerErrors.unavailable(
+                      "cannot check the queues of topic %s, because a partition did not respond"
+                          .formatted(topic.name())));
+            }
+            if (isAffected.test(each)) {
+              long id = each.getSummary().getQueue().getQueueId();
+              throw rejection(context, topic, Objects.requireNonNull(byQueue.get(id)));
+            }
+          }
+        });
   }
 
   private BrokerException rejection(

@@ -86,9 +86,8 @@ public final class ReferenceGraph {
             lost.computeIfAbsent(
                     route,
                     _ -> ends(route, removed, 1).isEmpty() ? ends(route, Set.of(), 1) : Set.of())
-                .forEach(
-                    end ->
-                        broken.add(new Reference(reference.source(), reference.relation(), end)));
+                .forEach(end ->
+                    broken.add(new Reference(reference.source(), reference.relation(), end)));
           }
         });
     return List.copyOf(broken);
@@ -171,11 +170,9 @@ public final class ReferenceGraph {
     StoredBinding stored = definitions.binding(key);
     if (queue != null) {
       Route.deadLetters(queue)
-          .ifPresent(
-              route ->
-                  visit.accept(
-                      new Reference(key, Relation.DEAD_LETTERS, route.target()),
-                      route.routingKey()));
+          .ifPresent(route ->
+              visit.accept(
+                  new Reference(key, Relation.DEAD_LETTERS, route.target()), route.routingKey()));
     } else if (exchange != null) {
       Route.alternate(exchange)
           .ifPresent(target -> visit.accept(new Reference(key, Relation.ALTERNATE, target), null));

@@ -81,10 +81,9 @@ public final class Referrers {
       case POLICY -> {
         Policy policy = PolicySet.decode(entry);
         yield Stream.ofNullable(policy.getDefinitionMap().get("alternate-exchange"))
-            .map(
-                name ->
-                    CatalogKind.EXCHANGE.key(
-                        ResourceNames.exchangeTopic(policy.getVirtualHost(), name)));
+            .map(name ->
+                CatalogKind.EXCHANGE.key(
+                    ResourceNames.exchangeTopic(policy.getVirtualHost(), name)));
       }
       default -> Stream.empty();
     };

@@ -39,9 +39,8 @@ record ClockOffset(double millis, double uncertaintyMillis) {
     }
     return trips
         .completeOnTimeout(false, DiagnosticSources.READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
-        .handle(
-            (_, _) ->
-                measured.stream().min(Comparator.comparingDouble(ClockOffset::uncertaintyMillis)));
+        .handle((_, _) ->
+            measured.stream().min(Comparator.comparingDouble(ClockOffset::uncertaintyMillis)));
   }
 
   private static CompletableFuture<ClockOffset> roundTrip(
@@ -49,9 +48,8 @@ record ClockOffset(double millis, double uncertaintyMillis) {
     long startNanos = System.nanoTime();
     long sentMicros = micros(clock.instant());
     return HostReports.ask(peers, node, false)
-        .thenApply(
-            report ->
-                of(sentMicros, (System.nanoTime() - startNanos) / 1_000, report.getTimeMicros()));
+        .thenApply(report ->
+            of(sentMicros, (System.nanoTime() - startNanos) / 1_000, report.getTimeMicros()));
   }
 
   static long micros(Instant time) {

@@ -167,10 +167,8 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
     return nodes.stream()
         .filter(node -> node.getAddress().getNodeId() == from)
         .flatMap(node -> node.getBrokenPathsList().stream())
-        .anyMatch(
-            path ->
-                path.getToNodeId() == port.getNodeId()
-                    && path.getPortName().equals(port.getName()));
+        .anyMatch(path ->
+            path.getToNodeId() == port.getNodeId() && path.getPortName().equals(port.getName()));
   }
 
   private void version(Node node, Probed probed, FindingCollector findings) {

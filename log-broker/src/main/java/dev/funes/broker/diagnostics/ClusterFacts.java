@@ -30,15 +30,14 @@ record ClusterFacts(DescribeClusterResponse description, boolean detailed) {
           .setReachable(topology.reachable().containsKey(node.id()));
     }
     new TreeMap<>(topology.raftGroups())
-        .forEach(
-            (id, replicas) -> {
-              RaftGroup.Builder group = cluster.addRaftGroupsBuilder().setRaftGroup(id.value());
-              replicas.desired().forEach(node -> group.addWished(node.value()));
-              replicas.voters().forEach(node -> group.addVoters(node.value()));
-              if (replicas.leader() != null) {
-                group.getLeaderBuilder().setNodeId(replicas.leader().value());
-              }
-            });
+        .forEach((id, replicas) -> {
+          RaftGroup.Builder group = cluster.addRaftGroupsBuilder().setRaftGroup(id.value());
+          replicas.desired().forEach(node -> group.addWished(node.value()));
+          replicas.voters().forEach(node -> group.addVoters(node.value()));
+          if (replicas.leader() != null) {
+            group.getLeaderBuilder().setNodeId(replicas.leader().value());
+          }
+        });
     return new ClusterFacts(cluster.build(), false);
   }
 

@@ -61,11 +61,10 @@ final class DiagnosticSources {
     }
     // The topology waits only briefly for a node, so a slow one may be missing at first.
     return topology()
-        .thenCompose(
-            facts ->
-                facts.isComplete()
-                    ? CompletableFuture.completedFuture(facts)
-                    : RETRY.pause(1_000).thenCompose(_ -> topology()));
+        .thenCompose(facts ->
+            facts.isComplete()
+                ? CompletableFuture.completedFuture(facts)
+                : RETRY.pause(1_000).thenCompose(_ -> topology()));
   }
 
   private CompletableFuture<ClusterFacts> topology() {
@@ -113,12 +112,11 @@ final class DiagnosticSources {
     return RETRY
         .idempotent(call)
         .thenApply(Optional::of)
-        .exceptionallyCompose(
-            failure ->
-                BrokerErrors.unwrap(failure) instanceof BrokerException rejection
-                        && rejection.error().code().category() != ErrorCode.Category.FINAL
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : CompletableFuture.failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            BrokerErrors.unwrap(failure) instanceof BrokerException rejection
+                    && rejection.error().code().category() != ErrorCode.Category.FINAL
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : CompletableFuture.failedFuture(failure))
         .completeOnTimeout(Optional.empty(), READ_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
 }

@@ -64,11 +64,8 @@ public final class Diagnostics implements DiagnosticsApi {
       case QUEUE ->
           sources
               .queue(request.getQueue())
-              .thenApply(
-                  described ->
-                      described
-                          .map(this::explainQueue)
-                          .orElseGet(QueueFindings::explainUndescribed));
+              .thenApply(described ->
+                  described.map(this::explainQueue).orElseGet(QueueFindings::explainUndescribed));
       case NODE_ID -> explainNode(sources, request.getNodeId());
       case SUBJECT_NOT_SET ->
           throw new BrokerException(
@@ -154,12 +151,11 @@ public final class Diagnostics implements DiagnosticsApi {
     placed.getTopicBuilder().setName(name);
     topic
         .partitions()
-        .forEach(
-            id ->
-                placed
-                    .addPartitionsBuilder()
-                    .setPartition(id.partition())
-                    .setRaftGroup(view.placement().raftGroupOf(id).value()));
+        .forEach(id ->
+            placed
+                .addPartitionsBuilder()
+                .setPartition(id.partition())
+                .setRaftGroup(view.placement().raftGroupOf(id).value()));
     return placed.build();
   }
 
@@ -248,10 +244,8 @@ public final class Diagnostics implements DiagnosticsApi {
             clock,
             (report, offset) ->
                 new ClusterChecks.Probed(id.value(), report, offset.orElse(null), false))
-        .exceptionally(
-            failure ->
-                new ClusterChecks.Probed(
-                    id.value(), null, null, HostReports.isUnsupported(failure)));
+        .exceptionally(failure ->
+            new ClusterChecks.Probed(id.value(), null, null, HostReports.isUnsupported(failure)));
   }
 
   private ExplainResponse explainQueue(DescribeQueueResponse described) {

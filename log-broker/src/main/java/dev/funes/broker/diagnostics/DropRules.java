@@ -85,11 +85,10 @@ final class DropRules {
   private static FindingCollector.Draft withCounts(
       FindingCollector.Draft finding, Map<String, Long> counts) {
     StringJoiner text = new StringJoiner(", ", ": ", ".");
-    counts.forEach(
-        (reason, count) -> {
-          text.add(Amounts.count(count) + " " + reason);
-          finding.with(FindingFigures.records(reason, count));
-        });
+    counts.forEach((reason, count) -> {
+      text.add(Amounts.count(count) + " " + reason);
+      finding.with(FindingFigures.records(reason, count));
+    });
     return finding.append(text.toString());
   }
 }

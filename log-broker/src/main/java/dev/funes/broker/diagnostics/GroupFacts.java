@@ -35,11 +35,9 @@ record GroupFacts(
     // A consumer that commits many short transactions nearly always has staged offsets.
     return partitions().stream()
         .filter(transactions::isStaged)
-        .filter(
-            each ->
-                !transactions.stagers().isEmpty()
-                    || (isBehind(each)
-                        && nowMillis - each.getCommitTimeMillis() > NORMAL_LAG_MILLIS))
+        .filter(each ->
+            !transactions.stagers().isEmpty()
+                || (isBehind(each) && nowMillis - each.getCommitTimeMillis() > NORMAL_LAG_MILLIS))
         .toList();
   }
 

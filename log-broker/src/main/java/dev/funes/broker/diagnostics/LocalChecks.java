@@ -66,13 +66,12 @@ public final class LocalChecks {
     // A longer limit than between nodes, because this process has only just started.
     return peers
         .call(node.id(), request, DescribeClusterResponse.class, 5_000, BrokerErrors::unavailable)
-        .handle(
-            (response, failure) ->
-                failure == null
-                        && response.getClusterId().equals(placement.clusterId())
-                        && response.getNodeId() == node.id().value()
-                    ? Optional.of(response.getNodes(0))
-                    : Optional.empty());
+        .handle((response, failure) ->
+            failure == null
+                    && response.getClusterId().equals(placement.clusterId())
+                    && response.getNodeId() == node.id().value()
+                ? Optional.of(response.getNodes(0))
+                : Optional.empty());
   }
 
   /** True if the node already runs, and therefore holds its ports. */

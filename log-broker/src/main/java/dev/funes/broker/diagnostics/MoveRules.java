@@ -34,14 +34,13 @@ final class MoveRules {
         .filter(move -> !move.getProblem().isEmpty())
         .sorted(Comparator.comparing(MoveRules::isDecided))
         .limit(REPORTED_MAX)
-        .forEach(
-            move -> {
-              if (isDecided(move)) {
-                unfinished(move, findings);
-              } else {
-                stuck(move, undecided - 1, findings);
-              }
-            });
+        .forEach(move -> {
+          if (isDecided(move)) {
+            unfinished(move, findings);
+          } else {
+            stuck(move, undecided - 1, findings);
+          }
+        });
     return findings.list();
   }
 

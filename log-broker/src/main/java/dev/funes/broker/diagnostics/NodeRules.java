@@ -192,11 +192,10 @@ record NodeRules(Node node, ClusterFacts cluster, HostReport host, long nowMilli
 
   private List<RaftGroup> led() {
     return cluster.raftGroups().stream()
-        .filter(
-            each ->
-                each.getRaftGroup() > 0
-                    && cluster.isAvailable(each)
-                    && each.getLeader().getNodeId() == id())
+        .filter(each ->
+            each.getRaftGroup() > 0
+                && cluster.isAvailable(each)
+                && each.getLeader().getNodeId() == id())
         .toList();
   }
 

@@ -130,18 +130,17 @@ final class PartitionReports {
     return group.openSlots(id).stream()
         .filter(slot -> slot.hasRecords())
         .min(Comparator.comparingLong(slot -> slot.firstOffset()))
-        .map(
-            slot ->
-                HoldingTransaction.newBuilder()
-                    .setTransactionalId(slot.transactionalId())
-                    .setNumber(slot.number())
-                    .setOpenMillis(node.clock().millis() - slot.openedMillis())
-                    .addPartitions(
-                        HeldPartition.newBuilder()
-                            .setTopic(topic.name())
-                            .setPartition(id.partition())
-                            .setHeldOffsets(Math.max(0, endOffset - slot.firstOffset())))
-                    .build());
+        .map(slot ->
+            HoldingTransaction.newBuilder()
+                .setTransactionalId(slot.transactionalId())
+                .setNumber(slot.number())
+                .setOpenMillis(node.clock().millis() - slot.openedMillis())
+                .addPartitions(
+                    HeldPartition.newBuilder()
+                        .setTopic(topic.name())
+                        .setPartition(id.partition())
+                        .setHeldOffsets(Math.max(0, endOffset - slot.firstOffset())))
+                .build());
   }
 
   private static CompactionReport compaction(

@@ -37,11 +37,10 @@ public final class PortProbes {
     return BlockingProbes.all(
         placement.nodes().stream()
             .filter(node -> !node.id().equals(self))
-            .flatMap(
-                node ->
-                    Stream.of(
-                        probe(node, "port", node.clientPort()),
-                        probe(node, "raft-port", node.raftPort())))
+            .flatMap(node ->
+                Stream.of(
+                    probe(node, "port", node.clientPort()),
+                    probe(node, "raft-port", node.raftPort())))
             .toList());
   }
 

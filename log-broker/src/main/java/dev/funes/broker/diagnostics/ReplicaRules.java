@@ -50,14 +50,13 @@ final class ReplicaRules {
           .add(group.getRaftGroup());
     }
     StringBuilder text = new StringBuilder(effect);
-    byNeed.forEach(
-        (need, ids) ->
-            text.append(
-                " %s %s %s for a quorum."
-                    .formatted(
-                        FindingPhrases.named("Raft group", ids),
-                        FindingPhrases.verb(ids, "needs", "need"),
-                        need)));
+    byNeed.forEach((need, ids) ->
+        text.append(
+            " %s %s %s for a quorum."
+                .formatted(
+                    FindingPhrases.named("Raft group", ids),
+                    FindingPhrases.verb(ids, "needs", "need"),
+                    need)));
     findings
         .problem(code, text.toString())
         .advice(

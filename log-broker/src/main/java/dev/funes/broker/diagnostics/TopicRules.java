@@ -187,23 +187,21 @@ record TopicRules(
     lagging.entrySet().stream()
         .sorted(Comparator.comparingLong(each -> -each.getValue().getLagRecords()))
         .limit(GROUPS_REPORTED_MAX)
-        .forEach(
-            each ->
-                findings
-                    .warning(
-                        "lagging-group",
-                        "Group %s is %s behind on this topic."
-                            .formatted(
-                                FindingPhrases.quoted(each.getKey()),
-                                FindingPhrases.count(each.getValue().getLagRecords(), "record")))
-                    .advice(
-                        "Run 'funes explain group "
-                            + FindingPhrases.argument(each.getKey(), "GROUP")
-                            + "'.")
-                    .with(FindingFigures.records("lag", each.getValue().getLagRecords()))
-                    .with(
-                        FindingFigures.millis(
-                            "oldest unread record", each.getValue().getLagMillis())));
+        .forEach(each ->
+            findings
+                .warning(
+                    "lagging-group",
+                    "Group %s is %s behind on this topic."
+                        .formatted(
+                            FindingPhrases.quoted(each.getKey()),
+                            FindingPhrases.count(each.getValue().getLagRecords(), "record")))
+                .advice(
+                    "Run 'funes explain group "
+                        + FindingPhrases.argument(each.getKey(), "GROUP")
+                        + "'.")
+                .with(FindingFigures.records("lag", each.getValue().getLagRecords()))
+                .with(
+                    FindingFigures.millis("oldest unread record", each.getValue().getLagMillis())));
   }
 
   private void skew(FindingCollector findings) {

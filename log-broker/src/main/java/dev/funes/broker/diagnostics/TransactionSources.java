@@ -47,16 +47,13 @@ record TransactionSources(Broker broker, RequestContext context, long startNanos
     FetchOffsetsRequest request = FetchOffsetsRequest.newBuilder().setGroup(group).build();
     var staged =
         read(() -> broker.offsets().fetch(context, request))
-            .thenApply(
-                offsets ->
-                    Set.copyOf(
-                        offsets.map(FetchOffsetsResponse::getPendingList).orElse(List.of())));
+            .thenApply(offsets ->
+                Set.copyOf(offsets.map(FetchOffsetsResponse::getPendingList).orElse(List.of())));
     var stagers =
-        staged.thenCompose(
-            partitions ->
-                partitions.isEmpty()
-                    ? CompletableFuture.completedFuture(List.<DescribeTransactionResponse>of())
-                    : stagers(group));
+        staged.thenCompose(partitions ->
+            partitions.isEmpty()
+                ? CompletableFuture.completedFuture(List.<DescribeTransactionResponse>of())
+                : stagers(group));
     return ofPartitions(replicas)
         .thenCombine(
             stagers, (facts, found) -> new TransactionFacts(facts.holders(), staged.join(), found));
@@ -95,22 +92,20 @@ record TransactionSources(Broker broker, RequestContext context, long startNanos
             .setOpenMillisMin(TransactionFacts.REPORTED_MILLIS_MIN)
             .build();
     return read(() -> broker.transactions().list(context, request))
-        .thenCompose(
-            listed ->
-                BlockingProbes.all(
-                    listed.stream()
-                        .flatMap(each -> each.getTransactionsList().stream())
-                        .sorted(Comparator.comparingLong(each -> -each.getOpenMillis()))
-                        .limit(EXAMINED_MAX)
-                        .map(each -> describe(each.getTransactionalId()))
-                        .toList()))
-        .thenApply(
-            described ->
-                described.stream()
-                    .flatMap(Optional::stream)
-                    .filter(each -> each.getGroupsList().contains(group))
-                    .limit(TransactionFacts.REPORTED_MAX)
-                    .toList());
+        .thenCompose(listed ->
+            BlockingProbes.all(
+                listed.stream()
+                    .flatMap(each -> each.getTransactionsList().stream())
+                    .sorted(Comparator.comparingLong(each -> -each.getOpenMillis()))
+                    .limit(EXAMINED_MAX)
+                    .map(each -> describe(each.getTransactionalId()))
+                    .toList()))
+        .thenApply(described ->
+            described.stream()
+                .flatMap(Optional::stream)
+                .filter(each -> each.getGroupsList().contains(group))
+                .limit(TransactionFacts.REPORTED_MAX)
+                .toList());
   }
 
   private CompletableFuture<Optional<DescribeTransactionResponse>> describe(String id) {

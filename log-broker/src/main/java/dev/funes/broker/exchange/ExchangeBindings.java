@@ -32,9 +32,8 @@ record ExchangeBindings(List<CatalogEntry> entries) {
     String part = search.toLowerCase(Locale.ROOT);
     return part.isEmpty()
         ? this
-        : filter(
-            binding ->
-                texts(binding).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part)));
+        : filter(binding ->
+            texts(binding).anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(part)));
   }
 
   List<Binding> firstByDestination(int limit) {

@@ -60,20 +60,18 @@ public final class ExchangeOperations implements ExchangeApi {
     return authorizer
         .ready(context)
         .thenCompose(_ -> catalog.sync())
-        .thenApply(
-            _ -> {
-              Catalog current = catalog.current();
-              List<CatalogEntry> found =
-                  visible(context, current, request.getAfterTopic()).limit(PAGE_MAX + 1).toList();
-              var response = ListExchangesResponse.newBuilder().setMore(found.size() > PAGE_MAX);
-              found.stream()
-                  .limit(PAGE_MAX)
-                  .forEach(
-                      entry ->
-                          response.addExchanges(
-                              summary(context, entry, bindings(context, current, entry))));
-              return response.build();
-            });
+        .thenApply(_ -> {
+          Catalog current = catalog.current();
+          List<CatalogEntry> found =
+              visible(context, current, request.getAfterTopic()).limit(PAGE_MAX + 1).toList();
+          var response = ListExchangesResponse.newBuilder().setMore(found.size() > PAGE_MAX);
+          found.stream()
+              .limit(PAGE_MAX)
+              .forEach(entry ->
+                  response.addExchanges(
+                      summary(context, entry, bindings(context, current, entry))));
+          return response.build();
+        });
   }
 
   @Override
@@ -81,12 +79,11 @@ public final class ExchangeOperations implements ExchangeApi {
     return authorizer
         .ready(context)
         .thenCompose(_ -> catalog.sync())
-        .thenApply(
-            current ->
-                visible(context, current, "")
-                    .map(entry -> listed(context, current, entry))
-                    .sorted(Comparator.comparing(ListEntry::name))
-                    .toList());
+        .thenApply(current ->
+            visible(context, current, "")
+                .map(entry -> listed(context, current, entry))
+                .sorted(Comparator.comparing(ListEntry::name))
+                .toList());
   }
 
   private ListEntry<ExchangeSummary> listed(
@@ -117,26 +114,25 @@ public final class ExchangeOperations implements ExchangeApi {
     return authorizer
         .require(context, Operation.DESCRIBE, Resource.topic(topic))
         .thenCompose(_ -> catalog.sync())
-        .thenCompose(
-            _ -> {
-              Catalog current = catalog.current();
-              CatalogEntry entry = current.get(CatalogKind.EXCHANGE, topic);
-              if (entry == null) {
-                throw unknown(host, request.getName());
-              }
-              ExchangeBindings bindings = bindings(context, current, entry);
-              BindingPage page = request.getBindingPage();
-              ExchangeBindings matching = bindings.matching(page.getSearch());
-              var response =
-                  DescribeExchangeResponse.newBuilder()
-                      .setSummary(summary(context, entry, bindings))
-                      .setMatchingBindingCount(matching.count())
-                      .addAllBindings(
-                          request.hasBindingPage()
-                              ? matching.page(page.getOffset(), page.getLimit())
-                              : bindings.firstByDestination(PAGE_MAX));
-              return addFigures(context, current.ofTopic(entry.topicId()), response);
-            });
+        .thenCompose(_ -> {
+          Catalog current = catalog.current();
+          CatalogEntry entry = current.get(CatalogKind.EXCHANGE, topic);
+          if (entry == null) {
+            throw unknown(host, request.getName());
+          }
+          ExchangeBindings bindings = bindings(context, current, entry);
+          BindingPage page = request.getBindingPage();
+          ExchangeBindings matching = bindings.matching(page.getSearch());
+          var response =
+              DescribeExchangeResponse.newBuilder()
+                  .setSummary(summary(context, entry, bindings))
+                  .setMatchingBindingCount(matching.count())
+                  .addAllBindings(
+                      request.hasBindingPage()
+                          ? matching.page(page.getOffset(), page.getLimit())
+                          : bindings.firstByDestination(PAGE_MAX));
+          return addFigures(context, current.ofTopic(entry.topicId()), response);
+        });
   }
 
   /** Adds up the internal queues of the exchange's topic. */
@@ -146,18 +142,16 @@ public final class ExchangeOperations implements ExchangeApi {
       DescribeExchangeResponse.Builder response) {
     List<CompletableFuture<QueueSummary>> calls =
         ofTopic.stream()
-            .filter(
-                entry ->
-                    entry.key().kind() == CatalogKind.QUEUE
-                        && entry.name().startsWith(InternalNames.QUEUE_PREFIX))
+            .filter(entry ->
+                entry.key().kind() == CatalogKind.QUEUE
+                    && entry.name().startsWith(InternalNames.QUEUE_PREFIX))
             .map(entry -> summary(context, entry.name()))
             .toList();
     return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              calls.forEach(call -> add(call.resultNow(), response));
-              return response.build();
-            });
+        .thenApply(_ -> {
+          calls.forEach(call -> add(call.resultNow(), response));
+          return response.build();
+        });
   }
 
   private static void add(QueueSummary queue, DescribeExchangeResponse.Builder sum) {
@@ -174,9 +168,8 @@ public final class ExchangeOperations implements ExchangeApi {
                 + figures.getBehindTransaction());
     figures
         .getDroppedTotalMap()
-        .forEach(
-            (reason, count) ->
-                sum.putDroppedTotal(reason, sum.getDroppedTotalOrDefault(reason, 0) + count));
+        .forEach((reason, count) ->
+            sum.putDroppedTotal(reason, sum.getDroppedTotalOrDefault(reason, 0) + count));
   }
 
   private CompletableFuture<QueueSummary> summary(RequestContext context, String queue) {

@@ -53,13 +53,12 @@ final class Bookmarks {
     return replica
         .consumerGroups()
         .putBookmark(group, name, request.getReplace())
-        .thenApply(
-            outcome -> {
-              requireDone(group, name, outcome);
-              return PutBookmarkResponse.newBuilder()
-                  .setBookmark(message(PastOffsets.bookmark(states.applied(group), group, name)))
-                  .build();
-            });
+        .thenApply(outcome -> {
+          requireDone(group, name, outcome);
+          return PutBookmarkResponse.newBuilder()
+              .setBookmark(message(PastOffsets.bookmark(states.applied(group), group, name)))
+              .build();
+        });
   }
 
   CompletableFuture<ListBookmarksResponse> list(
@@ -81,13 +80,12 @@ final class Bookmarks {
   private CompletableFuture<ListBookmarksResponse> list(String group) {
     return states
         .current(group)
-        .thenApply(
-            state -> {
-              GroupStates.requireKnown(state, group);
-              ListBookmarksResponse.Builder response = ListBookmarksResponse.newBuilder();
-              state.bookmarks(group).forEach(each -> response.addBookmarks(message(each)));
-              return response.build();
-            });
+        .thenApply(state -> {
+          GroupStates.requireKnown(state, group);
+          ListBookmarksResponse.Builder response = ListBookmarksResponse.newBuilder();
+          state.bookmarks(group).forEach(each -> response.addBookmarks(message(each)));
+          return response.build();
+        });
   }
 
   CompletableFuture<DeleteBookmarkResponse> delete(
@@ -110,16 +108,14 @@ final class Bookmarks {
   private CompletableFuture<DeleteBookmarkResponse> delete(String group, String name) {
     return states
         .current(group)
-        .thenCompose(
-            state -> {
-              GroupStates.requireKnown(state, group);
-              return replica.consumerGroups().deleteBookmark(group, name);
-            })
-        .thenApply(
-            outcome -> {
-              requireDone(group, name, outcome);
-              return DeleteBookmarkResponse.getDefaultInstance();
-            });
+        .thenCompose(state -> {
+          GroupStates.requireKnown(state, group);
+          return replica.consumerGroups().deleteBookmark(group, name);
+        })
+        .thenApply(outcome -> {
+          requireDone(group, name, outcome);
+          return DeleteBookmarkResponse.getDefaultInstance();
+        });
   }
 
   /** Maps the outcome to an error, adding the bookmark's name where it is the cause. */

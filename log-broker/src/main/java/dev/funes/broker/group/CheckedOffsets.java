@@ -37,20 +37,18 @@ record CheckedOffsets(List<GroupOffset> accepted, Map<NamedPartition, BrokerErro
   static CheckedOffsets of(ClusterView view, Map<NamedPartition, OffsetCommit> offsets) {
     Map<NamedPartition, BrokerError> rejected = new HashMap<>();
     List<GroupOffset> accepted = new ArrayList<>();
-    offsets.forEach(
-        (partition, offset) -> {
-          BrokerError problem = problem(view, partition, offset);
-          if (problem != null) {
-            rejected.put(partition, problem);
-            return;
-          }
-          accepted.add(
-              new GroupOffset(
-                  id(view, partition).topicId(),
-                  partition.partition(),
-                  new CommittedOffset(
-                      offset.offset(), offset.leaderEpoch(), offset.metadata(), 0)));
-        });
+    offsets.forEach((partition, offset) -> {
+      BrokerError problem = problem(view, partition, offset);
+      if (problem != null) {
+        rejected.put(partition, problem);
+        return;
+      }
+      accepted.add(
+          new GroupOffset(
+              id(view, partition).topicId(),
+              partition.partition(),
+              new CommittedOffset(offset.offset(), offset.leaderEpoch(), offset.metadata(), 0)));
+    });
     if (accepted.size() > OffsetCommit.PARTITIONS_MAX) {
       throw new BrokerException(
           BrokerErrors.overLimit(

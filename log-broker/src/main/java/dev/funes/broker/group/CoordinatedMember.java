@@ -86,26 +86,25 @@ final class CoordinatedMember implements MemberSession {
 
   @Override
   public void commit(long correlationId, long generation, List<OffsetCommit> offsets) {
-    handleJoined(
-        id -> {
-          coordinator.keepAlive(group, id, events);
-          commitsInFlight.incrementAndGet();
-          CompletableFuture<List<GroupOffset>> checked = commits.check(offsets, connection.peers());
-          proposed =
-              proposed.thenCombine(
-                  checked.handle((_, failure) -> failure == null),
-                  (_, valid) -> {
-                    if (valid) {
-                      var _ =
-                          commits
-                              .store(group, id, generation, checked.join())
-                              .whenComplete((_, failure) -> committed(correlationId, failure));
-                    } else {
-                      committed(correlationId, checked.exceptionNow());
-                    }
-                    return null;
-                  });
-        });
+    handleJoined(id -> {
+      coordinator.keepAlive(group, id, events);
+      commitsInFlight.incrementAndGet();
+      CompletableFuture<List<GroupOffset>> checked = commits.check(offsets, connection.peers());
+      proposed =
+          proposed.thenCombine(
+              checked.handle((_, failure) -> failure == null),
+              (_, valid) -> {
+                if (valid) {
+                  var _ =
+                      commits
+                          .store(group, id, generation, checked.join())
+                          .whenComplete((_, failure) -> committed(correlationId, failure));
+                } else {
+                  committed(correlationId, checked.exceptionNow());
+                }
+                return null;
+              });
+    });
   }
 
   @Override
@@ -123,11 +122,10 @@ final class CoordinatedMember implements MemberSession {
 
   @Override
   public void finish() {
-    afterCommits(
-        () -> {
-          disconnect();
-          sink.completed();
-        });
+    afterCommits(() -> {
+      disconnect();
+      sink.completed();
+    });
   }
 
   @Override

@@ -65,26 +65,24 @@ final class GroupAdmin {
     List<CompletableFuture<List<GroupSummary>>> parts =
         replica.placement().hashedRaftGroups().stream()
             .filter(group -> !context.forwarded() || group.value() == request.getRaftGroup())
-            .map(
-                group ->
-                    router.route(
-                        group,
-                        context.forwarded(),
-                        () -> states.summaries(group, request),
-                        leader -> summaries(group, request, leader, context.peers())))
+            .map(group ->
+                router.route(
+                    group,
+                    context.forwarded(),
+                    () -> states.summaries(group, request),
+                    leader -> summaries(group, request, leader, context.peers())))
             .toList();
     return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              TreeMap<String, GroupSummary> byName = new TreeMap<>();
-              for (CompletableFuture<List<GroupSummary>> part : parts) {
-                part.join().forEach(group -> byName.put(group.getGroup(), group));
-              }
-              if (request.getGroupsCount() > 0) { // An older leader lists all its groups.
-                byName.keySet().retainAll(Set.copyOf(request.getGroupsList()));
-              }
-              return ListGroupsResponse.newBuilder().addAllGroups(byName.values()).build();
-            });
+        .thenApply(_ -> {
+          TreeMap<String, GroupSummary> byName = new TreeMap<>();
+          for (CompletableFuture<List<GroupSummary>> part : parts) {
+            part.join().forEach(group -> byName.put(group.getGroup(), group));
+          }
+          if (request.getGroupsCount() > 0) { // An older leader lists all its groups.
+            byName.keySet().retainAll(Set.copyOf(request.getGroupsList()));
+          }
+          return ListGroupsResponse.newBuilder().addAllGroups(byName.values()).build();
+        });
   }
 
   CompletableFuture<List<GroupSummary>> listCoordinated() {

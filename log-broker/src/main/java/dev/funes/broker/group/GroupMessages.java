@@ -76,10 +76,8 @@ public final class GroupMessages {
     for (Member member : record.members()) {
       member
           .held()
-          .forEach(
-              (partition, held) ->
-                  owners.put(
-                      partition, new MembershipDescription.Owner(member.id(), held.revoking())));
+          .forEach((partition, held) ->
+              owners.put(partition, new MembershipDescription.Owner(member.id(), held.revoking())));
       description.addMembers(
           GroupMember.newBuilder()
               .setMemberId(member.id())

@@ -59,12 +59,11 @@ final class GroupOffsets {
               .map(StagedOffset::offset)
               .toList();
       states.messages(existing(staged, request.getTopicsList())).stream()
-          .map(
-              each ->
-                  PendingOffset.newBuilder()
-                      .setTopic(each.getTopic())
-                      .setPartition(each.getPartition())
-                      .build())
+          .map(each ->
+              PendingOffset.newBuilder()
+                  .setTopic(each.getTopic())
+                  .setPartition(each.getPartition())
+                  .build())
           .distinct()
           .forEach(response::addPending);
       response.addAllNegative(
@@ -99,11 +98,10 @@ final class GroupOffsets {
   /** Keeps the offsets of existing topics with these names, or with any name if none is given. */
   private List<GroupOffset> existing(Collection<GroupOffset> offsets, List<String> names) {
     return offsets.stream()
-        .filter(
-            offset -> {
-              Topic topic = states.topic(offset.topicId());
-              return topic != null && (names.isEmpty() || names.contains(topic.name()));
-            })
+        .filter(offset -> {
+          Topic topic = states.topic(offset.topicId());
+          return topic != null && (names.isEmpty() || names.contains(topic.name()));
+        })
         .toList();
   }
 
@@ -118,10 +116,9 @@ final class GroupOffsets {
     return replica
         .consumerGroups()
         .deleteOffsets(group, partitions)
-        .thenApply(
-            outcome -> {
-              OutcomeMapping.requireDone(replica.placement(), group, outcome);
-              return DeleteOffsetsResponse.newBuilder().setDeletedCount(partitions.size()).build();
-            });
+        .thenApply(outcome -> {
+          OutcomeMapping.requireDone(replica.placement(), group, outcome);
+          return DeleteOffsetsResponse.newBuilder().setDeletedCount(partitions.size()).build();
+        });
   }
 }

@@ -94,14 +94,13 @@ public final class GroupOperations implements GroupApi {
   public CompletableFuture<GroupSnapshot> snapshot(RequestContext context, String group) {
     GroupName.require(group);
     return GroupProblems.mapped(replica.placement(), coordinator.describe(group))
-        .thenApply(
-            found -> {
-              if (replica.consumerGroups().storedGroup(group) instanceof ClassicRecord) {
-                throw new BrokerException(
-                    BrokerErrors.of(ErrorCode.UNKNOWN_GROUP, group + " is a classic group"));
-              }
-              return found;
-            });
+        .thenApply(found -> {
+          if (replica.consumerGroups().storedGroup(group) instanceof ClassicRecord) {
+            throw new BrokerException(
+                BrokerErrors.of(ErrorCode.UNKNOWN_GROUP, group + " is a classic group"));
+          }
+          return found;
+        });
   }
 
   @Override

@@ -34,11 +34,10 @@ final class GroupProblems {
 
   /** Converts a future's {@link GroupProblem} to a {@link BrokerException}. */
   static <T> CompletableFuture<T> mapped(Placement placement, CompletableFuture<T> future) {
-    return future.exceptionallyCompose(
-        failure ->
-            CompletableFuture.failedFuture(
-                BrokerErrors.unwrap(failure) instanceof GroupProblem problem
-                    ? new BrokerException(error(placement, problem))
-                    : failure));
+    return future.exceptionallyCompose(failure ->
+        CompletableFuture.failedFuture(
+            BrokerErrors.unwrap(failure) instanceof GroupProblem problem
+                ? new BrokerException(error(placement, problem))
+                : failure));
   }
 }

@@ -147,10 +147,9 @@ final class LateCommitFence {
       staged.put(each.partition(), each.offset().offset().offset());
     }
     return offsets.stream()
-        .anyMatch(
-            each ->
-                each.offset().offset()
-                    < staged.getOrDefault(
-                        new PartitionId(each.topicId(), each.partition()), Long.MIN_VALUE));
+        .anyMatch(each ->
+            each.offset().offset()
+                < staged.getOrDefault(
+                    new PartitionId(each.topicId(), each.partition()), Long.MIN_VALUE));
   }
 }

@@ -56,13 +56,12 @@ final class OffsetCommits {
     names.requireCreatable(group);
     // The node that forwarded the request has already checked the end offsets.
     return check(requested, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
-        .thenCompose(
-            offsets ->
-                routing.route(
-                    group,
-                    context.forwarded(),
-                    () -> store(group, "", 0, offsets),
-                    leader -> context.peers().commitOffsets(leader, group, requested)));
+        .thenCompose(offsets ->
+            routing.route(
+                group,
+                context.forwarded(),
+                () -> store(group, "", 0, offsets),
+                leader -> context.peers().commitOffsets(leader, group, requested)));
   }
 
   CompletableFuture<CopyOffsetsResponse> copy(RequestContext context, CopyOffsetsRequest request) {
@@ -73,19 +72,18 @@ final class OffsetCommits {
                 .map(each -> each.toBuilder().setLeaderEpoch(CopyOffsets.EPOCH).build())
                 .toList());
     return check(requested, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
-        .thenCompose(
-            offsets ->
-                routing.route(
-                    request.getGroup(),
-                    context.forwarded(),
-                    () -> storeCopied(request, offsets),
-                    leader ->
-                        context
-                            .peers()
-                            .write(
-                                leader,
-                                request.toBuilder().setForwarded(true).build(),
-                                CopyOffsetsResponse.class)));
+        .thenCompose(offsets ->
+            routing.route(
+                request.getGroup(),
+                context.forwarded(),
+                () -> storeCopied(request, offsets),
+                leader ->
+                    context
+                        .peers()
+                        .write(
+                            leader,
+                            request.toBuilder().setForwarded(true).build(),
+                            CopyOffsetsResponse.class)));
   }
 
   /** The existence of a mirror implies the feature level of the command. */
@@ -103,17 +101,16 @@ final class OffsetCommits {
     return replica
         .consumerGroups()
         .copyOffsets(group, offsets)
-        .thenApply(
-            outcome -> {
-              if (outcome == ClassicRejection.HAS_MEMBERS) {
-                throw new BrokerException(
-                    BrokerErrors.of(
-                        ErrorCode.GROUP_NOT_EMPTY,
-                        "group " + group + " has members or offsets of its own in this cluster"));
-              }
-              OutcomeMapping.requireDone(replica.placement(), group, outcome);
-              return CopyOffsetsResponse.getDefaultInstance();
-            });
+        .thenApply(outcome -> {
+          if (outcome == ClassicRejection.HAS_MEMBERS) {
+            throw new BrokerException(
+                BrokerErrors.of(
+                    ErrorCode.GROUP_NOT_EMPTY,
+                    "group " + group + " has members or offsets of its own in this cluster"));
+          }
+          OutcomeMapping.requireDone(replica.placement(), group, outcome);
+          return CopyOffsetsResponse.getDefaultInstance();
+        });
   }
 
   /** Validates a member's offsets. Fails with a {@link BrokerException}. */
@@ -130,13 +127,12 @@ final class OffsetCommits {
       List<OffsetCommit> requested, boolean withinLogs, ErrorCode ifRecreated, PeerClient peers) {
     requireCount(requested);
     return findTopics(requested)
-        .thenCompose(
-            found -> {
-              List<GroupOffset> offsets = offsets(requested, found, ifRecreated);
-              return withinLogs
-                  ? requireWithinLogs(requested, found, peers).thenApply(_ -> offsets)
-                  : CompletableFuture.completedFuture(offsets);
-            });
+        .thenCompose(found -> {
+          List<GroupOffset> offsets = offsets(requested, found, ifRecreated);
+          return withinLogs
+              ? requireWithinLogs(requested, found, peers).thenApply(_ -> offsets)
+              : CompletableFuture.completedFuture(offsets);
+        });
   }
 
   /** Commits validated offsets. This node must be the group's coordinator. */
@@ -214,12 +210,11 @@ final class OffsetCommits {
     }
     return lookup
         .list(queries, false, peers)
-        .thenAccept(
-            results -> {
-              for (int i = 0; i < results.size(); i++) {
-                requireWithin(all, ahead.get(i), results.get(i));
-              }
-            });
+        .thenAccept(results -> {
+          for (int i = 0; i < results.size(); i++) {
+            requireWithin(all, ahead.get(i), results.get(i));
+          }
+        });
   }
 
   private static void requireWithin(List<OffsetCommit> all, int index, OffsetResult end) {

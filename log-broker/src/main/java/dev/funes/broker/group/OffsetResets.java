@@ -142,33 +142,30 @@ final class OffsetResets {
       throw resetting(group);
     }
     return plan(context, request)
-        .thenCompose(
-            plan ->
-                updates.update(group, plan.update()).thenApply(updated -> response(plan, updated)))
+        .thenCompose(plan ->
+            updates.update(group, plan.update()).thenApply(updated -> response(plan, updated)))
         .whenComplete((_, _) -> inFlight.remove(group));
   }
 
   private CompletableFuture<ResetPlan> plan(RequestContext context, ResetOffsetsRequest request) {
     return states
         .current(request.getGroup())
-        .thenCompose(
-            state -> {
-              byte[] stored = state.groupRecord(request.getGroup());
-              if (request.getDryRun() || stored == null) {
-                return plans.plan(request, state, context.peers());
-              }
-              GroupRecord record = StoredGroup.decode(stored).asNative();
-              if (record.reset() != null) { // The previous coordinator started a reset.
-                throw resetting(request.getGroup());
-              }
-              return plans
-                  .plan(request, state, context.peers())
-                  .thenApply(
-                      plan -> {
-                        requireStableOffsets(request, plan, record);
-                        return plan;
-                      });
-            });
+        .thenCompose(state -> {
+          byte[] stored = state.groupRecord(request.getGroup());
+          if (request.getDryRun() || stored == null) {
+            return plans.plan(request, state, context.peers());
+          }
+          GroupRecord record = StoredGroup.decode(stored).asNative();
+          if (record.reset() != null) { // The previous coordinator started a reset.
+            throw resetting(request.getGroup());
+          }
+          return plans
+              .plan(request, state, context.peers())
+              .thenApply(plan -> {
+                requireStableOffsets(request, plan, record);
+                return plan;
+              });
+        });
   }
 
   /** Rejects a relative reset whose result would depend on the concurrent commits of members. */
@@ -181,9 +178,8 @@ final class OffsetResets {
     record.members().forEach(member -> held.addAll(member.held().keySet()));
     boolean reads =
         plan.moves().stream()
-            .anyMatch(
-                move ->
-                    held.contains(new PartitionId(move.topicId(), move.response().getPartition())));
+            .anyMatch(move ->
+                held.contains(new PartitionId(move.topicId(), move.response().getPartition())));
     if (reads) {
       throw new BrokerException(
           BrokerErrors.of(

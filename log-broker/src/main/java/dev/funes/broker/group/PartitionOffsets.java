@@ -130,18 +130,17 @@ final class PartitionOffsets {
       return CompletableFuture.completedFuture(rejected);
     }
     return propose(group, committer, accepted)
-        .thenCompose(
-            outcome -> {
-              if (committer.isMember()
-                  && outcome instanceof Outcome.NotOwner(PartitionId lost)
-                  && !isClassic(group, committer)) {
-                return commitOwned(view, group, committer, offsets, rejected, lost);
-              }
-              if (!(outcome instanceof Outcome.Done)) {
-                throw new BrokerException(failure(group, committer, outcome));
-              }
-              return CompletableFuture.completedFuture(rejected);
-            });
+        .thenCompose(outcome -> {
+          if (committer.isMember()
+              && outcome instanceof Outcome.NotOwner(PartitionId lost)
+              && !isClassic(group, committer)) {
+            return commitOwned(view, group, committer, offsets, rejected, lost);
+          }
+          if (!(outcome instanceof Outcome.Done)) {
+            throw new BrokerException(failure(group, committer, outcome));
+          }
+          return CompletableFuture.completedFuture(rejected);
+        });
   }
 
   private CompletableFuture<Outcome> propose(
@@ -197,11 +196,10 @@ final class PartitionOffsets {
     }
     rest.keySet().removeAll(rejected.keySet());
     return commit(view, group, committer, rest)
-        .thenApply(
-            more -> {
-              rejected.putAll(more);
-              return rejected;
-            });
+        .thenApply(more -> {
+          rejected.putAll(more);
+          return rejected;
+        });
   }
 
   BrokerError failure(String group, OffsetCommitter committer, Outcome outcome) {
@@ -251,27 +249,24 @@ final class PartitionOffsets {
                 each -> ConsumerProtocol.topics(running.protocolType(), each.metadata()).stream())
             .collect(Collectors.toSet());
     List<PartitionId> unread = new ArrayList<>();
-    partitions.forEach(
-        (id, partition) -> {
-          if (subscribed.contains(partition.topic())) {
-            rejected.put(
-                partition,
-                OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id)));
-          } else {
-            unread.add(id);
-          }
-        });
+    partitions.forEach((id, partition) -> {
+      if (subscribed.contains(partition.topic())) {
+        rejected.put(
+            partition, OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id)));
+      } else {
+        unread.add(id);
+      }
+    });
     return replica
         .consumerGroups()
         .deleteUnreadOffsets(group, running.version(), unread)
-        .thenAccept(
-            outcome -> {
-              if (outcome instanceof Outcome.VersionConflict) {
-                throw new BrokerException(
-                    BrokerErrors.retry("the members of the group have just changed", 0));
-              }
-              OutcomeMapping.requireDone(replica.placement(), group, outcome);
-            });
+        .thenAccept(outcome -> {
+          if (outcome instanceof Outcome.VersionConflict) {
+            throw new BrokerException(
+                BrokerErrors.retry("the members of the group have just changed", 0));
+          }
+          OutcomeMapping.requireDone(replica.placement(), group, outcome);
+        });
   }
 
   /** Apply names a partition that is in use. Its topic is rejected, and the rest is retried. */
@@ -286,19 +281,17 @@ final class PartitionOffsets {
     return replica
         .consumerGroups()
         .deleteOffsets(group, ids)
-        .thenCompose(
-            outcome -> {
-              if (outcome instanceof Outcome.NotOwner(PartitionId used)
-                  && pending.containsKey(used)) {
-                BrokerError error = OutcomeMapping.error(replica.placement(), group, outcome);
-                ids.stream()
-                    .filter(id -> id.topicId() == used.topicId())
-                    .forEach(id -> rejected.put(pending.remove(id), error));
-                return deleteUnused(group, pending, rejected);
-              }
-              OutcomeMapping.requireDone(replica.placement(), group, outcome);
-              return CompletableFuture.completedFuture(null);
-            });
+        .thenCompose(outcome -> {
+          if (outcome instanceof Outcome.NotOwner(PartitionId used) && pending.containsKey(used)) {
+            BrokerError error = OutcomeMapping.error(replica.placement(), group, outcome);
+            ids.stream()
+                .filter(id -> id.topicId() == used.topicId())
+                .forEach(id -> rejected.put(pending.remove(id), error));
+            return deleteUnused(group, pending, rejected);
+          }
+          OutcomeMapping.requireDone(replica.placement(), group, outcome);
+          return CompletableFuture.completedFuture(null);
+        });
   }
 
   /** The classic protocol has no error for a single partition that the member has lost. */

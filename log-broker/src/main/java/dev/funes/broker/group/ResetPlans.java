@@ -49,15 +49,14 @@ final class ResetPlans {
   CompletableFuture<ResetPlan> plan(
       ResetOffsetsRequest request, KeyedState state, PeerClient peers) {
     return named(request)
-        .thenCompose(
-            named -> {
-              ResetTargets chosen = new ResetTargets(states, state, request, named);
-              long undoneId = request.hasUndo() ? chosen.undone().id() : 0;
-              requireExpected(request, undoneId);
-              List<Target> targets = chosen.targets().stream().sorted(BY_PARTITION).toList();
-              return moves(targets, peers)
-                  .thenApply(moves -> new ResetPlan(cause(request), undoneId, moves));
-            });
+        .thenCompose(named -> {
+          ResetTargets chosen = new ResetTargets(states, state, request, named);
+          long undoneId = request.hasUndo() ? chosen.undone().id() : 0;
+          requireExpected(request, undoneId);
+          List<Target> targets = chosen.targets().stream().sorted(BY_PARTITION).toList();
+          return moves(targets, peers)
+              .thenApply(moves -> new ResetPlan(cause(request), undoneId, moves));
+        });
   }
 
   private static void requireExpected(ResetOffsetsRequest request, long undoneId) {
@@ -87,11 +86,10 @@ final class ResetPlans {
     request.getTargets().getTargetsList().stream().map(OffsetTarget::getTopic).forEach(names::add);
     List<CompletableFuture<Topic>> found = names.stream().map(topics::find).toList();
     return CompletableFuture.allOf(found.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ ->
-                found.stream()
-                    .map(CompletableFuture::join)
-                    .collect(Collectors.toMap(Topic::name, topic -> topic)));
+        .thenApply(_ ->
+            found.stream()
+                .map(CompletableFuture::join)
+                .collect(Collectors.toMap(Topic::name, topic -> topic)));
   }
 
   private CompletableFuture<List<Move>> moves(List<Target> targets, PeerClient peers) {
@@ -106,15 +104,14 @@ final class ResetPlans {
     }
     return lookup
         .list(queries, false, peers)
-        .thenApply(
-            results -> {
-              List<Move> moves = new ArrayList<>();
-              for (int i = 0; i < targets.size(); i++) {
-                int at = i * QUERIES_EACH;
-                moves.add(move(targets.get(i), results.subList(at, at + QUERIES_EACH)));
-              }
-              return moves;
-            });
+        .thenApply(results -> {
+          List<Move> moves = new ArrayList<>();
+          for (int i = 0; i < targets.size(); i++) {
+            int at = i * QUERIES_EACH;
+            moves.add(move(targets.get(i), results.subList(at, at + QUERIES_EACH)));
+          }
+          return moves;
+        });
   }
 
   /** The end is the stable offset, so that the group gets all or none of an open transaction. */

@@ -139,18 +139,17 @@ final class TransactionalOffsets {
     TransactionalProducer producer = target.producer;
     return requireFeatureLevel()
         .thenCompose(_ -> enlist(target))
-        .thenCompose(
-            number -> {
-              var command =
-                  new StageOffsets(
-                      commit, producer.producerId(), producer.epoch(), number, target.checksOwners);
-              return fence.stage(
-                  target.group,
-                  producer.producerId(),
-                  committer.connection(),
-                  offsets,
-                  () -> routes.replica().consumerGroups().stageOffsets(command));
-            })
+        .thenCompose(number -> {
+          var command =
+              new StageOffsets(
+                  commit, producer.producerId(), producer.epoch(), number, target.checksOwners);
+          return fence.stage(
+              target.group,
+              producer.producerId(),
+              committer.connection(),
+              offsets,
+              () -> routes.replica().consumerGroups().stageOffsets(command));
+        })
         .thenAccept(outcome -> requireDone(target, outcome));
   }
 
@@ -161,16 +160,14 @@ final class TransactionalOffsets {
   private CompletableFuture<Long> enlist(Target target) {
     return enlister
         .enlist(target.producer, target.group, target.adds)
-        .exceptionally(
-            failure -> {
-              BrokerError error = BrokerErrors.from(failure);
-              // The client would mistake the transaction's coordinator for the group's.
-              throw new BrokerException(
-                  error.code() == ErrorCode.NOT_LEADER
-                      ? BrokerErrors.retry(
-                          "the transaction's coordinator is changing", RETRY_MILLIS)
-                      : error);
-            });
+        .exceptionally(failure -> {
+          BrokerError error = BrokerErrors.from(failure);
+          // The client would mistake the transaction's coordinator for the group's.
+          throw new BrokerException(
+              error.code() == ErrorCode.NOT_LEADER
+                  ? BrokerErrors.retry("the transaction's coordinator is changing", RETRY_MILLIS)
+                  : error);
+        });
   }
 
   private void requireDone(Target target, Outcome outcome) {

@@ -162,10 +162,9 @@ public record HostAccess(
           reads
               && intent.names().stream()
                   .skip(1)
-                  .anyMatch(
-                      queue ->
-                          Stream.of(permission.configure(), permission.write(), permission.read())
-                              .allMatch(expression -> matches(expression, queue)));
+                  .anyMatch(queue ->
+                      Stream.of(permission.configure(), permission.write(), permission.read())
+                          .allMatch(expression -> matches(expression, queue)));
     };
   }
 

@@ -94,10 +94,9 @@ public final class VirtualHosts {
     return catalog
         .from(kind, prefix)
         .takeWhile(entry -> entry.name().startsWith(prefix))
-        .filter(
-            entry ->
-                Stream.ofNullable(HostResource.of(entry))
-                    .anyMatch(found -> found.virtualHost().equals(name)));
+        .filter(entry ->
+            Stream.ofNullable(HostResource.of(entry))
+                .anyMatch(found -> found.virtualHost().equals(name)));
   }
 
   /** Throws {@link BrokerException} if the settings exceed a limit. */
@@ -145,12 +144,11 @@ public final class VirtualHosts {
             CatalogKind.VIRTUAL_HOST.key(name), CatalogChange.ANY, host.toByteArray());
     return requireFeatureLevel(broker)
         .thenCompose(_ -> broker.catalog().change(change))
-        .thenRun(
-            () ->
-                broker
-                    .authorizer()
-                    .auditCall(
-                        context, "PutVirtualHost", Operation.ALTER, Resource.CLUSTER, name, "ok"));
+        .thenRun(() ->
+            broker
+                .authorizer()
+                .auditCall(
+                    context, "PutVirtualHost", Operation.ALTER, Resource.CLUSTER, name, "ok"));
   }
 
   /** Returns why a name is invalid, or null. */

@@ -57,22 +57,19 @@ final class Assessment {
     changes.createdQueues.values().forEach(graph::put);
     changes.alteredQueues.values().forEach(graph::put);
     changes.deleted.forEach(graph::remove);
-    changes.deletedWithTopic.forEach(
-        (key, topic) -> {
-          graph.remove(key);
-          AffectedResource source = report.names.of(key);
-          AffectedResource target = report.names.topic(topic);
-          report.add(
-              AffectedReference.newBuilder()
-                  .setSource(source)
-                  .setRelation("storage")
-                  .setTarget(target)
-                  .setDescription(
-                      VisibleNames.text(source)
-                          + " would be deleted with "
-                          + VisibleNames.text(target))
-                  .build());
-        });
+    changes.deletedWithTopic.forEach((key, topic) -> {
+      graph.remove(key);
+      AffectedResource source = report.names.of(key);
+      AffectedResource target = report.names.topic(topic);
+      report.add(
+          AffectedReference.newBuilder()
+              .setSource(source)
+              .setRelation("storage")
+              .setTarget(target)
+              .setDescription(
+                  VisibleNames.text(source) + " would be deleted with " + VisibleNames.text(target))
+              .build());
+    });
     graph.broken().forEach(reference -> report.add(report.names.of(reference)));
   }
 
@@ -82,11 +79,8 @@ final class Assessment {
         && changes.topics.size() == 1
         && changes.deleted.isEmpty()) {
       try {
-        call.await(
-            () ->
-                call.sources
-                    .guard()
-                    .delete(call.caller, changes.topics.values().iterator().next()));
+        call.await(() ->
+            call.sources.guard().delete(call.caller, changes.topics.values().iterator().next()));
       } catch (BrokerException e) {
         report.note(e.error().message());
       }

@@ -257,11 +257,10 @@ final class ChangeSet {
   }
 
   private DescribeGroupResponse group(String name) {
-    return call.await(
-        () ->
-            sources
-                .groups()
-                .describe(call.caller, DescribeGroupRequest.newBuilder().setGroup(name).build()));
+    return call.await(() ->
+        sources
+            .groups()
+            .describe(call.caller, DescribeGroupRequest.newBuilder().setGroup(name).build()));
   }
 
   private CatalogKey exchange(DeleteExchangeRequest request) {

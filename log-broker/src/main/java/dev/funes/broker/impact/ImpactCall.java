@@ -69,29 +69,24 @@ final class ImpactCall {
     ranges
         .distinct()
         .gather(Gatherers.windowFixed(BATCH_MAX))
-        .forEach(
-            batch -> {
-              List<OffsetQuery> queries =
-                  batch.stream()
-                      .map(
-                          each ->
-                              OffsetQuery.unread(
-                                      each.topic(), each.partition(), each.from(), each.to())
-                                  .with(isolation))
-                      .toList();
-              List<Long> found =
-                  await(
-                      () ->
-                          sources
-                              .routing()
-                              .offsets()
-                              .list(queries, false, node.peers())
-                              .thenApply(
-                                  results -> results.stream().map(ImpactCall::records).toList()));
-              for (int i = 0; i < batch.size(); i++) {
-                counts.put(batch.get(i), found.get(i));
-              }
-            });
+        .forEach(batch -> {
+          List<OffsetQuery> queries =
+              batch.stream()
+                  .map(each ->
+                      OffsetQuery.unread(each.topic(), each.partition(), each.from(), each.to())
+                          .with(isolation))
+                  .toList();
+          List<Long> found =
+              await(() ->
+                  sources
+                      .routing()
+                      .offsets()
+                      .list(queries, false, node.peers())
+                      .thenApply(results -> results.stream().map(ImpactCall::records).toList()));
+          for (int i = 0; i < batch.size(); i++) {
+            counts.put(batch.get(i), found.get(i));
+          }
+        });
     return counts;
   }
 

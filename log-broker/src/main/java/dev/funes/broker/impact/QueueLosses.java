@@ -27,11 +27,10 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
             .sorted()
             .distinct()
             .flatMap(name -> Stream.ofNullable(call.sources.queueLookup().byName(name)))
-            .filter(
-                queue ->
-                    isDeleted(queue)
-                        || changes.purgedQueues.containsKey(queue.getName())
-                        || isRestricted(queue));
+            .filter(queue ->
+                isDeleted(queue)
+                    || changes.purgedQueues.containsKey(queue.getName())
+                    || isRestricted(queue));
     for (DescribeQueueResponse state : call.describe(queues)) {
       if (state.getSummary().getIncomplete()) {
         report.incomplete("a partition of a queue did not respond");

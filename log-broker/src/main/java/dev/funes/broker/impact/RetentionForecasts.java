@@ -35,32 +35,29 @@ record RetentionForecasts(Routing routing, RetentionFloor floor, InstantSource c
       result.put(rule, starts);
       rule.topic()
           .partitions()
-          .forEach(
-              partition ->
-                  byGroup
-                      .computeIfAbsent(
-                          routing.topics().raftGroup(partition), _ -> new ArrayList<>())
-                      .add(new Target(query(rule, partition), starts)));
+          .forEach(partition ->
+              byGroup
+                  .computeIfAbsent(routing.topics().raftGroup(partition), _ -> new ArrayList<>())
+                  .add(new Target(query(rule, partition), starts)));
     }
-    byGroup.forEach(
-        (group, targets) -> {
-          for (List<Target> batch :
-              targets.stream().gather(Gatherers.windowFixed(ImpactCall.BATCH_MAX)).toList()) {
-            var request =
-                ForecastRetentionRequest.newBuilder()
-                    .setRaftGroup(group.value())
-                    .addAllQueries(batch.stream().map(Target::query).toList())
-                    .build();
-            ForecastRetentionResponse response =
-                call.await(() -> ask(group, request, call.node.peers()));
-            for (int i = 0; i < batch.size(); i++) {
-              batch
-                  .get(i)
-                  .starts()
-                  .put(request.getQueries(i).getPartition(), response.getStartOffsets(i));
-            }
-          }
-        });
+    byGroup.forEach((group, targets) -> {
+      for (List<Target> batch :
+          targets.stream().gather(Gatherers.windowFixed(ImpactCall.BATCH_MAX)).toList()) {
+        var request =
+            ForecastRetentionRequest.newBuilder()
+                .setRaftGroup(group.value())
+                .addAllQueries(batch.stream().map(Target::query).toList())
+                .build();
+        ForecastRetentionResponse response =
+            call.await(() -> ask(group, request, call.node.peers()));
+        for (int i = 0; i < batch.size(); i++) {
+          batch
+              .get(i)
+              .starts()
+              .put(request.getQueries(i).getPartition(), response.getStartOffsets(i));
+        }
+      }
+    });
     return result;
   }
 
@@ -102,14 +99,11 @@ record RetentionForecasts(Routing routing, RetentionFloor floor, InstantSource c
     return routing
         .barriers()
         .read(group)
-        .thenApply(
-            _ ->
-                ForecastRetentionResponse.newBuilder()
-                    .addAllStartOffsets(
-                        request.getQueriesList().stream()
-                            .map(query -> start(group, query))
-                            .toList())
-                    .build());
+        .thenApply(_ ->
+            ForecastRetentionResponse.newBuilder()
+                .addAllStartOffsets(
+                    request.getQueriesList().stream().map(query -> start(group, query)).toList())
+                .build());
   }
 
   private long start(RaftGroupId synced, Query query) {

@@ -81,16 +81,15 @@ final class TopicReaders {
   private void list(TopicLosses.Loss loss, Map<OffsetRange, Long> counts) {
     List<UnreadRecords> all =
         readers(loss)
-            .map(
-                reader ->
-                    entry(
-                        reader.name(),
-                        Math.min(
-                            reader.unreadMax(),
-                            reader
-                                .unread(loss)
-                                .mapToLong(range -> counts.getOrDefault(range, 0L))
-                                .sum())))
+            .map(reader ->
+                entry(
+                    reader.name(),
+                    Math.min(
+                        reader.unreadMax(),
+                        reader
+                            .unread(loss)
+                            .mapToLong(range -> counts.getOrDefault(range, 0L))
+                            .sum())))
             .filter(each -> each.getRecords() > 0)
             .sorted(Comparator.comparingLong(UnreadRecords::getRecords).reversed())
             .toList();
@@ -145,11 +144,8 @@ final class TopicReaders {
     changes
         .createdQueues
         .values()
-        .forEach(
-            queue ->
-                add(
-                    queue.getTopic(),
-                    new Reader(report.names.queue(queue), Map.of(), Long.MAX_VALUE)));
+        .forEach(queue ->
+            add(queue.getTopic(), new Reader(report.names.queue(queue), Map.of(), Long.MAX_VALUE)));
   }
 
   private void findGroups() {
@@ -169,21 +165,19 @@ final class TopicReaders {
     names.stream()
         .limit(GROUPS_MAX)
         .gather(Gatherers.windowFixed(CONCURRENT_CALLS_MAX))
-        .forEach(
-            batch ->
-                call.await(() -> Futures.results(batch.stream().map(this::describe).toList()))
-                    .forEach(this::addGroup));
+        .forEach(batch ->
+            call.await(() -> Futures.results(batch.stream().map(this::describe).toList()))
+                .forEach(this::addGroup));
   }
 
   private CompletableFuture<DescribeGroupResponse> describe(String group) {
     return call.sources
         .groups()
         .describe(call.node, DescribeGroupRequest.newBuilder().setGroup(group).build())
-        .exceptionallyCompose(
-            failure ->
-                BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_GROUP
-                    ? CompletableFuture.completedFuture(DescribeGroupResponse.getDefaultInstance())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_GROUP
+                ? CompletableFuture.completedFuture(DescribeGroupResponse.getDefaultInstance())
+                : CompletableFuture.failedFuture(failure));
   }
 
   private void addGroup(DescribeGroupResponse group) {
@@ -195,11 +189,10 @@ final class TopicReaders {
             .put(each.getPartition(), each.getStoredOffset());
       }
     }
-    positions.forEach(
-        (topic, offsets) -> {
-          add(topic, new Reader(report.names.group(group.getGroup()), offsets, Long.MAX_VALUE));
-          report.consumersOf(group);
-        });
+    positions.forEach((topic, offsets) -> {
+      add(topic, new Reader(report.names.group(group.getGroup()), offsets, Long.MAX_VALUE));
+      report.consumersOf(group);
+    });
   }
 
   private void add(String topic, Reader reader) {

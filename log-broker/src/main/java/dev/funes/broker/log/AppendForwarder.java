@@ -36,23 +36,22 @@ final class AppendForwarder {
   CompletableFuture<AppendResult> forward(AppendRequest request, RaftGroupId group, NodeId leader) {
     CompletableFuture<AppendResult> sent = send(request, leader);
     failOnLeaderChange(sent, group, leader);
-    return sent.thenApply(
-        result ->
-            switch (result) {
-              case Failed failed -> {
-                log.leaders().learn(group, leader, failed.error());
-                yield failed;
-              }
-              case Appended appended -> {
-                log.leaders().confirmed(group, leader);
-                yield new Appended(
-                    appended.baseOffset(),
-                    appended.duplicate(),
-                    appended.leader().or(() -> hint(leader)),
-                    OptionalLong.empty(),
-                    appended.duplicates());
-              }
-            });
+    return sent.thenApply(result ->
+        switch (result) {
+          case Failed failed -> {
+            log.leaders().learn(group, leader, failed.error());
+            yield failed;
+          }
+          case Appended appended -> {
+            log.leaders().confirmed(group, leader);
+            yield new Appended(
+                appended.baseOffset(),
+                appended.duplicate(),
+                appended.leader().or(() -> hint(leader)),
+                OptionalLong.empty(),
+                appended.duplicates());
+          }
+        });
   }
 
   synchronized void close() {
@@ -64,21 +63,19 @@ final class AppendForwarder {
   private void failOnLeaderChange(
       CompletableFuture<AppendResult> result, RaftGroupId group, NodeId asked) {
     CompletableFuture.delayedExecutor(LEADER_CHECK_MILLIS, TimeUnit.MILLISECONDS, log.executor())
-        .execute(
-            () -> {
-              if (result.isDone()) {
-                return;
-              }
-              NodeId leader = log.leaders().known(group);
-              if (leader == null || leader.equals(asked)) {
-                failOnLeaderChange(result, group, asked);
-              } else {
-                String why =
-                    "node %s did not respond, and node %s is now the leader"
-                        .formatted(asked, leader);
-                result.complete(new Failed(BrokerErrors.unknownOutcome(why), hint(leader)));
-              }
-            });
+        .execute(() -> {
+          if (result.isDone()) {
+            return;
+          }
+          NodeId leader = log.leaders().known(group);
+          if (leader == null || leader.equals(asked)) {
+            failOnLeaderChange(result, group, asked);
+          } else {
+            String why =
+                "node %s did not respond, and node %s is now the leader".formatted(asked, leader);
+            result.complete(new Failed(BrokerErrors.unknownOutcome(why), hint(leader)));
+          }
+        });
   }
 
   private Optional<LeaderHint> hint(NodeId leader) {

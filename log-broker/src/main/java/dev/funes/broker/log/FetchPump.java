@@ -236,15 +236,14 @@ final class FetchPump implements Consumer<PartitionId> {
    * limited.
    */
   private void followMoved() {
-    moved.forEach(
-        (node, partitions) -> {
-          RemoteFetch proxy = remoteOpener.open(node, partitions);
-          if (proxy != null) {
-            proxies.add(proxy);
-          } else {
-            partitions.forEach(each -> ready.add(FetchResult.failed(each, PartitionReader.MOVED)));
-          }
-        });
+    moved.forEach((node, partitions) -> {
+      RemoteFetch proxy = remoteOpener.open(node, partitions);
+      if (proxy != null) {
+        proxies.add(proxy);
+      } else {
+        partitions.forEach(each -> ready.add(FetchResult.failed(each, PartitionReader.MOVED)));
+      }
+    });
     moved.clear();
   }
 
@@ -282,11 +281,10 @@ final class FetchPump implements Consumer<PartitionId> {
     boolean admitted = buffered.of(sink.isSpooled()).admits(bytes);
     if (!admitted && retryPending.compareAndSet(false, true)) {
       CompletableFuture.delayedExecutor(FetchBytes.LARGE_RETRY_MILLIS, TimeUnit.MILLISECONDS)
-          .execute(
-              () -> {
-                retryPending.set(false);
-                wake();
-              });
+          .execute(() -> {
+            retryPending.set(false);
+            wake();
+          });
     }
     return admitted;
   }

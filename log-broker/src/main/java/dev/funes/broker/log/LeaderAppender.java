@@ -127,22 +127,21 @@ final class LeaderAppender {
       OptionalLong appendTime,
       CompletableFuture<Outcome> proposed) {
     long expected = expectedOffset(request);
-    return proposed.thenApply(
-        outcome ->
-            switch (outcome) {
-              case Outcome.Appended appended ->
-                  new Appended(
-                      appended.baseOffset(),
-                      appended.duplicate(),
-                      Optional.empty(),
-                      appended.duplicate() ? OptionalLong.empty() : appendTime,
-                      selected == null ? List.of() : selected.join().duplicates(appended));
-              case Outcome.Conflict(long endOffset) ->
-                  new Failed(
-                      BrokerErrors.offsetConflict(
-                          topic.name(), request.partition(), endOffset, expected));
-              default -> new Failed(error(request, topic, batch, outcome));
-            });
+    return proposed.thenApply(outcome ->
+        switch (outcome) {
+          case Outcome.Appended appended ->
+              new Appended(
+                  appended.baseOffset(),
+                  appended.duplicate(),
+                  Optional.empty(),
+                  appended.duplicate() ? OptionalLong.empty() : appendTime,
+                  selected == null ? List.of() : selected.join().duplicates(appended));
+          case Outcome.Conflict(long endOffset) ->
+              new Failed(
+                  BrokerErrors.offsetConflict(
+                      topic.name(), request.partition(), endOffset, expected));
+          default -> new Failed(error(request, topic, batch, outcome));
+        });
   }
 
   /**

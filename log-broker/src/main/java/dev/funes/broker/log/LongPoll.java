@@ -153,12 +153,11 @@ final class LongPoll implements FetchPoll {
       var _ =
           deadline
               .completeOnTimeout(true, spec.waitMillisMax(), TimeUnit.MILLISECONDS)
-              .thenAccept(
-                  expired -> {
-                    if (expired) {
-                      wake();
-                    }
-                  });
+              .thenAccept(expired -> {
+                if (expired) {
+                  wake();
+                }
+              });
     }
     return false;
   }

@@ -70,12 +70,11 @@ final class ProducerIdAllocator {
     // The id may have been allocated a moment ago, through another node.
     CompletableFuture<?> known =
         replica.metadata().producerOwner(id) == null ? barriers.view() : ALLOWED;
-    return known.thenAccept(
-        _ -> {
-          if (!context.principal().name().equals(replica.metadata().producerOwner(id))) {
-            throw denial(context, topic, id);
-          }
-        });
+    return known.thenAccept(_ -> {
+      if (!context.principal().name().equals(replica.metadata().producerOwner(id))) {
+        throw denial(context, topic, id);
+      }
+    });
   }
 
   private BrokerException denial(RequestContext context, String topic, long id) {
@@ -88,25 +87,24 @@ final class ProducerIdAllocator {
 
   CompletableFuture<ProducerGrant> allocate(RequestContext context) {
     return propose(context.principal())
-        .thenCompose(
-            outcome ->
-                switch (outcome) {
-                  case ProducerIdOutcome.Allocated(long producerId) ->
-                      CompletableFuture.completedFuture(
-                          new ProducerGrant(producerId, 0, limits.batchBytesMax()));
-                  case ProducerIdOutcome.NotLeader(var leader) ->
-                      router.redirect(
-                          leader,
-                          context.forwarded(),
-                          node -> context.peers().allocateProducerId(node));
-                  case ProducerIdOutcome.Busy(long retryAfterMillis) ->
-                      throw new BrokerException(
-                          BrokerErrors.retry(
-                              "a producer id cannot be allocated right now", retryAfterMillis));
-                  // An id that no client received is merely unused, so a retry is safe.
-                  case ProducerIdOutcome.UnknownOutcome(String why) ->
-                      throw new BrokerException(BrokerErrors.unavailable(why));
-                });
+        .thenCompose(outcome ->
+            switch (outcome) {
+              case ProducerIdOutcome.Allocated(long producerId) ->
+                  CompletableFuture.completedFuture(
+                      new ProducerGrant(producerId, 0, limits.batchBytesMax()));
+              case ProducerIdOutcome.NotLeader(var leader) ->
+                  router.redirect(
+                      leader,
+                      context.forwarded(),
+                      node -> context.peers().allocateProducerId(node));
+              case ProducerIdOutcome.Busy(long retryAfterMillis) ->
+                  throw new BrokerException(
+                      BrokerErrors.retry(
+                          "a producer id cannot be allocated right now", retryAfterMillis));
+              // An id that no client received is merely unused, so a retry is safe.
+              case ProducerIdOutcome.UnknownOutcome(String why) ->
+                  throw new BrokerException(BrokerErrors.unavailable(why));
+            });
   }
 
   /** Below feature level SECURITY, ids have no owner. Only super-users can write then. */
@@ -115,11 +113,10 @@ final class ProducerIdAllocator {
       return replica.metadata().allocateProducerId();
     }
     CompletableFuture<?> current = storesOwners() ? ALLOWED : barriers.view();
-    return current.thenCompose(
-        _ ->
-            storesOwners()
-                ? replica.metadata().allocateProducerId(principal.name())
-                : replica.metadata().allocateProducerId());
+    return current.thenCompose(_ ->
+        storesOwners()
+            ? replica.metadata().allocateProducerId(principal.name())
+            : replica.metadata().allocateProducerId());
   }
 
   private boolean storesOwners() {

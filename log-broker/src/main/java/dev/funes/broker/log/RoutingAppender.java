@@ -76,29 +76,27 @@ final class RoutingAppender implements Appender {
     Consumer<CompletableFuture<AppendResult>> submitted =
         appending -> {
           var _ =
-              appending.whenComplete(
-                  (outcome, failure) -> {
-                    try {
-                      result.complete(
-                          failure == null ? outcome : new Failed(BrokerErrors.from(failure)));
-                    } finally {
-                      quota.end(bytes);
-                    }
-                  });
+              appending.whenComplete((outcome, failure) -> {
+                try {
+                  result.complete(
+                      failure == null ? outcome : new Failed(BrokerErrors.from(failure)));
+                } finally {
+                  quota.end(bytes);
+                }
+              });
           queued.run();
         };
     var _ =
-        topic.whenComplete(
-            (_, _) -> {
-              try {
-                submitted.accept(submit(context, request, topic, /* quick= */ true));
-              } catch (SlowBatchException e) {
-                var _ =
-                    CompletableFuture.runAsync(
-                        () -> submitted.accept(submit(context, request, topic, /* quick= */ false)),
-                        log.decompression());
-              }
-            });
+        topic.whenComplete((_, _) -> {
+          try {
+            submitted.accept(submit(context, request, topic, /* quick= */ true));
+          } catch (SlowBatchException e) {
+            var _ =
+                CompletableFuture.runAsync(
+                    () -> submitted.accept(submit(context, request, topic, /* quick= */ false)),
+                    log.decompression());
+          }
+        });
     return result;
   }
 
@@ -119,11 +117,10 @@ final class RoutingAppender implements Appender {
 
   private CompletableFuture<Topic> topicIfOwner(RequestContext context, AppendRequest request) {
     return topic(request)
-        .thenCompose(
-            topic ->
-                producerIds
-                    .requireOwner(context, topic.name(), request.batch().get())
-                    .thenApply(_ -> topic));
+        .thenCompose(topic ->
+            producerIds
+                .requireOwner(context, topic.name(), request.batch().get())
+                .thenApply(_ -> topic));
   }
 
   private CompletableFuture<Topic> topic(AppendRequest request) {

@@ -106,14 +106,13 @@ final class RoutingFetch implements FetchSession {
       }
     }
     List<RemoteFetch> proxies = new ArrayList<>();
-    remote.forEach(
-        (node, ranges) -> {
-          try {
-            proxies.add(forward(node, ranges));
-          } catch (BrokerException e) {
-            ranges.forEach(range -> known.add(FetchResult.failed(range, e.error())));
-          }
-        });
+    remote.forEach((node, ranges) -> {
+      try {
+        proxies.add(forward(node, ranges));
+      } catch (BrokerException e) {
+        ranges.forEach(range -> known.add(FetchResult.failed(range, e.error())));
+      }
+    });
     pump.start(known, local, proxies, this::tryForward);
   }
 
@@ -193,19 +192,18 @@ final class RoutingFetch implements FetchSession {
     }
     // The local replica may lag behind acknowledged writes, so ask the leader for the end offset.
     return ends(range, LEADER_TRIES_MAX)
-        .handle(
-            (ends, failure) -> {
-              if (failure != null) {
-                return new Source.Known(reader.fail(BrokerErrors.from(failure)));
-              }
-              if (range.offset() > ends.log) {
-                return new Source.Known(reader.outOfRange());
-              }
-              if (!spec.follow()) {
-                reader.stopAt(ends.readable);
-              }
-              return new Source.Local(reader);
-            });
+        .handle((ends, failure) -> {
+          if (failure != null) {
+            return new Source.Known(reader.fail(BrokerErrors.from(failure)));
+          }
+          if (range.offset() > ends.log) {
+            return new Source.Known(reader.outOfRange());
+          }
+          if (!spec.follow()) {
+            reader.stopAt(ends.readable);
+          }
+          return new Source.Local(reader);
+        });
   }
 
   /** Returns the leader if it is another node, and otherwise a random other replica. */
@@ -240,12 +238,11 @@ final class RoutingFetch implements FetchSession {
     return log.offsets()
         .list(queries, false, context.peers())
         .thenApply(found -> new Ends(found.getFirst().offset(), found.getLast().offset()))
-        .exceptionallyCompose(
-            failure ->
-                tries > 1 && isRetriable(BrokerErrors.from(failure).code())
-                    ? CompletableFuture.runAsync(() -> {}, later)
-                        .thenCompose(_ -> ends(range, tries - 1))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            tries > 1 && isRetriable(BrokerErrors.from(failure).code())
+                ? CompletableFuture.runAsync(() -> {}, later)
+                    .thenCompose(_ -> ends(range, tries - 1))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private static boolean isRetriable(ErrorCode code) {

@@ -39,12 +39,11 @@ final class MeterRows<T> {
   }
 
   MeterRows<T> gauge(String name, String description, ToDoubleFunction<T> value) {
-    columns.add(
-        (tags, row) ->
-            Gauge.builder(name, row, each -> value.applyAsDouble(each.value))
-                .description(description)
-                .tags(tags)
-                .register(registry));
+    columns.add((tags, row) ->
+        Gauge.builder(name, row, each -> value.applyAsDouble(each.value))
+            .description(description)
+            .tags(tags)
+            .register(registry));
     return this;
   }
 
@@ -54,28 +53,26 @@ final class MeterRows<T> {
   }
 
   MeterRows<T> counter(String name, String description, ToDoubleFunction<T> value) {
-    columns.add(
-        (tags, row) ->
-            FunctionCounter.builder(name, row, each -> value.applyAsDouble(each.value))
-                .description(description)
-                .tags(tags)
-                .register(registry));
+    columns.add((tags, row) ->
+        FunctionCounter.builder(name, row, each -> value.applyAsDouble(each.value))
+            .description(description)
+            .tags(tags)
+            .register(registry));
     return this;
   }
 
   MeterRows<T> timer(
       String name, String description, ToLongFunction<T> count, ToDoubleFunction<T> nanos) {
-    columns.add(
-        (tags, row) ->
-            FunctionTimer.builder(
-                    name,
-                    row,
-                    each -> count.applyAsLong(each.value),
-                    each -> nanos.applyAsDouble(each.value),
-                    TimeUnit.NANOSECONDS)
-                .description(description)
-                .tags(tags)
-                .register(registry));
+    columns.add((tags, row) ->
+        FunctionTimer.builder(
+                name,
+                row,
+                each -> count.applyAsLong(each.value),
+                each -> nanos.applyAsDouble(each.value),
+                TimeUnit.NANOSECONDS)
+            .description(description)
+            .tags(tags)
+            .register(registry));
     return this;
   }
 
@@ -86,12 +83,11 @@ final class MeterRows<T> {
 
   /** Replaces all rows. */
   void update(Map<Tags, T> values) {
-    rows.forEach(
-        (tags, row) -> {
-          if (!values.containsKey(tags)) {
-            row.meters.forEach(registry::remove);
-          }
-        });
+    rows.forEach((tags, row) -> {
+      if (!values.containsKey(tags)) {
+        row.meters.forEach(registry::remove);
+      }
+    });
     rows.keySet().retainAll(values.keySet());
     values.forEach(
         (tags, value) -> rows.computeIfAbsent(tags, _ -> add(tags, value)).value = value);

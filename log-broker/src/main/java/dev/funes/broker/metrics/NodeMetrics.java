@@ -82,11 +82,10 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
 
   @Override
   public CompletableFuture<byte[]> scrape(RequestContext context, Predicate<Resource> visible) {
-    return scrapes.submit(
-        () -> {
-          updateMeters();
-          return ScrapeFilter.apply(registry.scrape(), visible).getBytes(StandardCharsets.UTF_8);
-        });
+    return scrapes.submit(() -> {
+      updateMeters();
+      return ScrapeFilter.apply(registry.scrape(), visible).getBytes(StandardCharsets.UTF_8);
+    });
   }
 
   private synchronized void updateMeters() {

@@ -58,12 +58,8 @@ public final class MirrorMarks {
   /** Returns the former mirrors, sorted by topic. */
   static Stream<Mirror> promoted(Catalog catalog) {
     return catalog.scan(CatalogKind.PROMOTION, "").stream()
-        .map(
-            entry ->
-                stored(entry).toBuilder()
-                    .setTopic(entry.name())
-                    .setTopicId(entry.topicId())
-                    .build());
+        .map(entry ->
+            stored(entry).toBuilder().setTopic(entry.name()).setTopicId(entry.topicId()).build());
   }
 
   static @Nullable CatalogEntry find(Catalog catalog, String topic, long topicId) {

@@ -114,27 +114,24 @@ public final class MirrorOperations implements MirrorApi {
       RequestContext context, ListMirrorsRequest request) {
     return catalog
         .sync()
-        .thenApply(
-            current -> {
-              List<Mirror> found =
-                  (request.getPromoted()
-                          ? MirrorMarks.promoted(current)
-                          : MirrorMarks.all(current, clock.millis()))
-                      .filter(each -> each.getTopic().compareTo(request.getAfterTopic()) > 0)
-                      .filter(
-                          each ->
-                              broker
-                                  .authorizer()
-                                  .allows(
-                                      context, Operation.DESCRIBE, Resource.topic(each.getTopic())))
-                      .limit(PAGE_MAX + 1)
-                      .map(this::withFeatures)
-                      .toList();
-              return ListMirrorsResponse.newBuilder()
-                  .addAllMirrors(found.subList(0, Math.min(found.size(), PAGE_MAX)))
-                  .setMore(found.size() > PAGE_MAX)
-                  .build();
-            });
+        .thenApply(current -> {
+          List<Mirror> found =
+              (request.getPromoted()
+                      ? MirrorMarks.promoted(current)
+                      : MirrorMarks.all(current, clock.millis()))
+                  .filter(each -> each.getTopic().compareTo(request.getAfterTopic()) > 0)
+                  .filter(each ->
+                      broker
+                          .authorizer()
+                          .allows(context, Operation.DESCRIBE, Resource.topic(each.getTopic())))
+                  .limit(PAGE_MAX + 1)
+                  .map(this::withFeatures)
+                  .toList();
+          return ListMirrorsResponse.newBuilder()
+              .addAllMirrors(found.subList(0, Math.min(found.size(), PAGE_MAX)))
+              .setMore(found.size() > PAGE_MAX)
+              .build();
+        });
   }
 
   @Override
@@ -151,24 +148,22 @@ public final class MirrorOperations implements MirrorApi {
         "must have no negative lag or count");
     return catalog
         .sync()
-        .thenCompose(
-            current -> {
-              CatalogChange change = CatalogChange.NONE;
-              for (MirrorReport report : request.getReportsList()) {
-                CatalogEntry mark =
-                    MirrorMarks.find(current, report.getTopic(), report.getTopicId());
-                if (mark != null) {
-                  change =
-                      change.put(
-                          CatalogKind.MIRROR_REPORT.key(mark.name()),
-                          CatalogChange.ANY,
-                          stored(report),
-                          0,
-                          List.of(mark.key()));
-                }
-              }
-              return commit(change);
-            })
+        .thenCompose(current -> {
+          CatalogChange change = CatalogChange.NONE;
+          for (MirrorReport report : request.getReportsList()) {
+            CatalogEntry mark = MirrorMarks.find(current, report.getTopic(), report.getTopicId());
+            if (mark != null) {
+              change =
+                  change.put(
+                      CatalogKind.MIRROR_REPORT.key(mark.name()),
+                      CatalogChange.ANY,
+                      stored(report),
+                      0,
+                      List.of(mark.key()));
+            }
+          }
+          return commit(change);
+        })
         .thenApply(_ -> ReportMirrorsResponse.getDefaultInstance());
   }
 
@@ -260,13 +255,12 @@ public final class MirrorOperations implements MirrorApi {
     }
     return catalog
         .change(change)
-        .thenAccept(
-            result -> {
-              if (result instanceof CatalogResult.Conflict) {
-                throw new BrokerException(
-                    BrokerErrors.retry("another request changed the mirror", RETRY_MILLIS));
-              }
-            });
+        .thenAccept(result -> {
+          if (result instanceof CatalogResult.Conflict) {
+            throw new BrokerException(
+                BrokerErrors.retry("another request changed the mirror", RETRY_MILLIS));
+          }
+        });
   }
 
   private static void validate(String topic, MirrorOrigin origin) {

@@ -81,12 +81,10 @@ final class ShareGroupCopy {
             BrokerErrors.unknownPartition(topic.name(), partition, topic.partitionCount()));
       }
       done =
-          done.thenCompose(
-                  _ ->
-                      broker
-                          .log()
-                          .listOffsets(
-                              context, List.of(OffsetQuery.latest(topic.name(), partition))))
+          done.thenCompose(_ ->
+                  broker
+                      .log()
+                      .listOffsets(context, List.of(OffsetQuery.latest(topic.name(), partition))))
               .thenAccept(
                   ends -> requireOffset(partition, start.getValue(), ends.getFirst().offset()));
     }
@@ -110,18 +108,17 @@ final class ShareGroupCopy {
     return broker
         .queues()
         .describe(authorized, DescribeQueueRequest.newBuilder().setName(queue.getName()).build())
-        .thenApply(
-            described -> {
-              QueueSummary summary = described.getSummary();
-              if (summary.getIncomplete()) {
-                throw new BrokerException(
-                    BrokerErrors.unavailable("a partition's leader did not respond"));
-              }
-              if (summary.getConsumerCount() > 0 || summary.getFigures().getDeliveredTotal() > 0) {
-                throw inUse("is in use here, until 'funes queue delete " + queue.getName() + "'");
-              }
-              return described.getPartitionsList();
-            });
+        .thenApply(described -> {
+          QueueSummary summary = described.getSummary();
+          if (summary.getIncomplete()) {
+            throw new BrokerException(
+                BrokerErrors.unavailable("a partition's leader did not respond"));
+          }
+          if (summary.getConsumerCount() > 0 || summary.getFigures().getDeliveredTotal() > 0) {
+            throw inUse("is in use here, until 'funes queue delete " + queue.getName() + "'");
+          }
+          return described.getPartitionsList();
+        });
   }
 
   private BrokerException inUse(String reason) {
@@ -148,18 +145,16 @@ final class ShareGroupCopy {
     try {
       request
           .getConfigsMap()
-          .forEach(
-              (key, text) -> {
-                GroupConfig config = GroupConfig.named(key);
-                if (config.hasAuthor()) {
-                  throw new IllegalArgumentException(
-                      key + " cannot be copied; set it on the group");
-                }
-                String value = config.canonical(text);
-                if (!value.equals(group.valueOrNull(config))) {
-                  configs.put(key, value);
-                }
-              });
+          .forEach((key, text) -> {
+            GroupConfig config = GroupConfig.named(key);
+            if (config.hasAuthor()) {
+              throw new IllegalArgumentException(key + " cannot be copied; set it on the group");
+            }
+            String value = config.canonical(text);
+            if (!value.equals(group.valueOrNull(config))) {
+              configs.put(key, value);
+            }
+          });
     } catch (IllegalArgumentException e) {
       throw new BrokerException(BrokerErrors.invalid("configs", String.valueOf(e.getMessage())));
     }
@@ -170,9 +165,8 @@ final class ShareGroupCopy {
     var creation = ShareQueues.creation(broker.queueLookup(), groups.cached(id), topic);
     topic
         .partitions()
-        .forEach(
-            each ->
-                creation.addStartOffsets(request.getStartOffsetsOrDefault(each.partition(), 0)));
+        .forEach(each ->
+            creation.addStartOffsets(request.getStartOffsetsOrDefault(each.partition(), 0)));
     return broker
         .queues()
         .create(authorized, creation.build())

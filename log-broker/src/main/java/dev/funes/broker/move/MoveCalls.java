@@ -60,22 +60,21 @@ final class MoveCalls implements AutoCloseable {
             .setPlannedBytes(plannedBytes)
             .build();
     return await(
-            retry.nonIdempotent(
-                () ->
-                    routing
-                        .router()
-                        .routeCancellable(
-                            group,
-                            millisMax,
-                            BrokerErrors::unknownOutcome,
-                            () -> applyHere(request),
-                            leader ->
-                                peers.callDetached(
-                                    leader,
-                                    request,
-                                    ApplyMoveStepResponse.class,
-                                    millisMax,
-                                    BrokerErrors::unknownOutcome))))
+            retry.nonIdempotent(() ->
+                routing
+                    .router()
+                    .routeCancellable(
+                        group,
+                        millisMax,
+                        BrokerErrors::unknownOutcome,
+                        () -> applyHere(request),
+                        leader ->
+                            peers.callDetached(
+                                leader,
+                                request,
+                                ApplyMoveStepResponse.class,
+                                millisMax,
+                                BrokerErrors::unknownOutcome))))
         .getOffset();
   }
 
@@ -127,20 +126,19 @@ final class MoveCalls implements AutoCloseable {
   CompletableFuture<?> decide(MoveMetadataCommand command) {
     var request =
         DecideMoveRequest.newBuilder().setEntry(ByteString.copyFrom(command.encode())).build();
-    return retry.nonIdempotent(
-        () ->
-            routing
-                .router()
-                .routeToMetadataLeader(
-                    false,
-                    () -> decideHere(request),
-                    leader ->
-                        peers.callDetached(
-                            leader,
-                            request,
-                            DecideMoveResponse.class,
-                            2 * URGENT_MILLIS_MAX,
-                            BrokerErrors::unknownOutcome)));
+    return retry.nonIdempotent(() ->
+        routing
+            .router()
+            .routeToMetadataLeader(
+                false,
+                () -> decideHere(request),
+                leader ->
+                    peers.callDetached(
+                        leader,
+                        request,
+                        DecideMoveResponse.class,
+                        2 * URGENT_MILLIS_MAX,
+                        BrokerErrors::unknownOutcome)));
   }
 
   CompletableFuture<DecideMoveResponse> decideHere(DecideMoveRequest request) {

@@ -158,19 +158,17 @@ final class MovePlanner {
     items.stream()
         .filter(item -> !item.partition.incidental())
         .forEach(item -> counts.merge(item.partition.id().topicId(), 1, Integer::sum));
-    counts.forEach(
-        (topicId, count) -> {
-          if (count > 1) {
-            spread(topicId);
-          }
-        });
+    counts.forEach((topicId, count) -> {
+      if (count > 1) {
+        spread(topicId);
+      }
+    });
   }
 
   /** Moves the smallest partitions. A Raft group that receives one never gives one away. */
   private void spread(long topicId) {
-    groups.forEach(
-        group ->
-            group.topics.getOrDefault(topicId, new ArrayList<>()).sort(SMALLEST_FIRST.reversed()));
+    groups.forEach(group ->
+        group.topics.getOrDefault(topicId, new ArrayList<>()).sort(SMALLEST_FIRST.reversed()));
     Comparator<Group> order =
         Comparator.<Group>comparingInt(group -> group.of(topicId).size())
             .thenComparing(LIGHTEST_FIRST);

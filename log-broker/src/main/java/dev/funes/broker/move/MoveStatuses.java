@@ -37,15 +37,13 @@ final class MoveStatuses {
         running == null
             ? CompletableFuture.completedFuture(ReportMoveResponse.getDefaultInstance())
             : mover.report(running).exceptionally(failure -> unanswered(running, failure));
-    return asked.thenApply(
-        report ->
-            view.placement().moves().all().stream()
-                .map(
-                    move ->
-                        move.equals(running)
-                            ? withProgress(status(view, move), report)
-                            : withoutProgress(status(view, move), move))
-                .toList());
+    return asked.thenApply(report ->
+        view.placement().moves().all().stream()
+            .map(move ->
+                move.equals(running)
+                    ? withProgress(status(view, move), report)
+                    : withoutProgress(status(view, move), move))
+            .toList());
   }
 
   private static ReportMoveResponse unanswered(PartitionMove move, Throwable failure) {

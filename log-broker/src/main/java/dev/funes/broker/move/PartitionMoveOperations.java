@@ -137,32 +137,28 @@ public final class PartitionMoveOperations implements PartitionMoveApi {
       return completedFuture(List.of());
     }
     return decide(new MoveMetadataCommand.Cancel(List.copyOf(named)))
-        .thenApply(
-            after ->
-                statuses.of(
-                    view,
-                    open.stream()
-                        .filter(
-                            move ->
-                                after.placement().raftGroupOf(move.partition()).equals(move.from()))
-                        .map(move -> move.with(Phase.CANCELLED, move.attempt()))
-                        .toList()));
+        .thenApply(after ->
+            statuses.of(
+                view,
+                open.stream()
+                    .filter(
+                        move -> after.placement().raftGroupOf(move.partition()).equals(move.from()))
+                    .map(move -> move.with(Phase.CANCELLED, move.attempt()))
+                    .toList()));
   }
 
   /** Returns a view that has the change. */
   private CompletableFuture<ClusterView> decide(MoveMetadataCommand command) {
     return mover
         .decide(command)
-        .thenCompose(
-            _ ->
-                routing
-                    .barriers()
-                    .view()
-                    .exceptionally(
-                        failure -> {
-                          throw new BrokerException(
-                              BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
-                        }));
+        .thenCompose(_ ->
+            routing
+                .barriers()
+                .view()
+                .exceptionally(failure -> {
+                  throw new BrokerException(
+                      BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
+                }));
   }
 
   private CompletableFuture<ClusterView> currentView() {

@@ -94,15 +94,14 @@ public final class PartitionMover implements MovePeerApi, AutoCloseable {
             .setTopicId(move.partition().topicId())
             .setPartition(move.partition().partition())
             .build();
-    return Futures.call(
-        () ->
-            routing
-                .router()
-                .route(
-                    move.from(),
-                    false,
-                    () -> CompletableFuture.completedFuture(reportHere(request)),
-                    leader -> calls.report(leader, request)));
+    return Futures.call(() ->
+        routing
+            .router()
+            .route(
+                move.from(),
+                false,
+                () -> CompletableFuture.completedFuture(reportHere(request)),
+                leader -> calls.report(leader, request)));
   }
 
   public Totals totals() {

@@ -26,14 +26,13 @@ record PlannedPartition(PartitionId id, RaftGroupId raftGroup, Load load, boolea
       boolean incidental = isIncidental(topic, queues);
       topic
           .partitions()
-          .forEach(
-              id ->
-                  all.add(
-                      new PlannedPartition(
-                          id,
-                          view.placement().raftGroupOf(id),
-                          loads.getOrDefault(id, Load.NONE),
-                          incidental)));
+          .forEach(id ->
+              all.add(
+                  new PlannedPartition(
+                      id,
+                      view.placement().raftGroupOf(id),
+                      loads.getOrDefault(id, Load.NONE),
+                      incidental)));
     }
     return all;
   }

@@ -72,12 +72,11 @@ final class StuckMoves {
     var _ =
         mover
             .decide(new MoveMetadataCommand.Defer(id, move.attempt()))
-            .thenRun(
-                () ->
-                    LOG.warn(
-                        "the move of {}:{} lets the others go first: {}",
-                        topic,
-                        id.partition(),
-                        cause));
+            .thenRun(() ->
+                LOG.warn(
+                    "the move of {}:{} lets the others go first: {}",
+                    topic,
+                    id.partition(),
+                    cause));
   }
 }

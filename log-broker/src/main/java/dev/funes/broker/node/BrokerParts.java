@@ -393,10 +393,9 @@ public final class BrokerParts {
     replica
         .compactor()
         .readTopicsFrom(
-            traces.valueScan(
-                () ->
-                    new BrokerConnection(
-                        "compaction", "", new ConnectionQuota(load), network.newClient())));
+            traces.valueScan(() ->
+                new BrokerConnection(
+                    "compaction", "", new ConnectionQuota(load), network.newClient())));
     authenticator.start(threads.timer());
     load.start(threads.timer());
     threads

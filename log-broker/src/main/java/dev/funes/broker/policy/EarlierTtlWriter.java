@@ -67,11 +67,10 @@ record EarlierTtlWriter(CatalogApi catalog, QueueLookup queues, InstantSource cl
         ? write(rest, 0)
         : catalog
             .change(change)
-            .thenCompose(
-                result ->
-                    result instanceof CatalogResult.Changed
-                        ? write(rest, 0)
-                        : write(remaining, conflicts + 1));
+            .thenCompose(result ->
+                result instanceof CatalogResult.Changed
+                    ? write(rest, 0)
+                    : write(remaining, conflicts + 1));
   }
 
   private static Queue parse(CatalogEntry entry) {

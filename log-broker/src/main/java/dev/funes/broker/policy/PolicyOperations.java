@@ -71,14 +71,13 @@ public final class PolicyOperations implements PolicyApi {
   public CompletableFuture<ListPoliciesResponse> list(RequestContext context) {
     return catalog
         .sync()
-        .thenApply(
-            current -> {
-              var response = ListPoliciesResponse.newBuilder();
-              for (CatalogEntry entry : current.scan(CatalogKind.POLICY, "")) {
-                response.addPolicies(PolicySet.decode(entry).toBuilder().clearAuthor());
-              }
-              return response.build();
-            });
+        .thenApply(current -> {
+          var response = ListPoliciesResponse.newBuilder();
+          for (CatalogEntry entry : current.scan(CatalogKind.POLICY, "")) {
+            response.addPolicies(PolicySet.decode(entry).toBuilder().clearAuthor());
+          }
+          return response.build();
+        });
   }
 
   @Override
@@ -90,15 +89,14 @@ public final class PolicyOperations implements PolicyApi {
   public CompletableFuture<ChangePoliciesResponse> change(
       RequestContext context, ChangePoliciesRequest request) {
     return prepare(context, request)
-        .thenCompose(
-            prepared ->
-                prepared.change.steps().isEmpty()
-                    ? completedFuture(prepared.response)
-                    : earlierTtls
-                        .prepareFor(prepared.request)
-                        .thenCompose(_ -> catalog.change(prepared.change))
-                        .thenRun(() -> log(context, prepared))
-                        .thenApply(_ -> prepared.response));
+        .thenCompose(prepared ->
+            prepared.change.steps().isEmpty()
+                ? completedFuture(prepared.response)
+                : earlierTtls
+                    .prepareFor(prepared.request)
+                    .thenCompose(_ -> catalog.change(prepared.change))
+                    .thenRun(() -> log(context, prepared))
+                    .thenApply(_ -> prepared.response));
   }
 
   private static void log(RequestContext context, Prepared prepared) {
@@ -131,12 +129,11 @@ public final class PolicyOperations implements PolicyApi {
     return supported
         .thenCompose(_ -> requireKeys(checked))
         .thenCompose(_ -> catalog.sync())
-        .thenApply(
-            current -> {
-              Prepared prepared = compare(checked, authorizer.author(context), current);
-              protection.checkPolicies(context, queues.policies().with(checked));
-              return prepared;
-            });
+        .thenApply(current -> {
+          Prepared prepared = compare(checked, authorizer.author(context), current);
+          protection.checkPolicies(context, queues.policies().with(checked));
+          return prepared;
+        });
   }
 
   private CompletableFuture<Void> requireKeys(ChangePoliciesRequest request) {

@@ -108,10 +108,8 @@ public final class PolicyRules {
     return Stream.of(PolicyKey.DEAD_LETTER_EXCHANGE, PolicyKey.ALTERNATE_EXCHANGE)
         .map(PolicyKey::text)
         .filter(policy::containsDefinition)
-        .map(
-            key ->
-                ResourceNames.exchangeTopic(
-                    policy.getVirtualHost(), policy.getDefinitionOrThrow(key)))
+        .map(key ->
+            ResourceNames.exchangeTopic(policy.getVirtualHost(), policy.getDefinitionOrThrow(key)))
         .toList();
   }
 

@@ -135,9 +135,8 @@ public final class PolicySet implements Policies {
     return match(virtualHost, queue, PolicyTarget.CLASSIC_QUEUE).stream()
         .flatMap(match -> Stream.of(match.policy(), match.operator()))
         .filter(Policies::isForMqtt)
-        .flatMap(
-            policy ->
-                Stream.ofNullable(policy.getDefinitionMap().get(PolicyKey.MESSAGE_TTL.text())))
+        .flatMap(policy ->
+            Stream.ofNullable(policy.getDefinitionMap().get(PolicyKey.MESSAGE_TTL.text())))
         .mapToLong(Long::parseLong)
         .min();
   }

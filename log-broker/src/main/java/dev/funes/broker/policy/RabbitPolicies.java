@@ -41,10 +41,8 @@ public final class RabbitPolicies {
             .setPattern(pattern)
             .setApplyTo(Optional.ofNullable(fields.get("apply-to")).map(String::valueOf).orElse(""))
             .setPriority(priority(fields.get("priority")));
-    definition.forEach(
-        (key, value) ->
-            policy.putDefinition(
-                key.toString(), text(PolicyRules.requireKey(key.toString()), value)));
+    definition.forEach((key, value) ->
+        policy.putDefinition(key.toString(), text(PolicyRules.requireKey(key.toString()), value)));
     return PolicyRules.checked(policy.build());
   }
 

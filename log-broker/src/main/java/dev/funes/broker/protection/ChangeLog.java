@@ -65,13 +65,12 @@ public final class ChangeLog {
     String moves =
         trims.stream()
             .filter(each -> each.getLogStartOffset() > each.getPreviousStartOffset())
-            .map(
-                each ->
-                    "start of partition %d %d -> %d"
-                        .formatted(
-                            each.getPartition(),
-                            each.getPreviousStartOffset(),
-                            each.getLogStartOffset()))
+            .map(each ->
+                "start of partition %d %d -> %d"
+                    .formatted(
+                        each.getPartition(),
+                        each.getPreviousStartOffset(),
+                        each.getLogStartOffset()))
             .collect(Collectors.joining(", "));
     if (!context.fromNode() && !moves.isEmpty()) {
       write(Level.INFO, context, "trimmed topic " + topic + ": " + moves);
@@ -119,13 +118,12 @@ public final class ChangeLog {
         .distinct()
         .sorted()
         .filter(key -> !Objects.equals(before.get(key), after.get(key)))
-        .map(
-            key ->
-                "%s %s -> %s"
-                    .formatted(
-                        key,
-                        Objects.requireNonNullElseGet(before.get(key), () -> absent.apply(key)),
-                        Objects.requireNonNullElseGet(after.get(key), () -> absent.apply(key))))
+        .map(key ->
+            "%s %s -> %s"
+                .formatted(
+                    key,
+                    Objects.requireNonNullElseGet(before.get(key), () -> absent.apply(key)),
+                    Objects.requireNonNullElseGet(after.get(key), () -> absent.apply(key))))
         .collect(Collectors.joining(", "));
   }
 

@@ -132,16 +132,14 @@ public final class Protection implements ProtectionApi {
       return Optional.of(bySetting("it", "topic", topic.name()));
     }
     return byName(topic.name())
-        .or(
-            () ->
-                queues.ofTopic(topic.topicId()).stream()
-                    .filter(this::isProtected)
-                    .findFirst()
-                    .map(
-                        queue ->
-                            isVisible(context, queue)
-                                ? "its queue " + queue.getName() + " is protected"
-                                : "one of its queues is protected"));
+        .or(() ->
+            queues.ofTopic(topic.topicId()).stream()
+                .filter(this::isProtected)
+                .findFirst()
+                .map(queue ->
+                    isVisible(context, queue)
+                        ? "its queue " + queue.getName() + " is protected"
+                        : "one of its queues is protected"));
   }
 
   /** Says why a queue is protected. The topic that was created for it would be deleted with it. */
@@ -158,11 +156,9 @@ public final class Protection implements ProtectionApi {
     return isTemporary
         ? ofTopic
         : byName(queue.getName())
-            .or(
-                () ->
-                    byName(
-                        queue.getAttributesOrDefault(
-                            QueueAttributes.DECLARED_NAME, queue.getName())))
+            .or(() ->
+                byName(
+                    queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, queue.getName())))
             .or(() -> ofTopic);
   }
 

@@ -46,10 +46,9 @@ final class DeadLetterPageReader {
             .setRecordsMax(recordsLeft)
             .setBytesMax(bytesLeft);
     return retry
-        .idempotent(
-            () ->
-                leaders.deadLetters(
-                    request.setParts(layout.current().partsOf(from.getPartition())).build()))
+        .idempotent(() ->
+            leaders.deadLetters(
+                request.setParts(layout.current().partsOf(from.getPartition())).build()))
         .thenComposeAsync(response -> add(from.getPartition(), response), retry.executor());
   }
 

@@ -31,10 +31,9 @@ record FetchBudget(ConnectionThrottle throttle, FetchBytes buffered) {
         request.getBytesMax() == 0 ? QueueRequests.RESPONSE_BYTES_MAX : request.getBytesMax();
     return whenAllowed()
         .thenCompose(_ -> operation.apply(bytesMax(wanted)))
-        .thenApply(
-            deliveries -> {
-              throttle.charge(ReceiveOperation.bytes(deliveries));
-              return deliveries;
-            });
+        .thenApply(deliveries -> {
+          throttle.charge(ReceiveOperation.bytes(deliveries));
+          return deliveries;
+        });
   }
 }

@@ -30,17 +30,16 @@ final class FifoDeduplication {
                 "/" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits()));
     return definitions
         .alter(request.build(), _ -> false, Author.getDefaultInstance())
-        .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                // Callers must not repeat the purge by themselves, because it would drop later
-                // messages.
-                throw new BrokerException(
-                    BrokerErrors.unknownOutcome(
-                        "the queue was purged, but may still drop the same messages as duplicates: "
-                            + BrokerErrors.from(failure).message()));
-              }
-              return null;
-            });
+        .handle((_, failure) -> {
+          if (failure != null) {
+            // Callers must not repeat the purge by themselves, because it would drop later
+            // messages.
+            throw new BrokerException(
+                BrokerErrors.unknownOutcome(
+                    "the queue was purged, but may still drop the same messages as duplicates: "
+                        + BrokerErrors.from(failure).message()));
+          }
+          return null;
+        });
   }
 }

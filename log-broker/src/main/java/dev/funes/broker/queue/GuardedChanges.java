@@ -42,11 +42,10 @@ record GuardedChanges(
               replaced.set(definitions.lookup().policies().applyTo(before));
               return protection.checkChange(context, before, after);
             })
-        .thenApply(
-            after -> {
-              ChangeLog.altered(context, Objects.requireNonNull(replaced.get()), after);
-              return after;
-            });
+        .thenApply(after -> {
+          ChangeLog.altered(context, Objects.requireNonNull(replaced.get()), after);
+          return after;
+        });
   }
 
   CompletableFuture<DeleteQueueResponse> delete(RequestContext context, Queue queue) {
@@ -54,12 +53,11 @@ record GuardedChanges(
         DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
     return requireUnprotected(queue, "delete")
         .thenCompose(_ -> definitions.delete(request.build(), queue.getOwnsTopic()))
-        .thenApply(
-            response -> {
-              ChangeLog.dropped(
-                  context, response.getTopicDeleted() ? "deleted the topic and" : "deleted", queue);
-              return response;
-            });
+        .thenApply(response -> {
+          ChangeLog.dropped(
+              context, response.getTopicDeleted() ? "deleted the topic and" : "deleted", queue);
+          return response;
+        });
   }
 
   CompletableFuture<PurgeQueueResponse> purge(
@@ -67,11 +65,10 @@ record GuardedChanges(
     Queue queue = layout.queue();
     return requireUnprotected(queue, "purge")
         .thenCompose(_ -> changes.purge(layout, request))
-        .thenCompose(
-            purged -> {
-              ChangeLog.dropped(context, "purged " + purged.getCount() + " records of", queue);
-              return FifoDeduplication.reset(definitions, queue).thenApply(_ -> purged);
-            });
+        .thenCompose(purged -> {
+          ChangeLog.dropped(context, "purged " + purged.getCount() + " records of", queue);
+          return FifoDeduplication.reset(definitions, queue).thenApply(_ -> purged);
+        });
   }
 
   CompletableFuture<RedriveResponse> redrive(
@@ -83,14 +80,13 @@ record GuardedChanges(
     Queue queue = layout.queue();
     return requireUnprotected(queue, "discard dead letters of")
         .thenCompose(_ -> changes.redrive(layout, request))
-        .thenApply(
-            response -> {
-              if (response.getCount() > 0) {
-                ChangeLog.dropped(
-                    context, "discarded " + response.getCount() + " dead letters of", queue);
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (response.getCount() > 0) {
+            ChangeLog.dropped(
+                context, "discarded " + response.getCount() + " dead letters of", queue);
+          }
+          return response;
+        });
   }
 
   CompletableFuture<RewindQueueResponse> rewind(
@@ -100,11 +96,10 @@ record GuardedChanges(
     }
     return requireUnprotected(layout.queue(), "skip records of")
         .thenCompose(_ -> changes.rewind(layout, request, context.peers()))
-        .thenApply(
-            response -> {
-              ChangeLog.dropped(context, "skipped records of", layout.queue());
-              return response;
-            });
+        .thenApply(response -> {
+          ChangeLog.dropped(context, "skipped records of", layout.queue());
+          return response;
+        });
   }
 
   /** Reads the current definition, except for the queues that clients delete all the time. */
@@ -113,10 +108,9 @@ record GuardedChanges(
         queue.getInternal() || QueueAttributes.isTemporary(queue)
             ? CompletableFuture.allOf()
             : barriers.viewOrStale();
-    return current.thenRun(
-        () ->
-            protection.requireUnprotected(
-                Objects.requireNonNullElse(definitions.lookup().byId(queue.getQueueId()), queue),
-                action));
+    return current.thenRun(() ->
+        protection.requireUnprotected(
+            Objects.requireNonNullElse(definitions.lookup().byId(queue.getQueueId()), queue),
+            action));
   }
 }

@@ -113,18 +113,17 @@ final class LeaderLink {
   CompletableFuture<Void> recover(BooleanSupplier isIdle) {
     return renewer
         .recoveries()
-        .run(
-            () ->
-                CompletableFuture.completedFuture(null)
-                    .thenComposeAsync(
-                        _ -> {
-                          if (retired || !isIdle.getAsBoolean()) {
-                            return CompletableFuture.completedFuture(null);
-                          }
-                          attached = false;
-                          return attach();
-                        },
-                        executor));
+        .run(() ->
+            CompletableFuture.completedFuture(null)
+                .thenComposeAsync(
+                    _ -> {
+                      if (retired || !isIdle.getAsBoolean()) {
+                        return CompletableFuture.completedFuture(null);
+                      }
+                      attached = false;
+                      return attach();
+                    },
+                    executor));
   }
 
   /** Ends the calls that wait on the leader and updates the registration. Releases nothing. */
@@ -148,17 +147,16 @@ final class LeaderLink {
     }
     var leasing =
         handled(leaders.lease(ofHolder(request)), epoch)
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure != null) {
-                    attached = false;
-                    return;
-                  }
-                  for (Delivery delivery : response.getDeliveriesList()) {
-                    Receipt receipt = delivery.getReceipt();
-                    received.merge(receipt.getPartition(), receipt.getLeaseId(), Math::max);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure != null) {
+                attached = false;
+                return;
+              }
+              for (Delivery delivery : response.getDeliveriesList()) {
+                Receipt receipt = delivery.getReceipt();
+                received.merge(receipt.getPartition(), receipt.getLeaseId(), Math::max);
+              }
+            });
     lastLease = Futures.ended(leasing);
     return leasing;
   }
@@ -235,13 +233,12 @@ final class LeaderLink {
     return handled(
         leaders
             .renew(request)
-            .thenAccept(
-                response -> {
-                  BrokerError error = errorOf(response.getResults(0));
-                  if (error != null) {
-                    throw new BrokerException(error);
-                  }
-                }),
+            .thenAccept(response -> {
+              BrokerError error = errorOf(response.getResults(0));
+              if (error != null) {
+                throw new BrokerException(error);
+              }
+            }),
         renewal.getEpoch());
   }
 

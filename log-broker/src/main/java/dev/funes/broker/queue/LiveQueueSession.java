@@ -100,13 +100,11 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
             () -> {
               subscribed = subscribe;
               var _ = link(layout.partsOf(0));
-              return retry.idempotent(
-                  () ->
-                      whileOpen(
-                          () -> {
-                            adopt(layout);
-                            return link(layout.partsOf(0)).attach();
-                          }));
+              return retry.idempotent(() ->
+                  whileOpen(() -> {
+                    adopt(layout);
+                    return link(layout.partsOf(0)).attach();
+                  }));
             })
         .handleAsync(
             (_, failure) -> {
@@ -132,17 +130,16 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
 
   /** Adopts changed settings, and added or moved partitions. */
   void update(QueueLayout current) {
-    executor.execute(
-        () -> {
-          boolean grown = current.partitionCount() > layout.partitionCount();
-          if (grown || current.partitionCount() == layout.partitionCount()) {
-            adopt(current);
-          }
-          if (grown && reportsFailure) {
-            linkAll();
-          }
-          refreshDetails(); // The queue's settings determine the consumer timeout.
-        });
+    executor.execute(() -> {
+      boolean grown = current.partitionCount() > layout.partitionCount();
+      if (grown || current.partitionCount() == layout.partitionCount()) {
+        adopt(current);
+      }
+      if (grown && reportsFailure) {
+        linkAll();
+      }
+      refreshDetails(); // The queue's settings determine the consumer timeout.
+    });
   }
 
   @Override
@@ -215,24 +212,20 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
   @Override
   public CompletableFuture<List<Delivery>> receive(ReceiveRequest request) {
     QueueRequests.check(request);
-    return serially(
-        () -> {
-          ReceiveOperation receive =
-              new ReceiveOperation(
-                  layout, known(request), this::leaseOnce, budget.buffered(), retry);
-          CompletableFuture<List<Delivery>> result =
-              lastReceive
-                  .thenComposeAsync(_ -> pump.suspend(), executor)
-                  .thenCompose(
-                      _ ->
-                          budget.spend(
-                              request, bytes -> isolation.receive(() -> receive.now(bytes))))
-                  .whenCompleteAsync((_, _) -> pump.resume(), executor);
-          lastReceive = result.handle((_, _) -> null);
-          // A later task of the executor, so that the listener takes over the records first.
-          var _ = lastReceive.thenRunAsync(receive::releaseMemory, executor);
-          return result;
-        });
+    return serially(() -> {
+      ReceiveOperation receive =
+          new ReceiveOperation(layout, known(request), this::leaseOnce, budget.buffered(), retry);
+      CompletableFuture<List<Delivery>> result =
+          lastReceive
+              .thenComposeAsync(_ -> pump.suspend(), executor)
+              .thenCompose(
+                  _ -> budget.spend(request, bytes -> isolation.receive(() -> receive.now(bytes))))
+              .whenCompleteAsync((_, _) -> pump.resume(), executor);
+      lastReceive = result.handle((_, _) -> null);
+      // A later task of the executor, so that the listener takes over the records first.
+      var _ = lastReceive.thenRunAsync(receive::releaseMemory, executor);
+      return result;
+    });
   }
 
   @Override
@@ -340,15 +333,13 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
             links.values().stream()
                 .map(link -> untilMoved.idempotent(() -> call.apply(link)))
                 .toList())
-        .thenCompose(
-            _ ->
-                linked.isOutdated()
-                    ? serially(
-                        () -> {
-                          adopt(layout);
-                          return onEveryLink(call);
-                        })
-                    : CompletableFuture.completedFuture(null));
+        .thenCompose(_ ->
+            linked.isOutdated()
+                ? serially(() -> {
+                  adopt(layout);
+                  return onEveryLink(call);
+                })
+                : CompletableFuture.completedFuture(null));
   }
 
   private CompletableFuture<LeaseRecordsResponse> leaseOnce(LeaseRecordsRequest request) {
@@ -403,11 +394,10 @@ final class LiveQueueSession implements QueueSession, SessionHolder {
   }
 
   private <T> CompletableFuture<T> whileOpen(Supplier<CompletableFuture<T>> operation) {
-    return serially(
-        () ->
-            ended.isDone()
-                ? CompletableFuture.failedFuture(new BrokerException(ended.join()))
-                : operation.get());
+    return serially(() ->
+        ended.isDone()
+            ? CompletableFuture.failedFuture(new BrokerException(ended.join()))
+            : operation.get());
   }
 
   private <T> CompletableFuture<T> serially(Supplier<CompletableFuture<T>> operation) {

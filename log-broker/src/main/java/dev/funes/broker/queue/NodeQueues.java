@@ -106,27 +106,25 @@ public final class NodeQueues implements AutoCloseable {
   public void start(Scheduler timer) {
     definitions
         .lookup()
-        .addListener(
-            (before, _) -> {
-              if (before != null) {
-                var _ =
-                    timer.execute(
-                        "update queue sessions", () -> sessions.topicChanged(before.getTopicId()));
-              }
-            });
+        .addListener((before, _) -> {
+          if (before != null) {
+            var _ =
+                timer.execute(
+                    "update queue sessions", () -> sessions.topicChanged(before.getTopicId()));
+          }
+        });
     timer.every("abandon stale calls", LEADER_CHECK_MILLIS, routing.router()::abandonStaleCalls);
     timer.every("update queue sessions", LEADER_CHECK_MILLIS, this::updateSessions);
     AtomicReference<Map<Long, Long>> epochs = new AtomicReference<>(Map.of());
     routing
         .replica()
         .metadata()
-        .addListener(
-            view -> {
-              Map<Long, Long> now = view.placement().moves().epochs();
-              if (!epochs.getAndSet(now).equals(now)) {
-                var _ = timer.execute("update queue sessions", this::updateSessions);
-              }
-            });
+        .addListener(view -> {
+          Map<Long, Long> now = view.placement().moves().epochs();
+          if (!epochs.getAndSet(now).equals(now)) {
+            var _ = timer.execute("update queue sessions", this::updateSessions);
+          }
+        });
     timer.every("renew queue sessions", NodeQueueSessions.RENEW_MILLIS, sessions::renew);
     timer.every("close idle queue connections", IDLE_CONNECTION_MILLIS, pool::closeIdle);
   }
@@ -150,13 +148,12 @@ public final class NodeQueues implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new BrokerException(BrokerErrors.unknownQueue(queue.getName())));
     }
-    return retry.idempotent(
-        () ->
-            leaders.inspect(
-                InspectRecordRequest.newBuilder()
-                    .setParts(layout.current().partsOf(position.getPartition()))
-                    .setPosition(position)
-                    .build()));
+    return retry.idempotent(() ->
+        leaders.inspect(
+            InspectRecordRequest.newBuilder()
+                .setParts(layout.current().partsOf(position.getPartition()))
+                .setPosition(position)
+                .build()));
   }
 
   /** Removes waiting and delayed records on their leaders. It checks no permissions. */
@@ -183,14 +180,13 @@ public final class NodeQueues implements AutoCloseable {
     long topicId = layout.queue().getTopicId();
     waits.merge(topicId, List.of(wait), (a, b) -> Stream.concat(a.stream(), b.stream()).toList());
     var _ =
-        wait.whenComplete(
-            (_, _) ->
-                waits.computeIfPresent(
-                    topicId,
-                    (_, all) -> {
-                      var open = all.stream().filter(each -> !each.isDone()).toList();
-                      return open.isEmpty() ? null : open;
-                    }));
+        wait.whenComplete((_, _) ->
+            waits.computeIfPresent(
+                topicId,
+                (_, all) -> {
+                  var open = all.stream().filter(each -> !each.isDone()).toList();
+                  return open.isEmpty() ? null : open;
+                }));
     QueueLayout current = layout(layout.queue(), routing.replica().view());
     if (current == null || current.partitionCount() != layout.partitionCount()) {
       wait.complete(true);

@@ -38,10 +38,9 @@ final class PeekPageReader {
             .setRecordsMax(recordsMax - page.getRecordsCount())
             .setBytesMax(bytesLeft);
     return node.retry
-        .idempotent(
-            () ->
-                node.leaders.peek(
-                    request.setParts(layout.current().partsOf(from.getPartition())).build()))
+        .idempotent(() ->
+            node.leaders.peek(
+                request.setParts(layout.current().partsOf(from.getPartition())).build()))
         .thenComposeAsync(part -> add(from.getPartition(), part), node.retry.executor());
   }
 

@@ -52,12 +52,11 @@ final class QueueChanges {
 
   CompletableFuture<RedriveResponse> redrive(QueueLayout layout, RedriveRequest request) {
     return redriveAll(layout, request)
-        .thenApply(
-            responses ->
-                RedriveResponse.newBuilder()
-                    .setCount(responses.stream().mapToLong(RedriveResponse::getCount).sum())
-                    .setMore(responses.stream().anyMatch(RedriveResponse::getMore))
-                    .build());
+        .thenApply(responses ->
+            RedriveResponse.newBuilder()
+                .setCount(responses.stream().mapToLong(RedriveResponse::getCount).sum())
+                .setMore(responses.stream().anyMatch(RedriveResponse::getMore))
+                .build());
   }
 
   private CompletableFuture<List<RedriveResponse>> redriveAll(
@@ -88,11 +87,10 @@ final class QueueChanges {
                         .addAllPartitions(partitions)
                         .setIncludeLeased(request.getIncludeLeased())
                         .build()))
-        .thenApply(
-            responses ->
-                PurgeQueueResponse.newBuilder()
-                    .setCount(responses.stream().mapToLong(PurgeQueueResponse::getCount).sum())
-                    .build());
+        .thenApply(responses ->
+            PurgeQueueResponse.newBuilder()
+                .setCount(responses.stream().mapToLong(PurgeQueueResponse::getCount).sum())
+                .build());
   }
 
   /** Returns one match for each position, by partition and offset. */
@@ -109,31 +107,28 @@ final class QueueChanges {
                       .addAllPositions(some)
                       .setDryRun(dryRun)
                       .build();
-              return untilMoved.idempotentAttempts(
-                  repeated ->
-                      leaders
-                          .remove(request)
-                          .thenApply(response -> matches(response, repeated && !dryRun)));
+              return untilMoved.idempotentAttempts(repeated ->
+                  leaders
+                      .remove(request)
+                      .thenApply(response -> matches(response, repeated && !dryRun)));
             })
-        .thenApply(
-            all ->
-                all.stream()
-                    .flatMap(List::stream)
-                    .sorted(
-                        Comparator.comparingInt(
-                                (RemovalMatch each) -> each.getPosition().getPartition())
-                            .thenComparingLong(each -> each.getPosition().getOffset()))
-                    .toList());
+        .thenApply(all ->
+            all.stream()
+                .flatMap(List::stream)
+                .sorted(
+                    Comparator.comparingInt(
+                            (RemovalMatch each) -> each.getPosition().getPartition())
+                        .thenComparingLong(each -> each.getPosition().getOffset()))
+                .toList());
   }
 
   /** A repeated attempt finds the removals of the one whose response was lost. */
   private static List<RemovalMatch> matches(RemoveMessagesResponse response, boolean repeated) {
     return response.getMatchesList().stream()
-        .map(
-            each ->
-                repeated && each.getOutcome() == RemovalMatch.Outcome.ALREADY_REMOVED
-                    ? each.toBuilder().setOutcome(RemovalMatch.Outcome.REMOVED).build()
-                    : each)
+        .map(each ->
+            repeated && each.getOutcome() == RemovalMatch.Outcome.ALREADY_REMOVED
+                ? each.toBuilder().setOutcome(RemovalMatch.Outcome.REMOVED).build()
+                : each)
         .toList();
   }
 
@@ -143,36 +138,33 @@ final class QueueChanges {
     return retry
         .idempotent(
             () -> offsets.list(queries, false, peers).thenApply(found -> positions(queries, found)))
-        .thenCompose(
-            targets ->
-                changePositions(
-                    layout,
-                    targets,
-                    (parts, positions) ->
-                        leaders.rewind(
-                            RewindPartsRequest.newBuilder()
-                                .setParts(parts)
-                                .addAllPositions(positions)
-                                .setSkip(request.getSkip())
-                                .build())))
-        .thenApply(
-            responses ->
-                RewindQueueResponse.newBuilder()
-                    .addAllPositions(
-                        responses.stream()
-                            .flatMap(response -> response.getPositionsList().stream())
-                            .sorted(Comparator.comparingInt(QueuePosition::getPartition))
-                            .toList())
-                    .build());
+        .thenCompose(targets ->
+            changePositions(
+                layout,
+                targets,
+                (parts, positions) ->
+                    leaders.rewind(
+                        RewindPartsRequest.newBuilder()
+                            .setParts(parts)
+                            .addAllPositions(positions)
+                            .setSkip(request.getSkip())
+                            .build())))
+        .thenApply(responses ->
+            RewindQueueResponse.newBuilder()
+                .addAllPositions(
+                    responses.stream()
+                        .flatMap(response -> response.getPositionsList().stream())
+                        .sorted(Comparator.comparingInt(QueuePosition::getPartition))
+                        .toList())
+                .build());
   }
 
   CompletableFuture<Void> report(QueueLayout layout, ForwardingReport report) {
     var request = ReportForwardingRequest.newBuilder().setReport(report);
     return retry
-        .nonIdempotent(
-            () ->
-                leaders.report(
-                    request.setParts(layout.current().partsOf(report.getPartition())).build()))
+        .nonIdempotent(() ->
+            leaders.report(
+                request.setParts(layout.current().partsOf(report.getPartition())).build()))
         .thenAccept(_ -> {});
   }
 
@@ -183,23 +175,21 @@ final class QueueChanges {
       return List.of(OffsetQuery.atOffset(topic, to.getPartition(), to.getOffset()));
     }
     return IntStream.range(0, layout.partitionCount())
-        .mapToObj(
-            partition ->
-                request.hasTimeMillis()
-                    ? OffsetQuery.atTime(topic, partition, request.getTimeMillis())
-                    : OffsetQuery.earliest(topic, partition))
+        .mapToObj(partition ->
+            request.hasTimeMillis()
+                ? OffsetQuery.atTime(topic, partition, request.getTimeMillis())
+                : OffsetQuery.earliest(topic, partition))
         .toList();
   }
 
   private static List<QueuePosition> positions(
       List<OffsetQuery> queries, List<OffsetResult> found) {
     return IntStream.range(0, queries.size())
-        .mapToObj(
-            i ->
-                QueuePosition.newBuilder()
-                    .setPartition(queries.get(i).partition())
-                    .setOffset(found.get(i).offset())
-                    .build())
+        .mapToObj(i ->
+            QueuePosition.newBuilder()
+                .setPartition(queries.get(i).partition())
+                .setOffset(found.get(i).offset())
+                .build())
         .toList();
   }
 
@@ -231,34 +221,32 @@ final class QueueChanges {
     Map<List<T>, CompletableFuture<R>> sent = new HashMap<>();
     layout
         .split(items, partition)
-        .forEach(
-            (parts, some) ->
-                sent.put(some, untilMoved.nonIdempotent(() -> change.apply(parts, some))));
+        .forEach((parts, some) ->
+            sent.put(some, untilMoved.nonIdempotent(() -> change.apply(parts, some))));
     List<CompletableFuture<R>> calls = new ArrayList<>(earlier);
     calls.addAll(sent.values());
     return Futures.results(calls)
-        .exceptionallyCompose(
-            failure -> {
-              List<CompletableFuture<R>> made =
-                  calls.stream().filter(call -> !wasRejected(call)).toList();
-              if (layout.isOutdated()
-                  && made.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
-                List<T> rejected =
-                    sent.entrySet().stream()
-                        .filter(each -> wasRejected(each.getValue()))
-                        .flatMap(each -> each.getKey().stream())
-                        .toList();
-                return changeAll(layout.current(), rejected, partition, change, made);
-              }
-              BrokerError error = BrokerErrors.from(failure);
-              boolean partly = !made.isEmpty();
-              return CompletableFuture.failedFuture(
-                  new BrokerException(
-                      partly && error.code() != ErrorCode.UNKNOWN_OUTCOME
-                          ? BrokerErrors.unknownOutcome(
-                              "not every partition was changed: " + error.message())
-                          : error));
-            });
+        .exceptionallyCompose(failure -> {
+          List<CompletableFuture<R>> made =
+              calls.stream().filter(call -> !wasRejected(call)).toList();
+          if (layout.isOutdated()
+              && made.stream().noneMatch(CompletableFuture::isCompletedExceptionally)) {
+            List<T> rejected =
+                sent.entrySet().stream()
+                    .filter(each -> wasRejected(each.getValue()))
+                    .flatMap(each -> each.getKey().stream())
+                    .toList();
+            return changeAll(layout.current(), rejected, partition, change, made);
+          }
+          BrokerError error = BrokerErrors.from(failure);
+          boolean partly = !made.isEmpty();
+          return CompletableFuture.failedFuture(
+              new BrokerException(
+                  partly && error.code() != ErrorCode.UNKNOWN_OUTCOME
+                      ? BrokerErrors.unknownOutcome(
+                          "not every partition was changed: " + error.message())
+                      : error));
+        });
   }
 
   private static boolean wasRejected(CompletableFuture<?> call) {

@@ -65,38 +65,35 @@ final class QueueDescriptions {
     queues.stream()
         .flatMap(queue -> queue.parts().stream())
         .collect(Collectors.groupingBy(QueueParts::getRaftGroup))
-        .forEach(
-            (group, parts) -> {
-              DescribePartsRequest request =
-                  DescribePartsRequest.newBuilder()
-                      .setRaftGroup(group)
-                      .addAllQueues(parts)
-                      .setConsumerDetails(options.getConsumerDetails())
-                      .setCountDelayed(options.getCountDelayed())
-                      .build();
-              calls.add(
-                  retry
-                      .withMillisMax(RETRY_MILLIS_MAX)
-                      .until(moved)
-                      .idempotent(() -> leaders.describe(request))
-                      .whenComplete(
-                          (response, failure) -> {
-                            if (failure != null) {
-                              errors.put(group, BrokerErrors.from(failure));
-                              return;
-                            }
-                            for (int i = 0; i < parts.size(); i++) {
-                              reports.put(parts.get(i), response.getQueues(i));
-                            }
-                          }));
-            });
+        .forEach((group, parts) -> {
+          DescribePartsRequest request =
+              DescribePartsRequest.newBuilder()
+                  .setRaftGroup(group)
+                  .addAllQueues(parts)
+                  .setConsumerDetails(options.getConsumerDetails())
+                  .setCountDelayed(options.getCountDelayed())
+                  .build();
+          calls.add(
+              retry
+                  .withMillisMax(RETRY_MILLIS_MAX)
+                  .until(moved)
+                  .idempotent(() -> leaders.describe(request))
+                  .whenComplete((response, failure) -> {
+                    if (failure != null) {
+                      errors.put(group, BrokerErrors.from(failure));
+                      return;
+                    }
+                    for (int i = 0; i < parts.size(); i++) {
+                      reports.put(parts.get(i), response.getQueues(i));
+                    }
+                  }));
+        });
     return Futures.allEnded(calls)
-        .thenCompose(
-            _ ->
-                !errors.isEmpty() && moved.getAsBoolean()
-                    ? describe(queues.stream().map(QueueLayout::current).toList(), options)
-                    : CompletableFuture.completedFuture(
-                        queues.stream().map(queue -> merge(queue, reports, errors)).toList()));
+        .thenCompose(_ ->
+            !errors.isEmpty() && moved.getAsBoolean()
+                ? describe(queues.stream().map(QueueLayout::current).toList(), options)
+                : CompletableFuture.completedFuture(
+                    queues.stream().map(queue -> merge(queue, reports, errors)).toList()));
   }
 
   CompletableFuture<QueueBacklog> backlog(QueueLayout layout, int partition) {

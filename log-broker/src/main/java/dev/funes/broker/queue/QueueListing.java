@@ -20,10 +20,9 @@ record QueueListing(NodeQueues node, QueueAccess rules) {
   CompletableFuture<ListQueuesResponse> page(ListQueuesRequest request) {
     int max = request.getQueuesMax() == 0 ? QueueRequests.QUEUES_MAX : request.getQueuesMax();
     return select(request.getTopic(), request.getAfter(), max + 1L)
-        .thenCompose(
-            found ->
-                listed(request, found.subList(0, Math.min(max, found.size())))
-                    .thenApply(described -> page(described, found.size() > max)));
+        .thenCompose(found ->
+            listed(request, found.subList(0, Math.min(max, found.size())))
+                .thenApply(described -> page(described, found.size() > max)));
   }
 
   private CompletableFuture<List<QueueSummary>> listed(

@@ -114,11 +114,10 @@ final class QueueOperations implements QueueApi {
     return layout(request.getName(), 0, IntStream.empty())
         .thenCompose(layout -> node.descriptions.describe(List.of(layout), request))
         .thenApply(List::getFirst)
-        .thenApply(
-            found ->
-                rules.mayRead(found.getSummary().getQueue())
-                    ? found
-                    : QueueDescriptions.withoutKeys(found));
+        .thenApply(found ->
+            rules.mayRead(found.getSummary().getQueue())
+                ? found
+                : QueueDescriptions.withoutKeys(found));
   }
 
   @Override
@@ -142,25 +141,24 @@ final class QueueOperations implements QueueApi {
       RequestContext context, OpenConsumer open, QueueSink sink, boolean subscribe) {
     QueueRequests.check(open);
     return layout(open.getQueue(), open.getQueueId(), IntStream.empty())
-        .thenCompose(
-            layout -> {
-              if (sink.leases()) {
-                requireNoStream(layout);
-              }
-              if (!open.getSelector().isBlank()) {
-                node.routing
-                    .features()
-                    .requireApplied(FeatureLevel.QUEUE_SELECTORS, "a selector on a queue");
-              }
-              if (subscribe) {
-                HeapAdmission.requireConsumer(node.routing.replica());
-              }
-              LiveQueueSession session =
-                  node.sessions.add(context.connection(), layout, open, sink, budget(context));
-              session.whenEnded(node.routing.replica().heapBudget().addConsumer());
-              session.whenEnded(rules.watch(layout.queue(), session::fail));
-              return session.start(subscribe);
-            });
+        .thenCompose(layout -> {
+          if (sink.leases()) {
+            requireNoStream(layout);
+          }
+          if (!open.getSelector().isBlank()) {
+            node.routing
+                .features()
+                .requireApplied(FeatureLevel.QUEUE_SELECTORS, "a selector on a queue");
+          }
+          if (subscribe) {
+            HeapAdmission.requireConsumer(node.routing.replica());
+          }
+          LiveQueueSession session =
+              node.sessions.add(context.connection(), layout, open, sink, budget(context));
+          session.whenEnded(node.routing.replica().heapBudget().addConsumer());
+          session.whenEnded(rules.watch(layout.queue(), session::fail));
+          return session.start(subscribe);
+        });
   }
 
   @Override
@@ -194,16 +192,14 @@ final class QueueOperations implements QueueApi {
         new ReceiveOperation(layout, request, lease, budget.buffered(), node.retry);
     return budget
         .spend(request, bytesMax -> receive.waiting(bytesMax, result))
-        .thenApply(
-            deliveries -> {
-              boolean taken =
-                  result.complete(
-                      ReceiveResponse.newBuilder().addAllDeliveries(deliveries).build());
-              if (!taken) {
-                node.settlements.giveBack(layout, deliveries);
-              }
-              return taken;
-            })
+        .thenApply(deliveries -> {
+          boolean taken =
+              result.complete(ReceiveResponse.newBuilder().addAllDeliveries(deliveries).build());
+          if (!taken) {
+            node.settlements.giveBack(layout, deliveries);
+          }
+          return taken;
+        })
         .whenComplete((_, _) -> receive.releaseMemory());
   }
 
@@ -231,9 +227,8 @@ final class QueueOperations implements QueueApi {
         .features()
         .require(FeatureLevel.QUEUE_TRANSACTIONS, "a settlement in a transaction")
         .thenCompose(_ -> find(context, request.getQueue()))
-        .thenCompose(
-            queue ->
-                layout(queue, SettlementStaging.partitions(queue, request.getSettlementsList())))
+        .thenCompose(queue ->
+            layout(queue, SettlementStaging.partitions(queue, request.getSettlementsList())))
         .thenCompose(layout -> node.staging.stage(layout, request));
   }
 
@@ -293,11 +288,10 @@ final class QueueOperations implements QueueApi {
         .thenCombine(budget.whenAllowed(), (layout, _) -> layout)
         .thenCompose(
             layout -> reader.apply(layout, budget.bytesMax(QueueRequests.RESPONSE_BYTES_MAX)))
-        .thenApply(
-            page -> {
-              budget.throttle().charge(page.getSerializedSize());
-              return page;
-            });
+        .thenApply(page -> {
+          budget.throttle().charge(page.getSerializedSize());
+          return page;
+        });
   }
 
   @Override
@@ -373,20 +367,18 @@ final class QueueOperations implements QueueApi {
     return node.routing
         .topics()
         .find(queue.getTopic(), queue.getTopicId(), named.getMax())
-        .thenApply(
-            topic -> {
-              if (TopicResolver.isRecreated(topic, queue.getTopicId())) {
-                throw new BrokerException(BrokerErrors.unknownQueue(queue.getName()));
-              }
-              var _ =
-                  TopicResolver.partition(
-                      topic, named.getMin() < 0 ? named.getMin() : named.getMax());
-              return new QueueLayout(
-                  queue,
-                  topic.partitionCount(),
-                  node.routing.replica().placement(),
-                  node.routing.replica()::placement);
-            });
+        .thenApply(topic -> {
+          if (TopicResolver.isRecreated(topic, queue.getTopicId())) {
+            throw new BrokerException(BrokerErrors.unknownQueue(queue.getName()));
+          }
+          var _ =
+              TopicResolver.partition(topic, named.getMin() < 0 ? named.getMin() : named.getMax());
+          return new QueueLayout(
+              queue,
+              topic.partitionCount(),
+              node.routing.replica().placement(),
+              node.routing.replica()::placement);
+        });
   }
 
   private FetchBudget budget(RequestContext context) {

@@ -105,12 +105,11 @@ final class ReceiveOperation {
       watches.add(
           call.thenApply(LeaseRecordsResponse::getAvailable)
               .exceptionallyCompose(_ -> retry.pause(FAILURE_PAUSE_MILLIS).thenApply(_ -> true))
-              .thenAccept(
-                  available -> {
-                    if (available) {
-                      result.complete(true);
-                    }
-                  }));
+              .thenAccept(available -> {
+                if (available) {
+                  result.complete(true);
+                }
+              }));
     }
     var _ = Futures.allEnded(watches).thenRun(() -> result.complete(false));
     var _ = result.whenComplete((_, _) -> calls.forEach(Futures::cancel));
@@ -123,17 +122,15 @@ final class ReceiveOperation {
     long wait = oneLeader ? Math.min(millisUntil(deadline), LEASE_WAIT_MILLIS_MAX) : 0;
     return retry
         .idempotent(() -> leaseFromAll(wait, bytesMax))
-        .thenCompose(
-            deliveries -> {
-              if (!deliveries.isEmpty() || millisUntil(deadline) == 0 || caller.isDone()) {
-                return CompletableFuture.completedFuture(deliveries);
-              }
-              CompletableFuture<?> next =
-                  oneLeader ? retry.pause(0) : available(millisUntil(deadline));
-              var _ = caller.whenComplete((_, _) -> Futures.cancel(next));
-              return next.thenCompose(_ -> retry.pause(0))
-                  .thenCompose(_ -> until(deadline, bytesMax, caller));
-            });
+        .thenCompose(deliveries -> {
+          if (!deliveries.isEmpty() || millisUntil(deadline) == 0 || caller.isDone()) {
+            return CompletableFuture.completedFuture(deliveries);
+          }
+          CompletableFuture<?> next = oneLeader ? retry.pause(0) : available(millisUntil(deadline));
+          var _ = caller.whenComplete((_, _) -> Futures.cancel(next));
+          return next.thenCompose(_ -> retry.pause(0))
+              .thenCompose(_ -> until(deadline, bytesMax, caller));
+        });
   }
 
   /** Asks the leaders in turn. A failure counts only if no other leader has a record. */
@@ -162,23 +159,22 @@ final class ReceiveOperation {
                         : Holding.HOLDING_RECORDS)
                 .build());
     return Futures.ended(call)
-        .thenCompose(
-            _ -> {
-              if (call.isCompletedExceptionally()) {
-                releaseIfEmpty(leased);
-                return leaseFrom(index + 1, 0, bytesLeft, leased, call.exceptionNow());
-              }
-              List<Delivery> more = call.join().getDeliveriesList();
-              leased.addAll(more);
-              releaseIfEmpty(leased);
-              int declinedBytes = call.join().getDeclinedBytes();
-              if (leased.isEmpty() && declinedBytes > 0) {
-                return memory
-                    .reserve(declinedBytes)
-                    .thenCompose(_ -> leaseFrom(index, 0, bytesLeft, leased, failed));
-              }
-              return leaseFrom(index + 1, 0, bytesLeft - bytes(more), leased, failed);
-            });
+        .thenCompose(_ -> {
+          if (call.isCompletedExceptionally()) {
+            releaseIfEmpty(leased);
+            return leaseFrom(index + 1, 0, bytesLeft, leased, call.exceptionNow());
+          }
+          List<Delivery> more = call.join().getDeliveriesList();
+          leased.addAll(more);
+          releaseIfEmpty(leased);
+          int declinedBytes = call.join().getDeclinedBytes();
+          if (leased.isEmpty() && declinedBytes > 0) {
+            return memory
+                .reserve(declinedBytes)
+                .thenCompose(_ -> leaseFrom(index, 0, bytesLeft, leased, failed));
+          }
+          return leaseFrom(index + 1, 0, bytesLeft - bytes(more), leased, failed);
+        });
   }
 
   private void releaseIfEmpty(List<Delivery> leased) {

@@ -117,15 +117,14 @@ final class RosterRenewer {
   private void register(RenewHoldersRequest request) {
     var _ =
         call(request)
-            .thenAccept(
-                response -> {
-                  for (int i = 0; i < request.getHoldersCount(); i++) {
-                    LeaderLink link = registered(request.getHolders(i), response.getRoster());
-                    if (link != null) {
-                      link.renewed(request.getHolders(i), response.getResults(i));
-                    }
-                  }
-                });
+            .thenAccept(response -> {
+              for (int i = 0; i < request.getHoldersCount(); i++) {
+                LeaderLink link = registered(request.getHolders(i), response.getRoster());
+                if (link != null) {
+                  link.renewed(request.getHolders(i), response.getResults(i));
+                }
+              }
+            });
   }
 
   /** Returns the holder's link, or null if it was removed meanwhile. */

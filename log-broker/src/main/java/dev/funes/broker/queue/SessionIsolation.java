@@ -118,18 +118,17 @@ final class SessionIsolation {
       LeaderLink link, LeaseRecordsRequest.Builder request) {
     Holding own = request.getHolding();
     return link.lease(request.setHolding(Holding.HOLDING_RECORDS))
-        .thenCompose(
-            response -> {
-              if (!response.getDeclinedLastAttempt() || hasFocus()) {
-                return completedFuture(response);
-              }
-              focus = link;
-              skipped = 0;
-              sinceNanos = System.nanoTime();
-              return response.getDeliveriesCount() > 0
-                  ? completedFuture(response)
-                  : leaseFromFocus(link, request.setHolding(own));
-            });
+        .thenCompose(response -> {
+          if (!response.getDeclinedLastAttempt() || hasFocus()) {
+            return completedFuture(response);
+          }
+          focus = link;
+          skipped = 0;
+          sinceNanos = System.nanoTime();
+          return response.getDeliveriesCount() > 0
+              ? completedFuture(response)
+              : leaseFromFocus(link, request.setHolding(own));
+        });
   }
 
   private CompletableFuture<LeaseRecordsResponse> leaseFromFocus(
@@ -167,15 +166,14 @@ final class SessionIsolation {
     return Futures.allEnded(asked.stream().map(LeaderLink::lastLease).toList())
         .thenComposeAsync(
             _ -> Futures.results(asked.stream().map(SessionIsolation::probe).toList()), executor)
-        .thenApply(
-            answers -> {
-              if (answers.contains(Holding.HOLDING_RECORDS)) {
-                return Holding.HOLDING_RECORDS;
-              }
-              return answers.contains(Holding.HOLDING_STALLED)
-                  ? Holding.HOLDING_STALLED
-                  : Holding.HOLDING_NOTHING;
-            });
+        .thenApply(answers -> {
+          if (answers.contains(Holding.HOLDING_RECORDS)) {
+            return Holding.HOLDING_RECORDS;
+          }
+          return answers.contains(Holding.HOLDING_STALLED)
+              ? Holding.HOLDING_STALLED
+              : Holding.HOLDING_NOTHING;
+        });
   }
 
   private static CompletableFuture<Holding> probe(LeaderLink link) {

@@ -65,16 +65,14 @@ final class SettlementSender {
     List<CompletableFuture<Void>> calls = new ArrayList<>();
     layout
         .split(current, i -> settlements.get(i).getReceipt().getPartition())
-        .forEach(
-            (parts, indexes) ->
-                calls.add(
-                    send(layout, parts, indexes.stream().map(settlements::get).toList(), repeated)
-                        .thenAccept(
-                            some -> {
-                              for (int i = 0; i < indexes.size(); i++) {
-                                results[indexes.get(i)] = some.get(i);
-                              }
-                            })));
+        .forEach((parts, indexes) ->
+            calls.add(
+                send(layout, parts, indexes.stream().map(settlements::get).toList(), repeated)
+                    .thenAccept(some -> {
+                      for (int i = 0; i < indexes.size(); i++) {
+                        results[indexes.get(i)] = some.get(i);
+                      }
+                    })));
     return Futures.results(calls)
         .thenApply(_ -> SettleResponse.newBuilder().addAllResults(Arrays.asList(results)).build());
   }
@@ -85,12 +83,11 @@ final class SettlementSender {
         settle(
             layout,
             deliveries.stream()
-                .map(
-                    delivery ->
-                        Settlement.newBuilder()
-                            .setReceipt(delivery.getReceipt())
-                            .setAction(Settlement.Action.RETURN)
-                            .build())
+                .map(delivery ->
+                    Settlement.newBuilder()
+                        .setReceipt(delivery.getReceipt())
+                        .setAction(Settlement.Action.RETURN)
+                        .build())
                 .toList());
   }
 
@@ -100,31 +97,28 @@ final class SettlementSender {
         template.toBuilder().setParts(parts).addAllSettlements(settlements).build();
     return retry
         .until(layout::isOutdated)
-        .idempotentAttempts(
-            maybeApplied ->
-                leaders
-                    .settle(request)
-                    .thenApply(SettleResponse::getResultsList)
-                    .thenApply(
-                        results ->
-                            (maybeApplied || repeated) && request.getTransactionNumber() == 0
-                                ? ofRepetition(settlements, results)
-                                : results))
-        .exceptionallyCompose(
-            failure -> {
-              BrokerError error = BrokerErrors.from(failure);
-              if (error.code() == ErrorCode.UNKNOWN_QUEUE) {
-                throw new BrokerException(error);
-              }
-              return layout.isOutdated()
-                  ? settle(
-                          layout.current(),
-                          settlements,
-                          repeated || error.code() == ErrorCode.UNKNOWN_OUTCOME)
-                      .thenApply(SettleResponse::getResultsList)
-                  : CompletableFuture.completedFuture(
-                      Collections.nCopies(settlements.size(), Result.UNKNOWN));
-            });
+        .idempotentAttempts(maybeApplied ->
+            leaders
+                .settle(request)
+                .thenApply(SettleResponse::getResultsList)
+                .thenApply(results ->
+                    (maybeApplied || repeated) && request.getTransactionNumber() == 0
+                        ? ofRepetition(settlements, results)
+                        : results))
+        .exceptionallyCompose(failure -> {
+          BrokerError error = BrokerErrors.from(failure);
+          if (error.code() == ErrorCode.UNKNOWN_QUEUE) {
+            throw new BrokerException(error);
+          }
+          return layout.isOutdated()
+              ? settle(
+                      layout.current(),
+                      settlements,
+                      repeated || error.code() == ErrorCode.UNKNOWN_OUTCOME)
+                  .thenApply(SettleResponse::getResultsList)
+              : CompletableFuture.completedFuture(
+                  Collections.nCopies(settlements.size(), Result.UNKNOWN));
+        });
   }
 
   /**
@@ -132,13 +126,12 @@ final class SettlementSender {
    */
   private static List<Result> ofRepetition(List<Settlement> settlements, List<Result> results) {
     return IntStream.range(0, results.size())
-        .mapToObj(
-            i ->
-                switch (settlements.get(i).getAction()) {
-                  case NACK, REJECT, RETURN ->
-                      results.get(i) == Result.LEASE_LOST ? Result.UNKNOWN : results.get(i);
-                  default -> results.get(i);
-                })
+        .mapToObj(i ->
+            switch (settlements.get(i).getAction()) {
+              case NACK, REJECT, RETURN ->
+                  results.get(i) == Result.LEASE_LOST ? Result.UNKNOWN : results.get(i);
+              default -> results.get(i);
+            })
         .toList();
   }
 }

@@ -39,18 +39,16 @@ final class SettlementStaging {
         partitions(queue, request.getSettlementsList())
             .distinct()
             .mapToObj(partition -> new PartitionId(queue.getTopicId(), partition))
-            .map(
-                id ->
-                    retry.idempotent(() -> enlister.enlistQueue(producer, queue.getQueueId(), id)))
+            .map(id ->
+                retry.idempotent(() -> enlister.enlistQueue(producer, queue.getQueueId(), id)))
             .toList();
     return Futures.results(enlisted)
-        .thenCompose(
-            numbers ->
-                Set.copyOf(numbers).size() == 1
-                    ? sender
-                        .inTransaction(producer.producerId(), numbers.getFirst())
-                        .settle(layout.current(), request.getSettlementsList())
-                    : CompletableFuture.completedFuture(allLost(request)));
+        .thenCompose(numbers ->
+            Set.copyOf(numbers).size() == 1
+                ? sender
+                    .inTransaction(producer.producerId(), numbers.getFirst())
+                    .settle(layout.current(), request.getSettlementsList())
+                : CompletableFuture.completedFuture(allLost(request)));
   }
 
   /** Leaves out the receipts of a deleted queue with the same name. */

@@ -75,12 +75,11 @@ public final class PendingLogins {
 
     private void reject(String reason) {
       if (remove()) {
-        eventLoop.execute(
-            () -> {
-              if (!released) {
-                overLimit.accept(reason);
-              }
-            });
+        eventLoop.execute(() -> {
+          if (!released) {
+            overLimit.accept(reason);
+          }
+        });
       }
     }
 

@@ -66,11 +66,10 @@ public final class SharedCap<C> {
       waiting.add(waiter);
     }
     var _ =
-        waiter.granted.exceptionally(
-            _ -> {
-              withdraw(waiter);
-              return null;
-            });
+        waiter.granted.exceptionally(_ -> {
+          withdraw(waiter);
+          return null;
+        });
     return waiter.granted;
   }
 

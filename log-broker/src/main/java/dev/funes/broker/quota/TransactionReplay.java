@@ -54,11 +54,10 @@ public final class TransactionReplay {
   private void after(CompletableFuture<?> wait) {
     var _ =
         wait.thenRunAsync(this::proceed, loop)
-            .exceptionally(
-                failure -> {
-                  done.completeExceptionally(failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              done.completeExceptionally(failure);
+              return null;
+            });
   }
 
   private void proceed() {

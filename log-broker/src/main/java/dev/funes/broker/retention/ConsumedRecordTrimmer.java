@@ -105,14 +105,13 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
                   current -> confirmedOffset(current, trim), thread.executor("confirm a trim"))
               .orTimeout(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)
               .exceptionally(_ -> RetentionFloor.UNKNOWN)
-              .thenAccept(
-                  offset -> {
-                    if (offset == RetentionFloor.UNKNOWN) {
-                      pending.end(trim.partition);
-                    } else {
-                      propose(trim.partition, offset);
-                    }
-                  });
+              .thenAccept(offset -> {
+                if (offset == RetentionFloor.UNKNOWN) {
+                  pending.end(trim.partition);
+                } else {
+                  propose(trim.partition, offset);
+                }
+              });
     }
   }
 
@@ -188,14 +187,13 @@ public final class ConsumedRecordTrimmer implements NodeService.Running {
     var _ =
         replica
             .trim(partition, offset)
-            .whenComplete(
-                (outcome, _) -> {
-                  if (outcome instanceof Outcome.Applied || outcome instanceof Outcome.NotLeader) {
-                    pending.end(partition);
-                  } else {
-                    // A trim that changes nothing is applied after the one in doubt.
-                    thread.after("await a trim", RETRY_MILLIS, () -> propose(partition, 0));
-                  }
-                });
+            .whenComplete((outcome, _) -> {
+              if (outcome instanceof Outcome.Applied || outcome instanceof Outcome.NotLeader) {
+                pending.end(partition);
+              } else {
+                // A trim that changes nothing is applied after the one in doubt.
+                thread.after("await a trim", RETRY_MILLIS, () -> propose(partition, 0));
+              }
+            });
   }
 }

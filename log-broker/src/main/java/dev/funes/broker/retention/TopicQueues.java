@@ -18,11 +18,9 @@ final class TopicQueues {
     Collection<CatalogEntry> entries = catalog.ofTopic(topic.topicId());
     boolean lacksRouter =
         entries.stream()
-            .anyMatch(
-                entry ->
-                    entry.key().kind() == CatalogKind.EXCHANGE
-                        && catalog.get(CatalogKind.QUEUE, InternalNames.router(entry.id()))
-                            == null);
+            .anyMatch(entry ->
+                entry.key().kind() == CatalogKind.EXCHANGE
+                    && catalog.get(CatalogKind.QUEUE, InternalNames.router(entry.id())) == null);
     // Topic sessions have positions, but no queues.
     if (lacksRouter
         || ResourceNames.isSubscribed(topic.name())

@@ -123,16 +123,15 @@ public final class LeaderRouter {
 
   /** Fails the cancellable calls to former leaders, because an isolated node never responds. */
   public void abandonStaleCalls() {
-    watchedCalls.forEach(
-        (target, calls) -> {
-          NodeId leader = leaders.known(target.group());
-          if (!calls.isEmpty() && leader != null && !leader.equals(target.node())) {
-            String reason = "node " + target.node() + " lost its leadership before it responded";
-            for (WatchedCall call : List.copyOf(calls)) {
-              call.result.completeExceptionally(new BrokerException(call.noResponse.apply(reason)));
-            }
-          }
-        });
+    watchedCalls.forEach((target, calls) -> {
+      NodeId leader = leaders.known(target.group());
+      if (!calls.isEmpty() && leader != null && !leader.equals(target.node())) {
+        String reason = "node " + target.node() + " lost its leadership before it responded";
+        for (WatchedCall call : List.copyOf(calls)) {
+          call.result.completeExceptionally(new BrokerException(call.noResponse.apply(reason)));
+        }
+      }
+    });
   }
 
   /**
@@ -164,13 +163,12 @@ public final class LeaderRouter {
     CompletableFuture<T> result =
         call.copy()
             .orTimeout(millisMax, TimeUnit.MILLISECONDS)
-            .exceptionallyCompose(
-                failure ->
-                    CompletableFuture.failedFuture(
-                        failure instanceof TimeoutException
-                            ? new BrokerException(
-                                noResponse.apply("the leader did not respond in time"))
-                            : failure));
+            .exceptionallyCompose(failure ->
+                CompletableFuture.failedFuture(
+                    failure instanceof TimeoutException
+                        ? new BrokerException(
+                            noResponse.apply("the leader did not respond in time"))
+                        : failure));
     var _ = result.whenComplete((_, _) -> call.cancel(false));
     return result;
   }
@@ -183,11 +181,10 @@ public final class LeaderRouter {
         watchedCalls.computeIfAbsent(target, _ -> ConcurrentHashMap.newKeySet());
     calls.add(watched);
     var _ =
-        call.whenComplete(
-            (_, failure) -> {
-              calls.remove(watched);
-              learn(target.group(), target.node(), failure);
-            });
+        call.whenComplete((_, failure) -> {
+          calls.remove(watched);
+          learn(target.group(), target.node(), failure);
+        });
     return call;
   }
 }

@@ -76,14 +76,13 @@ public final class MetadataPropagation implements AutoCloseable {
     long startNanos = System.nanoTime();
     return barrier
         .sendTo(node)
-        .exceptionally(
-            _ -> {
-              long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-              if (millis >= SLOW_MILLIS && unresponsive.add(node)) {
-                probeLater(node, latest);
-              }
-              return null;
-            });
+        .exceptionally(_ -> {
+          long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+          if (millis >= SLOW_MILLIS && unresponsive.add(node)) {
+            probeLater(node, latest);
+          }
+          return null;
+        });
   }
 
   private void probeLater(NodeId node, Supplier<Barrier> latest) {
@@ -100,14 +99,13 @@ public final class MetadataPropagation implements AutoCloseable {
         latest
             .get()
             .sendTo(node)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    unresponsive.remove(node);
-                  } else {
-                    probeLater(node, latest);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                unresponsive.remove(node);
+              } else {
+                probeLater(node, latest);
+              }
+            });
   }
 
   private Stream<NodeId> otherNodes() {

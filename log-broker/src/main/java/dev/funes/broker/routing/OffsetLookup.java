@@ -59,12 +59,11 @@ public final class OffsetLookup {
     try {
       return topics
           .find(query.topic(), 0, query.partition())
-          .thenApply(
-              topic -> {
-                PartitionId partition = TopicResolver.partition(topic, query.partition());
-                boolean localOnly = forwarded || query.position() instanceof OffsetQuery.LocalOnly;
-                return router.target(topics.raftGroup(partition), localOnly);
-              });
+          .thenApply(topic -> {
+            PartitionId partition = TopicResolver.partition(topic, query.partition());
+            boolean localOnly = forwarded || query.position() instanceof OffsetQuery.LocalOnly;
+            return router.target(topics.raftGroup(partition), localOnly);
+          });
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -96,21 +95,18 @@ public final class OffsetLookup {
       RaftGroupId group, List<OffsetQuery> queries, List<Integer> indexes, OffsetResult[] found) {
     return barriers
         .read(group)
-        .thenCompose(
-            _ ->
-                allOf(
-                    indexes.stream()
-                        .map(
-                            index ->
-                                local
-                                    .lookUp(queries.get(index), group)
-                                    .thenAccept(result -> found[index] = result))
-                        .toList()))
-        .exceptionally(
-            failure -> {
-              indexes.forEach(index -> found[index] = new Failed(BrokerErrors.from(failure)));
-              return null;
-            });
+        .thenCompose(_ ->
+            allOf(
+                indexes.stream()
+                    .map(index ->
+                        local
+                            .lookUp(queries.get(index), group)
+                            .thenAccept(result -> found[index] = result))
+                    .toList()))
+        .exceptionally(failure -> {
+          indexes.forEach(index -> found[index] = new Failed(BrokerErrors.from(failure)));
+          return null;
+        });
   }
 
   private CompletableFuture<Void> lookUpOn(
@@ -121,19 +117,18 @@ public final class OffsetLookup {
       PeerClient peers) {
     return peers
         .listOffsets(node, indexes.stream().map(queries::get).toList())
-        .handle(
-            (results, failure) -> {
-              for (int i = 0; i < indexes.size(); i++) {
-                int index = indexes.get(i);
-                found[index] =
-                    failure != null ? new Failed(BrokerErrors.from(failure)) : results.get(i);
-                if (found[index] instanceof Failed(BrokerError error)) {
-                  OffsetQuery query = queries.get(index);
-                  leaders.learn(query.topic(), query.partition(), node, error);
-                }
-              }
-              return null;
-            });
+        .handle((results, failure) -> {
+          for (int i = 0; i < indexes.size(); i++) {
+            int index = indexes.get(i);
+            found[index] =
+                failure != null ? new Failed(BrokerErrors.from(failure)) : results.get(i);
+            if (found[index] instanceof Failed(BrokerError error)) {
+              OffsetQuery query = queries.get(index);
+              leaders.learn(query.topic(), query.partition(), node, error);
+            }
+          }
+          return null;
+        });
   }
 
   /** If the topic has just been deleted, the lookup fails after the barrier of any Raft group. */

@@ -42,11 +42,10 @@ public final class ReadBarriers {
         RaftGroupId.METADATA,
         replica
             .syncedView()
-            .thenApply(
-                view -> {
-                  hasCaughtUp = true;
-                  return view;
-                }));
+            .thenApply(view -> {
+              hasCaughtUp = true;
+              return view;
+            }));
   }
 
   /**
@@ -104,15 +103,14 @@ public final class ReadBarriers {
 
   private <T> CompletableFuture<T> guarded(RaftGroupId group, CompletableFuture<T> barrier) {
     return barrier
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    new BrokerException(
-                        BrokerErrors.unavailable(
-                            "raft group "
-                                + group
-                                + " cannot be read: "
-                                + BrokerErrors.unwrap(failure).getMessage()))))
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                new BrokerException(
+                    BrokerErrors.unavailable(
+                        "raft group "
+                            + group
+                            + " cannot be read: "
+                            + BrokerErrors.unwrap(failure).getMessage()))))
         .thenApplyAsync(result -> result, executor);
   }
 }

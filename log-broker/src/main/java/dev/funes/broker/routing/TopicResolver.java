@@ -50,14 +50,13 @@ public final class TopicResolver {
     }
     return barriers
         .view()
-        .thenApply(
-            view -> {
-              Topic found = view.topic(name);
-              if (found == null) {
-                throw new BrokerException(BrokerErrors.unknownTopic(name));
-              }
-              return found;
-            });
+        .thenApply(view -> {
+          Topic found = view.topic(name);
+          if (found == null) {
+            throw new BrokerException(BrokerErrors.unknownTopic(name));
+          }
+          return found;
+        });
   }
 
   /** A topic that is newer than the view is missing from it too, but is not deleted. */

@@ -107,24 +107,23 @@ public final class RowOperations implements RowApi, RowPeerApi {
     return routing
         .features()
         .require(FeatureLevel.PROTOCOLS, "storing sessions and retained messages")
-        .thenCompose(
-            _ -> {
-              validate(request);
-              RaftGroupId group = groups().get(request.getShard());
-              return routing
-                  .router()
-                  .route(
-                      group,
-                      forwarded,
-                      () -> shard(request, group).submit(request),
-                      leader ->
-                          peers.callDetached(
-                              leader,
-                              request,
-                              AccessRowsResponse.class,
-                              PeerClient.CALL_MILLIS_MAX,
-                              BrokerErrors::unknownOutcome));
-            });
+        .thenCompose(_ -> {
+          validate(request);
+          RaftGroupId group = groups().get(request.getShard());
+          return routing
+              .router()
+              .route(
+                  group,
+                  forwarded,
+                  () -> shard(request, group).submit(request),
+                  leader ->
+                      peers.callDetached(
+                          leader,
+                          request,
+                          AccessRowsResponse.class,
+                          PeerClient.CALL_MILLIS_MAX,
+                          BrokerErrors::unknownOutcome));
+        });
   }
 
   private RowShard shard(AccessRowsRequest request, RaftGroupId group) {

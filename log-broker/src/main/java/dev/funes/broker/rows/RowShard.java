@@ -145,16 +145,14 @@ final class RowShard {
     return command == null
         ? completedFuture(responses)
         : data.propose(command)
-            .thenApply(
-                outcome ->
-                    switch (outcome) {
-                      case Outcome.RowsChanged _ -> responses;
-                      case Outcome.VersionConflict _ ->
-                          throw retry("another leader changed the rows");
-                      default ->
-                          throw new BrokerException(
-                              OutcomeMapping.error(routing.replica().placement(), "rows", outcome));
-                    });
+            .thenApply(outcome ->
+                switch (outcome) {
+                  case Outcome.RowsChanged _ -> responses;
+                  case Outcome.VersionConflict _ -> throw retry("another leader changed the rows");
+                  default ->
+                      throw new BrokerException(
+                          OutcomeMapping.error(routing.replica().placement(), "rows", outcome));
+                });
   }
 
   private static BrokerException retry(String cause) {

@@ -52,18 +52,17 @@ public final class SessionOperations implements SessionApi {
     String after = request.getAfterClientId();
     return authorizer
         .require(context, Operation.DESCRIBE, Resource.CLUSTER)
-        .thenCompose(
-            _ -> {
-              String host = host(request.getVirtualHost());
-              if (after.isEmpty()) {
-                return page(host, 0, heads(host));
-              }
-              String last = SessionKeys.name(host, checked("after_client_id", after));
-              return page(
-                  host,
-                  rows.shardOf(last),
-                  heads(host).setFrom(SessionKeys.key(SessionKeys.HEAD, last + "\0")));
-            });
+        .thenCompose(_ -> {
+          String host = host(request.getVirtualHost());
+          if (after.isEmpty()) {
+            return page(host, 0, heads(host));
+          }
+          String last = SessionKeys.name(host, checked("after_client_id", after));
+          return page(
+              host,
+              rows.shardOf(last),
+              heads(host).setFrom(SessionKeys.key(SessionKeys.HEAD, last + "\0")));
+        });
   }
 
   @Override
@@ -75,32 +74,29 @@ public final class SessionOperations implements SessionApi {
     return authorizer
         .require(context, Operation.ALTER, Resource.CLUSTER)
         .thenApply(_ -> SessionKeys.name(host(host), checked("client_id", clientId)))
-        .thenCompose(
-            name ->
-                delete(name, DELETE_ATTEMPTS_MAX)
-                    .whenComplete(
-                        (_, failure) ->
-                            authorizer.auditCall(
-                                context,
-                                "DeleteSession",
-                                Operation.ALTER,
-                                Resource.CLUSTER,
-                                host.isEmpty() ? clientId : clientId + " in vhost " + host,
-                                failure == null ? "ok" : BrokerErrors.from(failure).code().name())))
+        .thenCompose(name ->
+            delete(name, DELETE_ATTEMPTS_MAX)
+                .whenComplete((_, failure) ->
+                    authorizer.auditCall(
+                        context,
+                        "DeleteSession",
+                        Operation.ALTER,
+                        Resource.CLUSTER,
+                        host.isEmpty() ? clientId : clientId + " in vhost " + host,
+                        failure == null ? "ok" : BrokerErrors.from(failure).code().name())))
         .thenApply(deleted -> DeleteSessionResponse.newBuilder().setDeleted(deleted).build());
   }
 
   @Override
   public CompletableFuture<Boolean> deletePage(String virtualHost) {
     return page(virtualHost, 0, heads(virtualHost))
-        .thenCompose(
-            page ->
-                CompletableFuture.allOf(
-                        page.getSessionsList().stream()
-                            .map(each -> SessionKeys.name(virtualHost, each.getClientId()))
-                            .map(name -> delete(name, DELETE_ATTEMPTS_MAX))
-                            .toArray(CompletableFuture<?>[]::new))
-                    .thenApply(_ -> page.getSessionsCount() > 0));
+        .thenCompose(page ->
+            CompletableFuture.allOf(
+                    page.getSessionsList().stream()
+                        .map(each -> SessionKeys.name(virtualHost, each.getClientId()))
+                        .map(name -> delete(name, DELETE_ATTEMPTS_MAX))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> page.getSessionsCount() > 0));
   }
 
   /** Deletes first, so that a client that reconnects at once gets a new session. */
@@ -108,26 +104,22 @@ public final class SessionOperations implements SessionApi {
     int shard = rows.shardOf(name);
     var get = AccessRowsRequest.Get.newBuilder().addKeys(SessionKeys.key(SessionKeys.HEAD, name));
     return rows.access(request(shard).setGet(get).build())
-        .thenCompose(
-            found -> {
-              if (!found.getRows(0).hasValue()) {
-                return completedFuture(false);
-              }
-              if (attempts == 0) {
-                throw new BrokerException(
-                    BrokerErrors.unavailable("the session keeps changing; try again"));
-              }
-              StoredSession head = parse(found.getRows(0));
-              return rows.access(
-                      request(shard)
-                          .setChange(SessionKeys.change(name, head, null, List.of()))
-                          .build())
-                  .thenCompose(
-                      changed ->
-                          changed.getResult() == AccessRowsResponse.Result.DONE
-                              ? disconnect(head)
-                              : delete(name, attempts - 1));
-            });
+        .thenCompose(found -> {
+          if (!found.getRows(0).hasValue()) {
+            return completedFuture(false);
+          }
+          if (attempts == 0) {
+            throw new BrokerException(
+                BrokerErrors.unavailable("the session keeps changing; try again"));
+          }
+          StoredSession head = parse(found.getRows(0));
+          return rows.access(
+                  request(shard).setChange(SessionKeys.change(name, head, null, List.of())).build())
+              .thenCompose(changed ->
+                  changed.getResult() == AccessRowsResponse.Result.DONE
+                      ? disconnect(head)
+                      : delete(name, attempts - 1));
+        });
   }
 
   /** A node that misses the request closes the connection when it next checks its sessions. */
@@ -140,17 +132,14 @@ public final class SessionOperations implements SessionApi {
   private CompletableFuture<ListSessionsResponse> page(
       String host, int shard, AccessRowsRequest.Scan.Builder scan) {
     return rows.access(request(shard).setScan(scan).build())
-        .thenCompose(
-            found ->
-                found.getRowsCount() == 0 && shard + 1 < rows.shardCount()
-                    ? page(host, shard + 1, heads(host))
-                    : completedFuture(
-                        ListSessionsResponse.newBuilder()
-                            .addAllSessions(
-                                found.getRowsList().stream()
-                                    .map(row -> summary(host, row))
-                                    .toList())
-                            .build()));
+        .thenCompose(found ->
+            found.getRowsCount() == 0 && shard + 1 < rows.shardCount()
+                ? page(host, shard + 1, heads(host))
+                : completedFuture(
+                    ListSessionsResponse.newBuilder()
+                        .addAllSessions(
+                            found.getRowsList().stream().map(row -> summary(host, row)).toList())
+                        .build()));
   }
 
   private static AccessRowsRequest.Scan.Builder heads(String host) {

@@ -61,24 +61,21 @@ final class CurrentVersions {
   /** The versions in whose form a user may type the key of this writer, newest first. */
   Stream<Schema> keyForms(int id, Schema writer) {
     return newest(subject(RecordPart.KEY, id))
-        .flatMap(
-            version ->
-                Stream.ofNullable(schemas.get(registry, version.getId()).counterpart(writer)));
+        .flatMap(version ->
+            Stream.ofNullable(schemas.get(registry, version.getId()).counterpart(writer)));
   }
 
   private Current find(RecordPart part, int id, Schema writer) {
     String subject = subject(part, id);
     return newest(subject)
         .takeWhile(version -> version.getId() != id)
-        .filter(
-            version ->
-                !version.getDeleted()
-                    && schemas.get(registry, version.getId()).counterpart(writer) != null)
+        .filter(version ->
+            !version.getDeleted()
+                && schemas.get(registry, version.getId()).counterpart(writer) != null)
         .findFirst()
-        .map(
-            version ->
-                new Current(
-                    version.getId(), ownSubjects(part).anyMatch(subject::equals) ? "" : subject))
+        .map(version ->
+            new Current(
+                version.getId(), ownSubjects(part).anyMatch(subject::equals) ? "" : subject))
         .orElse(new Current(id, ""));
   }
 
@@ -98,14 +95,13 @@ final class CurrentVersions {
     return ownSubjects(part)
         .filter(name -> registry.isUsedBy(id, name))
         .findFirst()
-        .or(
-            () ->
-                registry.subjectsOf(id).stream()
-                    .min(
-                        Comparator.comparing(
-                                (String name) -> name.endsWith("-key") || name.endsWith("-value"))
-                            .thenComparing(name -> !name.startsWith(topic.name() + "-"))
-                            .thenComparing(name -> name.contains("-"))))
+        .or(() ->
+            registry.subjectsOf(id).stream()
+                .min(
+                    Comparator.comparing(
+                            (String name) -> name.endsWith("-key") || name.endsWith("-value"))
+                        .thenComparing(name -> !name.startsWith(topic.name() + "-"))
+                        .thenComparing(name -> name.contains("-"))))
         .orElse("");
   }
 }

@@ -39,12 +39,11 @@ record RegistryQueries(
     SubjectVersion version =
         new SchemaMatcher(candidate, registry, schemas)
             .lookUp(versions)
-            .orElseThrow(
-                () ->
-                    SubjectHistory.error(
-                        ErrorCode.UNKNOWN_SCHEMA,
-                        "schema",
-                        "subject " + subject.name() + " does not have this schema"));
+            .orElseThrow(() ->
+                SubjectHistory.error(
+                    ErrorCode.UNKNOWN_SCHEMA,
+                    "schema",
+                    "subject " + subject.name() + " does not have this schema"));
     return LookUpSchemaResponse.newBuilder()
         .setVersion(version)
         .setSchema(registry.guids().schema(version.getId()))
@@ -106,10 +105,9 @@ record RegistryQueries(
     }
     for (int id : registry.referrers(version)) {
       if (registry.uses(id).stream()
-          .anyMatch(
-              use ->
-                  (request.getIncludeDeleted() || !use.getDeleted())
-                      && reader.sees(use.getSubject()))) {
+          .anyMatch(use ->
+              (request.getIncludeDeleted() || !use.getDeleted())
+                  && reader.sees(use.getSubject()))) {
         response.addReferencedBy(id);
       }
     }

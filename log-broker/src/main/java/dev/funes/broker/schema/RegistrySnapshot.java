@@ -66,11 +66,10 @@ record RegistrySnapshot(Catalog catalog) {
     return catalog
         .from(CatalogKind.SCHEMA, prefix.compareTo(after) > 0 ? start : table + after + "\0")
         .takeWhile(entry -> entry.name().startsWith(start))
-        .map(
-            entry ->
-                new SubjectHistory(
-                    entry.name().substring(table.length()),
-                    parse(entry.key(), entry.value(), StoredSubject.parser())));
+        .map(entry ->
+            new SubjectHistory(
+                entry.name().substring(table.length()),
+                parse(entry.key(), entry.value(), StoredSubject.parser())));
   }
 
   /** Sorted. Includes subjects that have only a mode. */
@@ -159,13 +158,11 @@ record RegistrySnapshot(Catalog catalog) {
   List<Integer> referrers(SubjectVersion version) {
     return names("ref/" + version.getId() + "/", "").stream()
         .map(Integer::valueOf)
-        .filter(
-            id ->
-                stored(id).getSchema().getReferencesList().stream()
-                    .anyMatch(
-                        each ->
-                            each.getSubject().equals(version.getSubject())
-                                && each.getVersion() == version.getVersion()))
+        .filter(id ->
+            stored(id).getSchema().getReferencesList().stream()
+                .anyMatch(each ->
+                    each.getSubject().equals(version.getSubject())
+                        && each.getVersion() == version.getVersion()))
         .sorted()
         .toList();
   }

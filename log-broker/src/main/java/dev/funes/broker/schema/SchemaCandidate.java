@@ -151,18 +151,17 @@ record SchemaCandidate(
     Compatibility mode = registry.compatibility(subject);
     return subject.list(false).reversed().stream()
         .limit(mode.name().endsWith("_TRANSITIVE") ? Long.MAX_VALUE : 1)
-        .flatMap(
-            version -> {
-              if (nanoClock.getAsLong() - deadlineNanos > 0) {
-                String message =
-                    "comparing the schema with every version of subject %s took more than %d s; delete old versions, or use a mode that is not transitive"
-                        .formatted(subject.name(), COMPARE_SECONDS_MAX);
-                throw new BrokerException(
-                    BrokerErrors.overLimit(
-                        ErrorCode.LIMIT_EXCEEDED, "subject", message, COMPARE_SECONDS_MAX));
-              }
-              return problems(version, mode, registry, schemas).stream();
-            })
+        .flatMap(version -> {
+          if (nanoClock.getAsLong() - deadlineNanos > 0) {
+            String message =
+                "comparing the schema with every version of subject %s took more than %d s; delete old versions, or use a mode that is not transitive"
+                    .formatted(subject.name(), COMPARE_SECONDS_MAX);
+            throw new BrokerException(
+                BrokerErrors.overLimit(
+                    ErrorCode.LIMIT_EXCEEDED, "subject", message, COMPARE_SECONDS_MAX));
+          }
+          return problems(version, mode, registry, schemas).stream();
+        })
         .limit(PROBLEMS_MAX)
         .toList();
   }
@@ -186,16 +185,13 @@ record SchemaCandidate(
     if (!mode.name().contains("FORWARD")) {
       parsed
           .problemsReading(old)
-          .forEach(
-              each ->
-                  problems.add(
-                      "the new schema (reader) cannot read " + name + " (writer): " + each));
+          .forEach(each ->
+              problems.add("the new schema (reader) cannot read " + name + " (writer): " + each));
     }
     if (!mode.name().contains("BACKWARD")) {
       old.problemsReading(parsed)
-          .forEach(
-              each ->
-                  problems.add(name + " (reader) cannot read the new schema (writer): " + each));
+          .forEach(each ->
+              problems.add(name + " (reader) cannot read the new schema (writer): " + each));
     }
     return problems.subList(0, Math.min(problems.size(), PROBLEMS_MAX));
   }

@@ -210,10 +210,9 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<SetSemanticsResponse> setSemantics(
       RequestContext context, SetSemanticsRequest request) {
-    return change(
-        registry ->
-            new StoredSemantics(level().current(), registry.catalog())
-                .choose(request, schemas, level()));
+    return change(registry ->
+        new StoredSemantics(level().current(), registry.catalog())
+            .choose(request, schemas, level()));
   }
 
   @Override
@@ -267,24 +266,23 @@ public final class SchemaOperations implements SchemaApi {
         .barriers()
         .viewOrStale()
         .thenCompose(_ -> routing.topics().find(name))
-        .thenCompose(
-            topic -> {
-              String subject = requiredSubject.apply(topic).orElse(null);
-              CompletableFuture<Void> allowed =
-                  subject == null
-                      ? CompletableFuture.completedFuture(null)
-                      : authorizer.require(context, Operation.DESCRIBE, Resource.subject(subject));
-              return allowed.thenApplyAsync(
-                  _ ->
-                      conversion.apply(
-                          new ValueConversions(
-                              level().current(),
-                              new RegistrySnapshot(catalog.current()),
-                              schemas,
-                              reader(context),
-                              topic)),
-                  executor);
-            });
+        .thenCompose(topic -> {
+          String subject = requiredSubject.apply(topic).orElse(null);
+          CompletableFuture<Void> allowed =
+              subject == null
+                  ? CompletableFuture.completedFuture(null)
+                  : authorizer.require(context, Operation.DESCRIBE, Resource.subject(subject));
+          return allowed.thenApplyAsync(
+              _ ->
+                  conversion.apply(
+                      new ValueConversions(
+                          level().current(),
+                          new RegistrySnapshot(catalog.current()),
+                          schemas,
+                          reader(context),
+                          topic)),
+              executor);
+        });
   }
 
   /** Without current metadata, a node still serves what it has, but reports nothing as missing. */

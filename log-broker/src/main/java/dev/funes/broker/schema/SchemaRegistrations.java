@@ -95,10 +95,9 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
   private List<Integer> reusableIds(SubjectHistory subject, SchemaCandidate candidate) {
     var semantics = new StoredSemantics(level.current(), registry.catalog());
     return matcher(candidate).ids().stream()
-        .filter(
-            id ->
-                semantics.framing(id, candidate.parsed()) == BytesFraming.WITHOUT_LENGTH
-                    || semantics.isLegacySubject(subject.name()))
+        .filter(id ->
+            semantics.framing(id, candidate.parsed()) == BytesFraming.WITHOUT_LENGTH
+                || semantics.isLegacySubject(subject.name()))
         .toList();
   }
 

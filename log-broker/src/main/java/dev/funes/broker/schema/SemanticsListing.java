@@ -58,10 +58,9 @@ final class SemanticsListing {
           .filter(part -> differences.affectSubject(topic, part))
           .map(part -> part.subjectName(topic))
           .filter(reader::sees)
-          .forEach(
-              name ->
-                  objects.add(
-                      describe(RegistrySnapshot.key("subject", name)).setSubject(name).build()));
+          .forEach(name ->
+              objects.add(
+                  describe(RegistrySnapshot.key("subject", name)).setSubject(name).build()));
     }
     ids()
         .filter(id -> differences.affectSchema(id) && reader.sees(registry, id))

@@ -52,12 +52,11 @@ record SubjectHistory(String name, StoredSubject stored) {
     return require(includeDeleted).reversed().stream()
         .filter(version -> number == LATEST || version.getVersion() == number)
         .findFirst()
-        .orElseThrow(
-            () ->
-                error(
-                    ErrorCode.UNKNOWN_SCHEMA_VERSION,
-                    "version",
-                    "subject %s has no version %d".formatted(name, number)));
+        .orElseThrow(() ->
+            error(
+                ErrorCode.UNKNOWN_SCHEMA_VERSION,
+                "version",
+                "subject %s has no version %d".formatted(name, number)));
   }
 
   boolean inheritsMode() {

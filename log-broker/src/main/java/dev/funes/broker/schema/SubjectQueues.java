@@ -44,14 +44,13 @@ final class SubjectQueues {
   }
 
   private void submit(String subject, Tasks tasks, Runnable task) {
-    pool.execute(
-        () -> {
-          try {
-            task.run();
-          } finally {
-            submitNext(subject, tasks);
-          }
-        });
+    pool.execute(() -> {
+      try {
+        task.run();
+      } finally {
+        submitNext(subject, tasks);
+      }
+    });
   }
 
   private void submitNext(String subject, Tasks tasks) {

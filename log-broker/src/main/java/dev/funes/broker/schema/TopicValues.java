@@ -75,19 +75,16 @@ public final class TopicValues implements SchemaCheck {
             topic,
             current ->
                 problem(format(current), value)
-                    .map(
-                        why ->
-                            BrokerErrors.of(
-                                    ErrorCode.INVALID_RECORD,
-                                    "the message does not match the schema of its destination: "
-                                        + why)
-                                .withField("message")))
-        .thenAccept(
-            error -> {
-              if (error.isPresent()) {
-                throw new BrokerException(error.get());
-              }
-            });
+                    .map(why ->
+                        BrokerErrors.of(
+                                ErrorCode.INVALID_RECORD,
+                                "the message does not match the schema of its destination: " + why)
+                            .withField("message")))
+        .thenAccept(error -> {
+          if (error.isPresent()) {
+            throw new BrokerException(error.get());
+          }
+        });
   }
 
   ParsedSchemas schemas() {
@@ -100,26 +97,24 @@ public final class TopicValues implements SchemaCheck {
     long version = registry().version();
     Executor executor = queues.of(Objects.requireNonNullElse(topic.schemaSubject(), ""));
     return CompletableFuture.supplyAsync(() -> check.apply(topic), executor)
-        .thenCompose(
-            error ->
-                error.isEmpty()
-                    ? CompletableFuture.completedFuture(error)
-                    : barriers
-                        .sharedView()
-                        .thenApplyAsync(
-                            view -> {
-                              Topic current =
-                                  Objects.requireNonNullElse(view.topic(topic.topicId()), topic);
-                              if (current.schemaSubject() == null) {
-                                return Optional.empty();
-                              }
-                              boolean same =
-                                  current.equals(topic) && registry().version() == version;
-                              Optional<BrokerError> confirmed = same ? error : check.apply(current);
-                              confirmed.ifPresent(_ -> rejected.increment());
-                              return confirmed;
-                            },
-                            executor));
+        .thenCompose(error ->
+            error.isEmpty()
+                ? CompletableFuture.completedFuture(error)
+                : barriers
+                    .sharedView()
+                    .thenApplyAsync(
+                        view -> {
+                          Topic current =
+                              Objects.requireNonNullElse(view.topic(topic.topicId()), topic);
+                          if (current.schemaSubject() == null) {
+                            return Optional.empty();
+                          }
+                          boolean same = current.equals(topic) && registry().version() == version;
+                          Optional<BrokerError> confirmed = same ? error : check.apply(current);
+                          confirmed.ifPresent(_ -> rejected.increment());
+                          return confirmed;
+                        },
+                        executor));
   }
 
   private Optional<BrokerError> firstInvalid(Topic topic, RecordBatch batch) {

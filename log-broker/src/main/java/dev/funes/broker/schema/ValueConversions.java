@@ -137,16 +137,15 @@ record ValueConversions(
   static String subjectToEncode(Topic topic, RecordPart part, Catalog catalog) {
     return part.configuredSubject(topic)
         .or(() -> part.namedSubject(topic, catalog))
-        .orElseThrow(
-            () ->
-                new BrokerException(
-                    BrokerErrors.invalid(
-                        "topic",
-                        "topic %s has no schema%s; register the subject %s"
-                            .formatted(
-                                topic.name(),
-                                part == RecordPart.KEY ? " for keys" : "",
-                                part.subjectName(topic)))));
+        .orElseThrow(() ->
+            new BrokerException(
+                BrokerErrors.invalid(
+                    "topic",
+                    "topic %s has no schema%s; register the subject %s"
+                        .formatted(
+                            topic.name(),
+                            part == RecordPart.KEY ? " for keys" : "",
+                            part.subjectName(topic)))));
   }
 
   EncodeValuesResponse encode(EncodeValuesRequest request) {

@@ -47,18 +47,17 @@ final class AccessKeys {
       UserMessages.requireTls(context, "user", "the secret of an access key is sent");
     }
     return requireFeatureLevel()
-        .thenCompose(
-            _ ->
-                changes.commit(
-                    context,
-                    new SecurityMetadataCommand.AddAccessKey(key, KEYS_PER_USER_MAX),
-                    _ ->
-                        CreateAccessKeyResponse.newBuilder()
-                            .setKey(info(key))
-                            .setSecret(key.secret())
-                            .build(),
-                    request.toBuilder().setForwarded(true).build(),
-                    CreateAccessKeyResponse.class));
+        .thenCompose(_ ->
+            changes.commit(
+                context,
+                new SecurityMetadataCommand.AddAccessKey(key, KEYS_PER_USER_MAX),
+                _ ->
+                    CreateAccessKeyResponse.newBuilder()
+                        .setKey(info(key))
+                        .setSecret(key.secret())
+                        .build(),
+                request.toBuilder().setForwarded(true).build(),
+                CreateAccessKeyResponse.class));
   }
 
   CompletableFuture<DeleteAccessKeyResponse> delete(
@@ -66,19 +65,17 @@ final class AccessKeys {
     String user = SecurityRequestChecks.name("user", request.getUser());
     long number =
         AccessKey.numberOf(request.getId())
-            .orElseThrow(
-                () ->
-                    SecurityRequestChecks.invalid(
-                        "id", "an access key id is FUNE and 16 hexadecimal digits in upper case"));
+            .orElseThrow(() ->
+                SecurityRequestChecks.invalid(
+                    "id", "an access key id is FUNE and 16 hexadecimal digits in upper case"));
     return requireFeatureLevel()
-        .thenCompose(
-            _ ->
-                changes.commit(
-                    context,
-                    new SecurityMetadataCommand.DeleteAccessKey(user, number),
-                    _ -> DeleteAccessKeyResponse.getDefaultInstance(),
-                    request.toBuilder().setForwarded(true).build(),
-                    DeleteAccessKeyResponse.class));
+        .thenCompose(_ ->
+            changes.commit(
+                context,
+                new SecurityMetadataCommand.DeleteAccessKey(user, number),
+                _ -> DeleteAccessKeyResponse.getDefaultInstance(),
+                request.toBuilder().setForwarded(true).build(),
+                DeleteAccessKeyResponse.class));
   }
 
   CompletableFuture<ListAccessKeysResponse> list(ListAccessKeysRequest request) {

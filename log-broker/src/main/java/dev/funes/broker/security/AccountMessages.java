@@ -134,19 +134,17 @@ final class AccountMessages {
     }
     SaltedHash.Algorithm algorithm =
         Stream.of(SaltedHash.Algorithm.values())
-            .filter(
-                each ->
-                    wanted.isEmpty()
-                        ? each.hashBytes() == bytes.length
-                        : each.rabbitName().equals(wanted))
+            .filter(each ->
+                wanted.isEmpty()
+                    ? each.hashBytes() == bytes.length
+                    : each.rabbitName().equals(wanted))
             .findAny()
-            .orElseThrow(
-                () ->
-                    invalid(
-                        name,
-                        wanted.isEmpty()
-                            ? "password_hash is not a salted SHA-256, SHA-512 or MD5 hash"
-                            : "hashing_algorithm must be rabbit_password_hashing_ followed by sha256, sha512 or md5"));
+            .orElseThrow(() ->
+                invalid(
+                    name,
+                    wanted.isEmpty()
+                        ? "password_hash is not a salted SHA-256, SHA-512 or MD5 hash"
+                        : "hashing_algorithm must be rabbit_password_hashing_ followed by sha256, sha512 or md5"));
     if (bytes.length != algorithm.hashBytes()) {
       throw invalid(
           name,

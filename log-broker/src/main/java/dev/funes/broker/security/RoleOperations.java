@@ -110,10 +110,9 @@ public final class RoleOperations implements RoleApi {
         request.hasRuleFilter() ? AclMessages.toSelector(request.getRuleFilter()) : null;
     return barriers
         .view()
-        .thenApply(
-            view ->
-                new SecurityLists(view.security(), request.getPage())
-                    .roles(member, selector, request.getSummary()));
+        .thenApply(view ->
+            new SecurityLists(view.security(), request.getPage())
+                .roles(member, selector, request.getSummary()));
   }
 
   @Override
@@ -122,15 +121,14 @@ public final class RoleOperations implements RoleApi {
     String name = RoleMessages.name(request.getName());
     return barriers
         .view()
-        .thenApply(
-            view -> {
-              Role role = view.security().roles().get(name);
-              if (role == null) {
-                throw new BrokerException(SecurityChanges.unknownRole(name));
-              }
-              return DescribeRoleResponse.newBuilder()
-                  .setRole(RoleMessages.toInfo(role, role.rules().all()))
-                  .build();
-            });
+        .thenApply(view -> {
+          Role role = view.security().roles().get(name);
+          if (role == null) {
+            throw new BrokerException(SecurityChanges.unknownRole(name));
+          }
+          return DescribeRoleResponse.newBuilder()
+              .setRole(RoleMessages.toInfo(role, role.rules().all()))
+              .build();
+        });
   }
 }

@@ -84,13 +84,12 @@ final class SecurityChanges {
         .thenCompose(_ -> requireOperations(command))
         .thenRun(() -> requireHeap(command))
         .thenCompose(_ -> replica.metadata().changeSecurity(command))
-        .whenComplete(
-            (outcome, _) -> {
-              if (command instanceof SecurityMetadataCommand.DeleteUser(String name)
-                  && outcome instanceof SecurityOutcome.UserChanged) {
-                LOG.info("deleted user {}", name);
-              }
-            })
+        .whenComplete((outcome, _) -> {
+          if (command instanceof SecurityMetadataCommand.DeleteUser(String name)
+              && outcome instanceof SecurityOutcome.UserChanged) {
+            LOG.info("deleted user {}", name);
+          }
+        })
         .thenComposeAsync(
             outcome ->
                 outcome instanceof SecurityOutcome.NotLeader(NodeId leader)
@@ -100,11 +99,8 @@ final class SecurityChanges {
                         node -> context.peers().write(node, forwarded, responseType))
                     : completedFuture(respond.apply(requireDone(outcome))),
             executor)
-        .thenCompose(
-            response ->
-                context.forwarded()
-                    ? completedFuture(response)
-                    : propagate().thenApply(_ -> response));
+        .thenCompose(response ->
+            context.forwarded() ? completedFuture(response) : propagate().thenApply(_ -> response));
   }
 
   /** Returns the outcome that the command would have now, and changes nothing. */

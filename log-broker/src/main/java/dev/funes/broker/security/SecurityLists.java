@@ -26,10 +26,9 @@ record SecurityLists(SecurityView view, ListPage page) {
         .setTotal(found.size())
         .addAllUsers(
             paged(found)
-                .map(
-                    user ->
-                        UserMessages.toInfo(
-                            user.name(), user, view.rules().ofPrincipal(user.name()).size()))
+                .map(user ->
+                    UserMessages.toInfo(
+                        user.name(), user, view.rules().ofPrincipal(user.name()).size()))
                 .toList());
   }
 
@@ -65,11 +64,10 @@ record SecurityLists(SecurityView view, ListPage page) {
         .setTotal(found.size())
         .addAllRoles(
             paged(found)
-                .map(
-                    role ->
-                        isSummary
-                            ? RoleMessages.summary(role)
-                            : RoleMessages.toInfo(role, rules.apply(role)))
+                .map(role ->
+                    isSummary
+                        ? RoleMessages.summary(role)
+                        : RoleMessages.toInfo(role, rules.apply(role)))
                 .toList())
         .build();
   }
@@ -79,11 +77,8 @@ record SecurityLists(SecurityView view, ListPage page) {
     return part.isEmpty()
         ? all
         : all.stream()
-            .filter(
-                each ->
-                    names
-                        .apply(each)
-                        .anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(part)))
+            .filter(each ->
+                names.apply(each).anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(part)))
             .toList();
   }
 

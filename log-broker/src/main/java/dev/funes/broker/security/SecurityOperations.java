@@ -103,14 +103,13 @@ public final class SecurityOperations implements SecurityApi {
   public CompletableFuture<AlterUserResponse> alterUser(
       RequestContext context, AlterUserRequest request) {
     return CompletableFuture.supplyAsync(() -> toCommand(context, request), executor)
-        .thenCompose(
-            command ->
-                changes.commit(
-                    context,
-                    command,
-                    _ -> AlterUserResponse.newBuilder().setUser(user(command.name())).build(),
-                    UserMessages.toForwarded(request, command.set()),
-                    AlterUserResponse.class))
+        .thenCompose(command ->
+            changes.commit(
+                context,
+                command,
+                _ -> AlterUserResponse.newBuilder().setUser(user(command.name())).build(),
+                UserMessages.toForwarded(request, command.set()),
+                AlterUserResponse.class))
         .exceptionallyCompose(failure -> succeedIfRepeated(request, failure));
   }
 
@@ -133,14 +132,13 @@ public final class SecurityOperations implements SecurityApi {
       return CompletableFuture.failedFuture(failure);
     }
     return current()
-        .thenCompose(
-            view -> {
-              if (!UserMessages.isCreatedBy(request, view.users().get(request.getName()))) {
-                throw rejection;
-              }
-              var response = AlterUserResponse.newBuilder().setUser(user(request.getName()));
-              return changes.propagate().thenApply(_ -> response.build());
-            });
+        .thenCompose(view -> {
+          if (!UserMessages.isCreatedBy(request, view.users().get(request.getName()))) {
+            throw rejection;
+          }
+          var response = AlterUserResponse.newBuilder().setUser(user(request.getName()));
+          return changes.propagate().thenApply(_ -> response.build());
+        });
   }
 
   @Override
@@ -165,15 +163,13 @@ public final class SecurityOperations implements SecurityApi {
   public CompletableFuture<ListUsersResponse> listUsers(
       RequestContext context, ListUsersRequest request) {
     return current()
-        .thenApply(
-            view -> {
-              ListUsersResponse.Builder response =
-                  new SecurityLists(view, request.getPage()).users();
-              if (settings != null) {
-                settings.superUsers().stream().sorted().forEach(response::addSuperUsers);
-              }
-              return response.build();
-            });
+        .thenApply(view -> {
+          ListUsersResponse.Builder response = new SecurityLists(view, request.getPage()).users();
+          if (settings != null) {
+            settings.superUsers().stream().sorted().forEach(response::addSuperUsers);
+          }
+          return response.build();
+        });
   }
 
   @Override
@@ -264,29 +260,28 @@ public final class SecurityOperations implements SecurityApi {
     }
     AclMessages.requireApplies(resource.type(), operation);
     return current()
-        .thenApply(
-            _ -> {
-              Decision decision =
-                  resource.type() == ResourceType.MQTT_TOPIC
-                      ? authorizer
-                          .mqttTopics(grantee, host, request.getClientId(), operation)
-                          .decide(resource.name(), Scope.EVERY)
-                      : authorizer.explain(grantee, host, operation, resource);
-              Acl rule = decision.rule();
-              TestAccessResponse.Builder response =
-                  TestAccessResponse.newBuilder()
-                      .setAllowed(decision.allowed())
-                      .setSuperUser(decision.equals(Decision.SUPER_USER))
-                      .setEnforced(settings != null && settings.tls().mode() == TlsMode.REQUIRED);
-              if (rule != null) {
-                response.setRule(AclMessages.toProto(rule));
-              }
-              if (decision.role() != null) {
-                // To a client that knows no roles, "*" would mean that the rule is for everyone.
-                response.setRole(decision.role()).getRuleBuilder().setPrincipal(principal);
-              }
-              return response.build();
-            });
+        .thenApply(_ -> {
+          Decision decision =
+              resource.type() == ResourceType.MQTT_TOPIC
+                  ? authorizer
+                      .mqttTopics(grantee, host, request.getClientId(), operation)
+                      .decide(resource.name(), Scope.EVERY)
+                  : authorizer.explain(grantee, host, operation, resource);
+          Acl rule = decision.rule();
+          TestAccessResponse.Builder response =
+              TestAccessResponse.newBuilder()
+                  .setAllowed(decision.allowed())
+                  .setSuperUser(decision.equals(Decision.SUPER_USER))
+                  .setEnforced(settings != null && settings.tls().mode() == TlsMode.REQUIRED);
+          if (rule != null) {
+            response.setRule(AclMessages.toProto(rule));
+          }
+          if (decision.role() != null) {
+            // To a client that knows no roles, "*" would mean that the rule is for everyone.
+            response.setRole(decision.role()).getRuleBuilder().setPrincipal(principal);
+          }
+          return response.build();
+        });
   }
 
   @Override
@@ -315,13 +310,12 @@ public final class SecurityOperations implements SecurityApi {
   public CompletableFuture<ListQuotasResponse> listQuotas(
       RequestContext context, ListQuotasRequest request) {
     return current()
-        .thenApply(
-            view -> {
-              ListQuotasResponse.Builder response = ListQuotasResponse.newBuilder();
-              view.quotas()
-                  .forEach((name, quota) -> response.addQuotas(QuotaMessages.toProto(name, quota)));
-              return response.build();
-            });
+        .thenApply(view -> {
+          ListQuotasResponse.Builder response = ListQuotasResponse.newBuilder();
+          view.quotas()
+              .forEach((name, quota) -> response.addQuotas(QuotaMessages.toProto(name, quota)));
+          return response.build();
+        });
   }
 
   private CompletableFuture<SecurityView> current() {

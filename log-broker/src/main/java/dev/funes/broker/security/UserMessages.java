@@ -120,11 +120,10 @@ final class UserMessages {
     }
     int iterations = ScramCredential.ITERATIONS_MIN;
     return Arrays.stream(ScramMechanism.values())
-        .map(
-            each ->
-                salt.isEmpty()
-                    ? ScramCredential.ofPassword(each, iterations, password)
-                    : ScramCredential.ofPassword(each, iterations, salt.toByteArray(), password))
+        .map(each ->
+            salt.isEmpty()
+                ? ScramCredential.ofPassword(each, iterations, password)
+                : ScramCredential.ofPassword(each, iterations, salt.toByteArray(), password))
         .toList();
   }
 

@@ -68,16 +68,15 @@ public final class BlockFilters {
         Counter.builder("block.filter.examined.records")
             .description("Records that selective reads could not skip")
             .register(registry);
-    replica.addPartitionListener(
-        partition -> {
-          try {
-            if (!cache.isEmpty()) {
-              executor.execute(() -> removeIfGone(replica, partition));
-            }
-          } catch (RejectedExecutionException stopping) {
-            // The next start deletes the files.
-          }
-        });
+    replica.addPartitionListener(partition -> {
+      try {
+        if (!cache.isEmpty()) {
+          executor.execute(() -> removeIfGone(replica, partition));
+        }
+      } catch (RejectedExecutionException stopping) {
+        // The next start deletes the files.
+      }
+    });
   }
 
   /** Returns the skipper for one reader of a partition. */

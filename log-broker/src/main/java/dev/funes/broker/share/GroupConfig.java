@@ -149,10 +149,9 @@ public enum GroupConfig {
     return Stream.of(values())
         .filter(config -> config.key.equals(key))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown group config " + PrintableText.of(key, SHOWN_LENGTH_MAX)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown group config " + PrintableText.of(key, SHOWN_LENGTH_MAX)));
   }
 
   public String key() {

@@ -63,29 +63,27 @@ public final class ShareGroupStore {
           : update(id, group -> group.withExists(true));
     }
     return isConsumerGroup(context, id)
-        .thenCompose(
-            taken -> {
-              if (taken) {
-                throw new BrokerException(
-                    BrokerErrors.of(
-                        ErrorCode.UNKNOWN_GROUP,
-                        id + " is a consumer group, not a share group; use another group.id"));
-              }
-              return update(id, group -> group.withExists(true));
-            });
+        .thenCompose(taken -> {
+          if (taken) {
+            throw new BrokerException(
+                BrokerErrors.of(
+                    ErrorCode.UNKNOWN_GROUP,
+                    id + " is a consumer group, not a share group; use another group.id"));
+          }
+          return update(id, group -> group.withExists(true));
+        });
   }
 
   public CompletableFuture<Boolean> isConsumerGroup(RequestContext context, String id) {
     return broker
         .groups()
         .describe(context, DescribeGroupRequest.newBuilder().setGroup(id).build())
-        .handle(
-            (_, failure) -> {
-              if (failure != null && BrokerErrors.from(failure).code() != ErrorCode.UNKNOWN_GROUP) {
-                throw new CompletionException(failure);
-              }
-              return failure == null;
-            });
+        .handle((_, failure) -> {
+          if (failure != null && BrokerErrors.from(failure).code() != ErrorCode.UNKNOWN_GROUP) {
+            throw new CompletionException(failure);
+          }
+          return failure == null;
+        });
   }
 
   /** Changes a group atomically. The function may run more than once. */
@@ -98,17 +96,16 @@ public final class ShareGroupStore {
         .catalog()
         .sync()
         .thenCompose(_ -> broker.catalog().change(step(broker.catalog().current(), id, change)))
-        .thenCompose(
-            result -> {
-              if (result instanceof CatalogResult.Changed) {
-                return CompletableFuture.completedFuture(null);
-              }
-              if (attempt == ATTEMPTS_MAX) {
-                throw new BrokerException(
-                    BrokerErrors.unavailable("other requests are changing the group"));
-              }
-              return update(id, change, attempt + 1);
-            });
+        .thenCompose(result -> {
+          if (result instanceof CatalogResult.Changed) {
+            return CompletableFuture.completedFuture(null);
+          }
+          if (attempt == ATTEMPTS_MAX) {
+            throw new BrokerException(
+                BrokerErrors.unavailable("other requests are changing the group"));
+          }
+          return update(id, change, attempt + 1);
+        });
   }
 
   /** Returns a change that fails unless the group is still as in this catalog. */

@@ -35,12 +35,11 @@ final class ConfigRequests {
     configs.putAll(DeduplicationMapping.toConfigs(request.getDeduplication()));
     request
         .getConfigsMap()
-        .forEach(
-            (key, value) -> {
-              if (configs.put(key, canonical(config(key), value)) != null) {
-                throw invalid(key + " is given both as a setting and as a config");
-              }
-            });
+        .forEach((key, value) -> {
+          if (configs.put(key, canonical(config(key), value)) != null) {
+            throw invalid(key + " is given both as a setting and as a config");
+          }
+        });
     requireOrderedLags(Map.of(), new Changes(configs, List.of()));
     return configs;
   }

@@ -28,13 +28,12 @@ public final class PartitionReadiness {
   CompletableFuture<Void> await(String name, long topicId) {
     return barriers
         .view()
-        .thenCompose(
-            view -> {
-              Topic topic = view.topic(name);
-              return topic == null || topic.topicId() != topicId
-                  ? CompletableFuture.<Void>completedFuture(null)
-                  : await(topic);
-            })
+        .thenCompose(view -> {
+          Topic topic = view.topic(name);
+          return topic == null || topic.topicId() != topicId
+              ? CompletableFuture.<Void>completedFuture(null)
+              : await(topic);
+        })
         .exceptionally(_ -> null);
   }
 

@@ -64,17 +64,15 @@ public final class RecreationFence {
     return awaitDropped(names, 0)
         .thenCompose(_ -> proposal.get())
         // A deletion may have been committed just before the proposal.
-        .thenCompose(
-            outcome ->
-                awaitDropped(names, version)
-                    .handle(
-                        (_, failure) -> {
-                          if (failure != null) {
-                            throw new BrokerException(
-                                BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
-                          }
-                          return outcome;
-                        }));
+        .thenCompose(outcome ->
+            awaitDropped(names, version)
+                .handle((_, failure) -> {
+                  if (failure != null) {
+                    throw new BrokerException(
+                        BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
+                  }
+                  return outcome;
+                }));
   }
 
   private CompletableFuture<Void> awaitDropped(List<String> names, long afterVersion) {
@@ -93,13 +91,12 @@ public final class RecreationFence {
     return Retry.forMillis(RETRY_MILLIS_MAX)
         .on(executor)
         .idempotent(() -> drop(group, topicId))
-        .exceptionally(
-            _ -> {
-              throw new BrokerException(
-                  BrokerErrors.unavailable(
-                      "topic %s is still being deleted, because raft group %s has not dropped its partitions"
-                          .formatted(name, group)));
-            });
+        .exceptionally(_ -> {
+          throw new BrokerException(
+              BrokerErrors.unavailable(
+                  "topic %s is still being deleted, because raft group %s has not dropped its partitions"
+                      .formatted(name, group)));
+        });
   }
 
   /** Makes one call to each Raft group, for its latest deletion, which covers the earlier ones. */

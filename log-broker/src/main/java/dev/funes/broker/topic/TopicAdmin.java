@@ -103,13 +103,12 @@ public final class TopicAdmin implements TopicApi {
             TopicAdmin::created,
             forward.build(),
             CreateTopicResponse.class)
-        .thenCompose(
-            response -> {
-              if (!request.getDryRun() && !request.getForwarded()) {
-                warnIfCapped(request.getName(), configs);
-              }
-              return whenReady(response.getTopic(), request.getDryRun(), response);
-            });
+        .thenCompose(response -> {
+          if (!request.getDryRun() && !request.getForwarded()) {
+            warnIfCapped(request.getName(), configs);
+          }
+          return whenReady(response.getTopic(), request.getDryRun(), response);
+        });
   }
 
   /** Rejecting such a limit would break the scripts and mirrors that copy it from Kafka. */
@@ -134,11 +133,10 @@ public final class TopicAdmin implements TopicApi {
             before -> proposals.alter(context, request, before),
             request.toBuilder().setForwarded(true).build(),
             /* dryRun= */ false)
-        .thenCompose(
-            response ->
-                request.hasSchema()
-                    ? propagated(request.getName(), context, false, response)
-                    : CompletableFuture.completedFuture(response));
+        .thenCompose(response ->
+            request.hasSchema()
+                ? propagated(request.getName(), context, false, response)
+                : CompletableFuture.completedFuture(response));
   }
 
   /** Makes a change of settings or configs, and logs it. */
@@ -154,13 +152,12 @@ public final class TopicAdmin implements TopicApi {
             TopicAdmin::altered,
             forward,
             AlterTopicResponse.class)
-        .thenApply(
-            response -> {
-              if (!dryRun) {
-                ChangeLog.altered(context, before.join(), response.getTopic().getConfigsMap());
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (!dryRun) {
+            ChangeLog.altered(context, before.join(), response.getTopic().getConfigsMap());
+          }
+          return response;
+        });
   }
 
   @Override
@@ -172,13 +169,12 @@ public final class TopicAdmin implements TopicApi {
             before -> proposals.alterConfigs(context, request, before),
             request.toBuilder().setForwarded(true).build(),
             request.getDryRun())
-        .thenCompose(
-            response -> {
-              if (!request.getDryRun() && !request.getForwarded()) {
-                warnIfCapped(request.getName(), response.getTopic().getConfigsMap());
-              }
-              return propagated(request.getName(), context, request.getDryRun(), response);
-            });
+        .thenCompose(response -> {
+          if (!request.getDryRun() && !request.getForwarded()) {
+            warnIfCapped(request.getName(), response.getTopic().getConfigsMap());
+          }
+          return propagated(request.getName(), context, request.getDryRun(), response);
+        });
   }
 
   @Override
@@ -207,11 +203,10 @@ public final class TopicAdmin implements TopicApi {
             _ -> DeleteTopicResponse.getDefaultInstance(),
             request.toBuilder().setForwarded(true).build(),
             DeleteTopicResponse.class)
-        .thenApply(
-            response -> {
-              ChangeLog.deletedTopic(context, request.getName());
-              return response;
-            })
+        .thenApply(response -> {
+          ChangeLog.deletedTopic(context, request.getName());
+          return response;
+        })
         .thenCompose(response -> propagated(request.getName(), context, false, response));
   }
 
@@ -228,12 +223,10 @@ public final class TopicAdmin implements TopicApi {
       RequestContext context, ListTopicsRequest request) {
     return barriers
         .view()
-        .thenApply(
-            view ->
-                ListTopicsResponse.newBuilder()
-                    .addAllTopics(
-                        view.topics().stream().map(TopicSettingsMapping::toProto).toList())
-                    .build());
+        .thenApply(view ->
+            ListTopicsResponse.newBuilder()
+                .addAllTopics(view.topics().stream().map(TopicSettingsMapping::toProto).toList())
+                .build());
   }
 
   @Override
@@ -245,11 +238,10 @@ public final class TopicAdmin implements TopicApi {
         .viewOrStale()
         .thenCompose(_ -> topics.find(request.getName()))
         .thenApply(topic -> descriptions.of(topic, request))
-        .thenCompose(
-            own ->
-                request.getLocal()
-                    ? CompletableFuture.completedFuture(own)
-                    : descriptions.complete(own, request, context.peers()));
+        .thenCompose(own ->
+            request.getLocal()
+                ? CompletableFuture.completedFuture(own)
+                : descriptions.complete(own, request, context.peers()));
   }
 
   private <T> CompletableFuture<T> whenReady(
@@ -290,20 +282,19 @@ public final class TopicAdmin implements TopicApi {
       Function<TopicOutcome, T> response,
       Message forward,
       Class<T> responseType) {
-    return change.thenCompose(
-        outcome -> {
-          if (outcome instanceof TopicOutcome.NotLeader(NodeId leader)) {
-            // The client must be able to read its change from this node.
-            return router
-                .redirect(
-                    leader,
-                    context.forwarded(),
-                    node -> context.peers().write(node, forward, responseType))
-                .thenCompose(reply -> barriers.viewOrStale().thenApply(_ -> reply));
-          }
-          TopicOutcomes.requireDone(replica.placement(), outcome);
-          return CompletableFuture.completedFuture(response.apply(outcome));
-        });
+    return change.thenCompose(outcome -> {
+      if (outcome instanceof TopicOutcome.NotLeader(NodeId leader)) {
+        // The client must be able to read its change from this node.
+        return router
+            .redirect(
+                leader,
+                context.forwarded(),
+                node -> context.peers().write(node, forward, responseType))
+            .thenCompose(reply -> barriers.viewOrStale().thenApply(_ -> reply));
+      }
+      TopicOutcomes.requireDone(replica.placement(), outcome);
+      return CompletableFuture.completedFuture(response.apply(outcome));
+    });
   }
 
   private static CreateTopicResponse created(TopicOutcome outcome) {

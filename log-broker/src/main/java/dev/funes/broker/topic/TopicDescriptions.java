@@ -72,12 +72,11 @@ final class TopicDescriptions {
             .map(node -> ask(node, request.toBuilder().setLocal(true).build(), peers))
             .toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              DescribeTopicResponse.Builder merged = own.toBuilder();
-              replies.forEach(reply -> fill(merged, reply.join()));
-              return merged.build();
-            });
+        .thenApply(_ -> {
+          DescribeTopicResponse.Builder merged = own.toBuilder();
+          replies.forEach(reply -> fill(merged, reply.join()));
+          return merged.build();
+        });
   }
 
   /** Returns another node's local description, or an empty one if the call fails. */

@@ -71,44 +71,40 @@ final class TopicProposals {
             .findAny()
             .orElse(null);
     return requireCompaction(request.hasCleanup())
-        .thenCompose(
-            _ ->
-                other == null
-                    ? completedFuture(null)
-                    : features.require(FeatureLevel.KAFKA, "the topic config " + other))
+        .thenCompose(_ ->
+            other == null
+                ? completedFuture(null)
+                : features.require(FeatureLevel.KAFKA, "the topic config " + other))
         .thenCompose(_ -> requireSchemas(SchemaMapping.isIn(configs)))
         .thenCompose(_ -> requireKnown(configs))
         .thenCompose(_ -> requireBounds(configs))
         .thenCompose(_ -> requireProtection(configs))
         .thenCompose(_ -> requireDeduplication(DeduplicationMapping.isIn(configs)))
         .thenCompose(_ -> requireTiering(request.getLocalRetention()))
-        .thenRun(
-            () ->
-                TierMapping.requireNoCompaction(
-                    replica, null, new ConfigRequests.Changes(configs, List.of())))
-        .thenCompose(
-            _ ->
-                dryRun || SchemaMapping.isIn(configs)
-                    ? barriers.view()
-                    : completedFuture(replica.view()))
-        .thenCompose(
-            _ -> {
-              Map<String, String> stored =
-                  isUpgraded()
-                      ? complete(new ConfigRequests.Changes(configs, List.of()), Map.of()).set()
-                      : Map.of();
-              return grow(
-                  name,
-                  replica.view().topic(name) == null ? partitions : 0,
-                  HeapCost.PARTITION,
-                  () ->
-                      recreations.create(
-                          dryRun ? List.of() : List.of(name),
-                          () ->
-                              replica
-                                  .metadata()
-                                  .createTopic(name, partitions, settings, stored, dryRun)));
-            });
+        .thenRun(() ->
+            TierMapping.requireNoCompaction(
+                replica, null, new ConfigRequests.Changes(configs, List.of())))
+        .thenCompose(_ ->
+            dryRun || SchemaMapping.isIn(configs)
+                ? barriers.view()
+                : completedFuture(replica.view()))
+        .thenCompose(_ -> {
+          Map<String, String> stored =
+              isUpgraded()
+                  ? complete(new ConfigRequests.Changes(configs, List.of()), Map.of()).set()
+                  : Map.of();
+          return grow(
+              name,
+              replica.view().topic(name) == null ? partitions : 0,
+              HeapCost.PARTITION,
+              () ->
+                  recreations.create(
+                      dryRun ? List.of() : List.of(name),
+                      () ->
+                          replica
+                              .metadata()
+                              .createTopic(name, partitions, settings, stored, dryRun)));
+        });
   }
 
   CompletableFuture<TopicOutcome> addPartitions(
@@ -117,23 +113,21 @@ final class TopicProposals {
         .require(FeatureLevel.KAFKA, "adding partitions")
         .thenCompose(_ -> current(request.getName()))
         .thenApply(topic -> requireCopierIfMirror(context, request, topic))
-        .thenCompose(
-            topic ->
-                check(
-                        context,
-                        topic,
-                        replica.metadata().growTopic(topic, request.getPartitionCount(), true))
-                    .thenApply(_ -> topic))
-        .thenCompose(
-            topic ->
-                grow(
-                    topic.name(),
-                    request.getPartitionCount() - topic.partitionCount(),
-                    replica.heapBudget().partitionOf(topic),
-                    () ->
-                        replica
-                            .metadata()
-                            .growTopic(topic, request.getPartitionCount(), request.getDryRun())));
+        .thenCompose(topic ->
+            check(
+                    context,
+                    topic,
+                    replica.metadata().growTopic(topic, request.getPartitionCount(), true))
+                .thenApply(_ -> topic))
+        .thenCompose(topic ->
+            grow(
+                topic.name(),
+                request.getPartitionCount() - topic.partitionCount(),
+                replica.heapBudget().partitionOf(topic),
+                () ->
+                    replica
+                        .metadata()
+                        .growTopic(topic, request.getPartitionCount(), request.getDryRun())));
   }
 
   /** A change that adds no partition, or too many for the cluster, reports its own outcome. */
@@ -188,23 +182,20 @@ final class TopicProposals {
     long topicId = request.getTopicId();
     return barriers
         .viewOrStale()
-        .thenCompose(
-            view -> {
-              Topic topic = view.topic(request.getName());
-              if (topic == null || (topicId != 0 && topicId != topic.topicId())) {
-                return completedFuture(null);
-              }
-              guard.protection().requireUnprotected(context, topic, "delete");
-              return request.getForce() ? completedFuture(null) : guard.delete(context, topic);
-            })
+        .thenCompose(view -> {
+          Topic topic = view.topic(request.getName());
+          if (topic == null || (topicId != 0 && topicId != topic.topicId())) {
+            return completedFuture(null);
+          }
+          guard.protection().requireUnprotected(context, topic, "delete");
+          return request.getForce() ? completedFuture(null) : guard.delete(context, topic);
+        })
         .thenCompose(_ -> delete(request.getName(), topicId))
-        .whenComplete(
-            (outcome, _) -> {
-              if (outcome instanceof TopicOutcome.Deleted(Topic topic)) {
-                LOG.info(
-                    "deleted topic {} with {} partitions", topic.name(), topic.partitionCount());
-              }
-            });
+        .whenComplete((outcome, _) -> {
+          if (outcome instanceof TopicOutcome.Deleted(Topic topic)) {
+            LOG.info("deleted topic {} with {} partitions", topic.name(), topic.partitionCount());
+          }
+        });
   }
 
   private CompletableFuture<TopicOutcome> delete(String name, long topicId) {
@@ -212,15 +203,14 @@ final class TopicProposals {
       return replica.metadata().deleteTopic(name);
     }
     return current(name)
-        .thenCompose(
-            topic -> {
-              if (topic.topicId() != topicId) {
-                return completedFuture(new TopicOutcome.UnknownTopic(name));
-              }
-              return isUpgraded()
-                  ? replica.metadata().deleteTopic(name, topicId)
-                  : replica.metadata().deleteTopic(name);
-            });
+        .thenCompose(topic -> {
+          if (topic.topicId() != topicId) {
+            return completedFuture(new TopicOutcome.UnknownTopic(name));
+          }
+          return isUpgraded()
+              ? replica.metadata().deleteTopic(name, topicId)
+              : replica.metadata().deleteTopic(name);
+        });
   }
 
   private CompletableFuture<TopicOutcome> alter(
@@ -264,11 +254,10 @@ final class TopicProposals {
   /** Checks the result of a dry run. If that failed, the change itself reports why. */
   private CompletableFuture<Void> check(
       RequestContext context, Topic before, CompletableFuture<TopicOutcome> dryRun) {
-    return dryRun.thenCompose(
-        outcome ->
-            outcome instanceof TopicOutcome.Altered(Topic after)
-                ? guard.alter(context, before, after)
-                : completedFuture(null));
+    return dryRun.thenCompose(outcome ->
+        outcome instanceof TopicOutcome.Altered(Topic after)
+            ? guard.alter(context, before, after)
+            : completedFuture(null));
   }
 
   private ConfigRequests.Changes complete(
@@ -328,11 +317,10 @@ final class TopicProposals {
         lastAlteration
             .handle((_, _) -> name)
             .thenCompose(this::current)
-            .thenCompose(
-                topic -> {
-                  before.accept(topic);
-                  return change.apply(topic);
-                });
+            .thenCompose(topic -> {
+              before.accept(topic);
+              return change.apply(topic);
+            });
     lastAlteration = alteration;
     return alteration;
   }

@@ -62,10 +62,9 @@ final class TopicTrims {
     return barriers
         .view()
         .thenCompose(_ -> topics.find(request.getName()))
-        .thenCompose(
-            topic ->
-                new Trim(topic, context.forwarded(), context.peers())
-                    .run(context, TrimRequests.partitions(topic, request), request.getDryRun()))
+        .thenCompose(topic ->
+            new Trim(topic, context.forwarded(), context.peers())
+                .run(context, TrimRequests.partitions(topic, request), request.getDryRun()))
         .thenApply(trimmed -> TrimTopicResponse.newBuilder().addAllPartitions(trimmed).build());
   }
 
@@ -88,11 +87,10 @@ final class TopicTrims {
               .thenCompose(planned -> guard.trim(context, topic, planned).thenApply(_ -> planned));
       return dryRun
           ? plan
-          : plan.thenCompose(
-              planned ->
-                  byRaftGroup(moves(planned), this::commit)
-                      .thenRun(() -> ChangeLog.trimmed(context, topic.name(), planned))
-                      .thenApply(_ -> planned));
+          : plan.thenCompose(planned ->
+              byRaftGroup(moves(planned), this::commit)
+                  .thenRun(() -> ChangeLog.trimmed(context, topic.name(), planned))
+                  .thenApply(_ -> planned));
     }
 
     private CompletableFuture<List<TrimmedPartition>> byRaftGroup(
@@ -103,12 +101,11 @@ final class TopicTrims {
       List<CompletableFuture<List<TrimmedPartition>>> results =
           shares.values().stream().map(step).toList();
       return allOf(results)
-          .thenApply(
-              _ ->
-                  results.stream()
-                      .flatMap(result -> result.join().stream())
-                      .sorted(Comparator.comparingInt(TrimmedPartition::getPartition))
-                      .toList());
+          .thenApply(_ ->
+              results.stream()
+                  .flatMap(result -> result.join().stream())
+                  .sorted(Comparator.comparingInt(TrimmedPartition::getPartition))
+                  .toList());
     }
 
     private CompletableFuture<List<TrimmedPartition>> plan(List<PartitionTrim> share) {
@@ -145,14 +142,13 @@ final class TopicTrims {
       }
       return lookup
           .list(lookups, true, peers)
-          .thenApply(
-              found -> {
-                List<TrimmedPartition> planned = new ArrayList<>();
-                for (int i = 0; i < share.size(); i++) {
-                  planned.add(planned(share.get(i), found.subList(i * LOOKUPS, (i + 1) * LOOKUPS)));
-                }
-                return planned;
-              });
+          .thenApply(found -> {
+            List<TrimmedPartition> planned = new ArrayList<>();
+            for (int i = 0; i < share.size(); i++) {
+              planned.add(planned(share.get(i), found.subList(i * LOOKUPS, (i + 1) * LOOKUPS)));
+            }
+            return planned;
+          });
     }
 
     private TrimmedPartition planned(PartitionTrim trim, List<OffsetResult> found) {
@@ -202,12 +198,11 @@ final class TopicTrims {
   private static List<PartitionTrim> moves(List<TrimmedPartition> planned) {
     return planned.stream()
         .filter(each -> each.getLogStartOffset() > each.getPreviousStartOffset())
-        .map(
-            each ->
-                PartitionTrim.newBuilder()
-                    .setPartition(each.getPartition())
-                    .setBefore(TrimPosition.newBuilder().setOffset(each.getLogStartOffset()))
-                    .build())
+        .map(each ->
+            PartitionTrim.newBuilder()
+                .setPartition(each.getPartition())
+                .setBefore(TrimPosition.newBuilder().setOffset(each.getLogStartOffset()))
+                .build())
         .toList();
   }
 

@@ -151,13 +151,12 @@ public final class NodeReports implements TopologyApi {
     Map<PartitionId, Long> sizes = new HashMap<>();
     view.topics().stream()
         .flatMap(Topic::partitions)
-        .forEach(
-            partition -> {
-              if (replica.isHere(view.placement().raftGroupOf(partition))) {
-                PartitionLog log = replica.log(partition);
-                sizes.put(partition, log == null ? 0 : log.sizeBytes());
-              }
-            });
+        .forEach(partition -> {
+          if (replica.isHere(view.placement().raftGroupOf(partition))) {
+            PartitionLog log = replica.log(partition);
+            sizes.put(partition, log == null ? 0 : log.sizeBytes());
+          }
+        });
     Path directory = replica.dataDirectory();
     return new NodeStorage(
         directory,
@@ -176,16 +175,14 @@ public final class NodeReports implements TopologyApi {
     return CompletableFuture.allOf(
         nodes.stream()
             .filter(node -> !node.equals(replica.self()))
-            .map(
-                node ->
-                    others
-                        .computeIfAbsent(
-                            node,
-                            _ ->
-                                new PeerReport(
-                                    () -> poll(node),
-                                    () -> replica.monitor().paths().callFailed(node)))
-                        .refresh(placement.nodes().size()))
+            .map(node ->
+                others
+                    .computeIfAbsent(
+                        node,
+                        _ ->
+                            new PeerReport(
+                                () -> poll(node), () -> replica.monitor().paths().callFailed(node)))
+                    .refresh(placement.nodes().size()))
             .toArray(CompletableFuture<?>[]::new));
   }
 
@@ -197,23 +194,22 @@ public final class NodeReports implements TopologyApi {
             NodeReportResponse.class,
             PeerReport.RESPONSE_MILLIS_MAX,
             BrokerErrors::unavailable)
-        .thenApply(
-            report -> {
-              if (report.getNodeId() != node.value()
-                  || !report.getClusterId().equals(replica.placement().clusterId())) {
-                throw new BrokerException(
-                    BrokerErrors.unavailable("another node has the address of node " + node));
-              }
-              replica
-                  .monitor()
-                  .paths()
-                  .callSucceeded(
-                      node,
-                      report.getUnreachedNodeIdsList().stream()
-                          .map(NodeId::new)
-                          .collect(Collectors.toSet()));
-              return report;
-            });
+        .thenApply(report -> {
+          if (report.getNodeId() != node.value()
+              || !report.getClusterId().equals(replica.placement().clusterId())) {
+            throw new BrokerException(
+                BrokerErrors.unavailable("another node has the address of node " + node));
+          }
+          replica
+              .monitor()
+              .paths()
+              .callSucceeded(
+                  node,
+                  report.getUnreachedNodeIdsList().stream()
+                      .map(NodeId::new)
+                      .collect(Collectors.toSet()));
+          return report;
+        });
   }
 
   private Topology topology(boolean isViewCurrent) {
@@ -229,13 +225,12 @@ public final class NodeReports implements TopologyApi {
       reachable.put(new NodeId(report.getNodeId()), addresses(report));
     }
     Map<NodeId, Map<String, HostPort>> unreachable = new TreeMap<>();
-    others.forEach(
-        (node, peer) -> {
-          NodeReportResponse last = peer.lastReceived();
-          if (last != null && !reachable.containsKey(node)) {
-            unreachable.put(node, addresses(last));
-          }
-        });
+    others.forEach((node, peer) -> {
+      NodeReportResponse last = peer.lastReceived();
+      if (last != null && !reachable.containsKey(node)) {
+        unreachable.put(node, addresses(last));
+      }
+    });
     LeaderClaims claims = new LeaderClaims(reports, local);
     Map<RaftGroupId, Topology.Replicas> raftGroups = new HashMap<>();
     for (RaftGroupId group : view.placement().dataRaftGroups()) {

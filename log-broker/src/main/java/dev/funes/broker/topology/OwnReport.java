@@ -23,13 +23,12 @@ final class OwnReport {
     this.replica = replica;
     this.listeners =
         addresses.stream()
-            .map(
-                address ->
-                    AdvertisedListener.newBuilder()
-                        .setName(address.listener())
-                        .setHost(address.advertised().host())
-                        .setPort(address.advertised().port())
-                        .build())
+            .map(address ->
+                AdvertisedListener.newBuilder()
+                    .setName(address.listener())
+                    .setHost(address.advertised().host())
+                    .setPort(address.advertised().port())
+                    .build())
             .toList();
   }
 

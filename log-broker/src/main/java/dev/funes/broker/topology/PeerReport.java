@@ -60,12 +60,11 @@ final class PeerReport {
               .handle((report, _) -> latest = report);
       wait = inFlight.copy().completeOnTimeout(null, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
       var _ =
-          wait.thenAccept(
-              report -> {
-                if (report == null) {
-                  onFailure.run();
-                }
-              });
+          wait.thenAccept(report -> {
+            if (report == null) {
+              onFailure.run();
+            }
+          });
     }
     return wait;
   }

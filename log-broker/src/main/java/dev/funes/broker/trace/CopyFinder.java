@@ -203,19 +203,15 @@ final class CopyFinder {
     return destinations.topics().stream()
         .filter(topic -> stored.stream().noneMatch(copy -> copy.topic().equals(topic)))
         .flatMap(topic -> call.sources().queueLookup().ofTopic(topic.topicId()).stream())
-        .filter(
-            queue ->
-                queue.getSettings().getOverflow()
-                    == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
+        .filter(queue ->
+            queue.getSettings().getOverflow()
+                == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
         .filter(queue -> call.allows(Operation.DESCRIBE, Resource.group(queue.getName())))
-        .flatMap(
-            queue ->
-                deadLetters(
-                    source,
-                    queue,
-                    new DeathHistory.Origin(queue.getName(), queue.getQueueId(), 0, -1))
-                    .found()
-                    .stream())
+        .flatMap(queue ->
+            deadLetters(
+                source, queue, new DeathHistory.Origin(queue.getName(), queue.getQueueId(), 0, -1))
+                .found()
+                .stream())
         .toList();
   }
 

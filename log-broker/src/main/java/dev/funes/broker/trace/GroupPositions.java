@@ -58,15 +58,14 @@ final class GroupPositions {
     List<TracedGroup> groups = new ArrayList<>();
     offsets
         .getOrDefault(record.getTopic(), Map.of())
-        .forEach(
-            (name, byPartition) -> {
-              TracedGroup.Builder group = TracedGroup.newBuilder().setGroup(name);
-              Long committed = byPartition.get(record.getPartition());
-              if (committed != null) {
-                group.setCommittedOffset(committed).setPassed(committed > record.getOffset());
-              }
-              groups.add(group.build());
-            });
+        .forEach((name, byPartition) -> {
+          TracedGroup.Builder group = TracedGroup.newBuilder().setGroup(name);
+          Long committed = byPartition.get(record.getPartition());
+          if (committed != null) {
+            group.setCommittedOffset(committed).setPassed(committed > record.getOffset());
+          }
+          groups.add(group.build());
+        });
     return groups;
   }
 
@@ -79,11 +78,10 @@ final class GroupPositions {
     Retry retry = Retry.forMillis(TraceCall.LOOKUP_MILLIS_MAX);
     ListGroupsResponse listed =
         call.await(
-            retry.idempotent(
-                () ->
-                    call.sources()
-                        .groups()
-                        .list(call.context(), ListGroupsRequest.getDefaultInstance())),
+            retry.idempotent(() ->
+                call.sources()
+                    .groups()
+                    .list(call.context(), ListGroupsRequest.getDefaultInstance())),
             untilMillis);
     List<GroupSummary> visible =
         listed.getGroupsList().stream()

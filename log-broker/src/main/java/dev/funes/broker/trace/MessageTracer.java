@@ -116,18 +116,17 @@ final class MessageTracer {
             .setVisibility(visibility)
             .setMatchedBy(matchedBy)
             .addAllGroups(groups.at(record.shown()));
-    states.forEach(
-        (queue, asked) -> {
-          QueueRecordState state = awaitState(queue, asked, untilMillis);
-          if (queue.getInternal()) {
-            noteForwarding(record, state);
-          } else {
-            described.addQueues(
-                state.getState() == State.DONE && !state.getAcknowledged() && !state.getCancelled()
-                    ? followDeadLetter(record, queue, state)
-                    : state);
-          }
-        });
+    states.forEach((queue, asked) -> {
+      QueueRecordState state = awaitState(queue, asked, untilMillis);
+      if (queue.getInternal()) {
+        noteForwarding(record, state);
+      } else {
+        described.addQueues(
+            state.getState() == State.DONE && !state.getAcknowledged() && !state.getCancelled()
+                ? followDeadLetter(record, queue, state)
+                : state);
+      }
+    });
     if (ResourceNames.isSubscribed(record.topic().name())) {
       notes.add("deliveries to MQTT and STOMP topic subscribers are not traced");
     }

@@ -27,10 +27,9 @@ final class RefusedCopies {
     List<Queue> queues =
         topics.stream()
             .flatMap(topic -> call.sources().queueLookup().ofTopic(topic.topicId()).stream())
-            .filter(
-                queue ->
-                    !queue.getInternal()
-                        && call.allows(Operation.DESCRIBE, Resource.group(queue.getName())))
+            .filter(queue ->
+                !queue.getInternal()
+                    && call.allows(Operation.DESCRIBE, Resource.group(queue.getName())))
             .limit(QUEUES_MAX)
             .toList();
     if (queues.isEmpty()) {

@@ -63,20 +63,17 @@ public final class RemovalOperations {
           .thenCompose(_ -> context.fetchThrottle().whenAllowed(() -> {}))
           // A message may be in a partition that was just added through another node.
           .thenCompose(_ -> sources.routing().barriers().viewOrStale())
-          .thenCompose(
-              _ ->
-                  request.hasExchange()
-                      ? router(request)
-                      : sources.queues().operations(rules).find(context, request.getQueue()))
-          .thenCompose(
-              queue ->
-                  remove(context, request, queue)
-                      .thenApply(response -> logged(context, queue, response)))
-          .thenApply(
-              response -> {
-                context.fetchThrottle().charge(response.getSerializedSize());
-                return response;
-              });
+          .thenCompose(_ ->
+              request.hasExchange()
+                  ? router(request)
+                  : sources.queues().operations(rules).find(context, request.getQueue()))
+          .thenCompose(queue ->
+              remove(context, request, queue)
+                  .thenApply(response -> logged(context, queue, response)))
+          .thenApply(response -> {
+            context.fetchThrottle().charge(response.getSerializedSize());
+            return response;
+          });
     };
   }
 
@@ -123,19 +120,18 @@ public final class RemovalOperations {
         .routing()
         .topics()
         .find(queue.getTopic())
-        .thenCompose(
-            topic -> {
-              if (topic.topicId() != queue.getTopicId()) {
-                throw new BrokerException(BrokerErrors.unknownQueue(queue.getName()));
-              }
-              if (request.hasExchange() && !request.getDryRun()) {
-                protection.requireUnprotected(context, topic, "remove messages from");
-              }
-              requests.increment();
-              return request.hasPositions()
-                  ? removeAt(request, queue, topic)
-                  : search(context, request, queue, topic);
-            });
+        .thenCompose(topic -> {
+          if (topic.topicId() != queue.getTopicId()) {
+            throw new BrokerException(BrokerErrors.unknownQueue(queue.getName()));
+          }
+          if (request.hasExchange() && !request.getDryRun()) {
+            protection.requireUnprotected(context, topic, "remove messages from");
+          }
+          requests.increment();
+          return request.hasPositions()
+              ? removeAt(request, queue, topic)
+              : search(context, request, queue, topic);
+        });
   }
 
   private CompletableFuture<RemoveMessagesResponse> removeAt(

@@ -111,24 +111,20 @@ final class TraceCall {
   List<OffsetResult.Found> lookUp(List<OffsetQuery> queries) {
     return await(
         Retry.forMillis(LOOKUP_MILLIS_MAX)
-            .idempotent(
-                () ->
-                    sources
-                        .log()
-                        .listOffsets(context, queries)
-                        .thenApply(results -> results.stream().map(TraceCall::found).toList())));
+            .idempotent(() ->
+                sources
+                    .log()
+                    .listOffsets(context, queries)
+                    .thenApply(results -> results.stream().map(TraceCall::found).toList())));
   }
 
   /** Counts the records that the spans still have, including aborted ones. */
   long countRecords(Topic topic, List<Span> spans) {
     List<OffsetQuery> queries =
         spans.stream()
-            .map(
-                span ->
-                    new OffsetQuery(
-                        topic.name(),
-                        span.partition(),
-                        new OffsetQuery.Unread(span.from(), span.to())))
+            .map(span ->
+                new OffsetQuery(
+                    topic.name(), span.partition(), new OffsetQuery.Unread(span.from(), span.to())))
             .toList();
     return spans.isEmpty()
         ? 0

@@ -15,13 +15,12 @@ final class TraceCursors {
 
   static ByteString encode(Topic topic, Collection<Span> spans) {
     TraceCursor.Builder cursor = TraceCursor.newBuilder().setTopicId(topic.topicId());
-    spans.forEach(
-        span ->
-            cursor
-                .addSpansBuilder()
-                .setPartition(span.partition())
-                .setFrom(span.from())
-                .setTo(span.to()));
+    spans.forEach(span ->
+        cursor
+            .addSpansBuilder()
+            .setPartition(span.partition())
+            .setFrom(span.from())
+            .setTo(span.to()));
     return spans.isEmpty() ? ByteString.EMPTY : cursor.build().toByteString();
   }
 
@@ -36,11 +35,10 @@ final class TraceCursors {
               .toList();
       boolean valid =
           spans.stream()
-              .allMatch(
-                  span ->
-                      topic.hasPartition(span.partition())
-                          && span.from() >= 0
-                          && span.from() < span.to());
+              .allMatch(span ->
+                  topic.hasPartition(span.partition())
+                      && span.from() >= 0
+                      && span.from() < span.to());
       TraceSelectors.require(valid && cursor.getTopicId() == topic.topicId(), "cursor", rule);
       return spans;
     } catch (InvalidProtocolBufferException e) {

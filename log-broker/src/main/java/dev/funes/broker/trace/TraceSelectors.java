@@ -105,9 +105,8 @@ final class TraceSelectors {
   private static Predicate<LogRecord> byId(String id, Topic topic, int partition) {
     Predicate<LogRecord> stored = record -> MessageHeaders.messageId(record.headers()).equals(id);
     return DerivedMessageIds.mayBeDerived(id)
-        ? stored.or(
-            record ->
-                DerivedMessageIds.inTopic(topic.topicId(), partition, record.offset()).equals(id))
+        ? stored.or(record ->
+            DerivedMessageIds.inTopic(topic.topicId(), partition, record.offset()).equals(id))
         : stored;
   }
 

@@ -24,21 +24,18 @@ record MeasuredDeduplication(DeduplicationApi deduplication, Traffic traffic)
     long startNanos = System.nanoTime();
     return deduplication
         .appendOnce(context, request)
-        .whenComplete(
-            (response, failure) -> {
-              if (failure == null) {
-                listener.produced(
-                    request.getTopic(),
-                    response.getWrittenRecords(),
-                    response.getWrittenBytes(),
-                    System.nanoTime() - startNanos);
-              } else {
-                listener.failed(
-                    TrafficDirection.PRODUCE,
-                    request.getTopic(),
-                    BrokerErrors.from(failure).code());
-              }
-            });
+        .whenComplete((response, failure) -> {
+          if (failure == null) {
+            listener.produced(
+                request.getTopic(),
+                response.getWrittenRecords(),
+                response.getWrittenBytes(),
+                System.nanoTime() - startNanos);
+          } else {
+            listener.failed(
+                TrafficDirection.PRODUCE, request.getTopic(), BrokerErrors.from(failure).code());
+          }
+        });
   }
 
   @Override

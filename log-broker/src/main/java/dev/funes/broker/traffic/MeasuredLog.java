@@ -67,14 +67,13 @@ final class MeasuredLog implements LogApi {
     return new MeasuredPoll(
         poll,
         poll.results()
-            .whenComplete(
-                (results, failure) -> {
-                  if (failure == null) {
-                    count(listener, results, System.nanoTime() - startNanos);
-                  } else {
-                    listener.failed(TrafficDirection.FETCH, "", ErrorCode.INTERNAL);
-                  }
-                }));
+            .whenComplete((results, failure) -> {
+              if (failure == null) {
+                count(listener, results, System.nanoTime() - startNanos);
+              } else {
+                listener.failed(TrafficDirection.FETCH, "", ErrorCode.INTERNAL);
+              }
+            }));
   }
 
   @Override
@@ -92,15 +91,14 @@ final class MeasuredLog implements LogApi {
   public CompletableFuture<ProducerGrant> allocateProducerId(RequestContext context) {
     // A producer that may write to no topic is denied here, before its first append.
     return log.allocateProducerId(context)
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null
-                  && !context.fromNode()
-                  && BrokerErrors.unwrap(failure) instanceof BrokerException e
-                  && e.error().code() == ErrorCode.PERMISSION_DENIED) {
-                listener(context).failed(TrafficDirection.PRODUCE, "", ErrorCode.PERMISSION_DENIED);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null
+              && !context.fromNode()
+              && BrokerErrors.unwrap(failure) instanceof BrokerException e
+              && e.error().code() == ErrorCode.PERMISSION_DENIED) {
+            listener(context).failed(TrafficDirection.PRODUCE, "", ErrorCode.PERMISSION_DENIED);
+          }
+        });
   }
 
   private ListenerTraffic listener(RequestContext context) {

@@ -81,15 +81,14 @@ final class DecisionDeliveries {
     long nowNanos = node.clock().nanos();
     known
         .entrySet()
-        .removeIf(
-            entry ->
-                switch (entry.getValue().state()) {
-                  case RUNNING -> false;
-                  case SUCCESS ->
-                      nowNanos - entry.getValue().resultNow() > KEPT_NANOS
-                          && !owed.contains(entry.getKey());
-                  case FAILED, CANCELLED -> true;
-                });
+        .removeIf(entry ->
+            switch (entry.getValue().state()) {
+              case RUNNING -> false;
+              case SUCCESS ->
+                  nowNanos - entry.getValue().resultNow() > KEPT_NANOS
+                      && !owed.contains(entry.getKey());
+              case FAILED, CANCELLED -> true;
+            });
   }
 
   void close() {
@@ -105,10 +104,9 @@ final class DecisionDeliveries {
     }
     return slots
         .send(end, participants, () -> !closed && group.leads())
-        .thenApply(
-            _ -> {
-              meters.ended(transaction.result());
-              return node.clock().nanos();
-            });
+        .thenApply(_ -> {
+          meters.ended(transaction.result());
+          return node.clock().nanos();
+        });
   }
 }

@@ -36,17 +36,15 @@ final class LeaderCalls {
 
   /** Runs the operation if this node leads the Raft group, and fails otherwise. */
   <T> CompletableFuture<T> here(RaftGroupId id, Function<Group, CompletableFuture<T>> operation) {
-    return ifSupported(
-        () -> {
-          Group group = node.group(id);
-          if (group == null || !group.leads()) {
-            NodeId leader = node.leader(id);
-            throw new BrokerException(
-                BrokerErrors.notLeader(
-                    node.placement(), node.self().equals(leader) ? null : leader));
-          }
-          return operation.apply(group);
-        });
+    return ifSupported(() -> {
+      Group group = node.group(id);
+      if (group == null || !group.leads()) {
+        NodeId leader = node.leader(id);
+        throw new BrokerException(
+            BrokerErrors.notLeader(node.placement(), node.self().equals(leader) ? null : leader));
+      }
+      return operation.apply(group);
+    });
   }
 
   /** Runs a client's operation here, or forwards it to the leader if that is allowed. */
@@ -85,12 +83,11 @@ final class LeaderCalls {
         () -> ifSupported(() -> node.route(id, forwarded, () -> here(id, operation), there));
     return attempt
         .get()
-        .exceptionallyCompose(
-            failure ->
-                !forwarded
-                        && BrokerErrors.unwrap(failure) instanceof BrokerException rejection
-                        && rejection.error().code() == ErrorCode.NOT_LEADER
-                    ? attempt.get()
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            !forwarded
+                    && BrokerErrors.unwrap(failure) instanceof BrokerException rejection
+                    && rejection.error().code() == ErrorCode.NOT_LEADER
+                ? attempt.get()
+                : CompletableFuture.failedFuture(failure));
   }
 }

@@ -77,16 +77,15 @@ final class SlotClosing {
     List<CompletableFuture<?>> sent = new ArrayList<>();
     participants.stream()
         .collect(Collectors.groupingBy(participant -> participant.raftGroup(now)))
-        .forEach(
-            (raftGroup, all) -> {
-              for (int from = 0; from < all.size(); from += REQUEST_PARTICIPANTS_MAX) {
-                List<Participant> some =
-                    all.subList(from, Math.min(all.size(), from + REQUEST_PARTICIPANTS_MAX));
-                CompletableFuture<Void> done = new CompletableFuture<>();
-                attempt(end, new Recipients(raftGroup, some), wanted, retryMillis, done);
-                sent.add(done);
-              }
-            });
+        .forEach((raftGroup, all) -> {
+          for (int from = 0; from < all.size(); from += REQUEST_PARTICIPANTS_MAX) {
+            List<Participant> some =
+                all.subList(from, Math.min(all.size(), from + REQUEST_PARTICIPANTS_MAX));
+            CompletableFuture<Void> done = new CompletableFuture<>();
+            attempt(end, new Recipients(raftGroup, some), wanted, retryMillis, done);
+            sent.add(done);
+          }
+        });
     return CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
   }
 
@@ -133,31 +132,29 @@ final class SlotClosing {
                 group -> close(group, end, to.participants),
                 () -> request(end, to),
                 CloseSlotsResponse.class)
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    done.complete(null);
-                  } else if (!wanted.getAsBoolean()) {
-                    done.completeExceptionally(failure);
-                  } else {
-                    LOG.debug(
-                        "Raft group {} has not stored {}: {}",
-                        to.raftGroup,
-                        end,
-                        BrokerErrors.from(failure).message());
-                    long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
-                    Runnable again =
-                        () -> {
-                          var _ =
-                              send(end, to.participants, wanted, next)
-                                  .whenComplete(Futures.into(done));
-                        };
-                    node.clock()
-                        .schedule(
-                            TimeUnit.MILLISECONDS.toNanos(retryMillis),
-                            () -> node.executor().execute(again));
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                done.complete(null);
+              } else if (!wanted.getAsBoolean()) {
+                done.completeExceptionally(failure);
+              } else {
+                LOG.debug(
+                    "Raft group {} has not stored {}: {}",
+                    to.raftGroup,
+                    end,
+                    BrokerErrors.from(failure).message());
+                long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+                Runnable again =
+                    () -> {
+                      var _ =
+                          send(end, to.participants, wanted, next).whenComplete(Futures.into(done));
+                    };
+                node.clock()
+                    .schedule(
+                        TimeUnit.MILLISECONDS.toNanos(retryMillis),
+                        () -> node.executor().execute(again));
+              }
+            });
   }
 
   private CompletableFuture<CloseSlotsResponse> close(

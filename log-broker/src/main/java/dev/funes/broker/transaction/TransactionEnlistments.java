@@ -60,31 +60,29 @@ final class TransactionEnlistments implements TransactionEnlister {
   private CompletableFuture<Long> enlist(
       TransactionalProducer producer, Participant participant, boolean adds) {
     return calls
-        .ifSupported(
-            () -> {
-              String id = TransactionRequests.id(producer.transactionalId());
-              ProducerEpoch caller =
-                  TransactionMessages.producer(producer.producerId(), producer.epoch());
-              ProducerPair pair = TransactionRequests.pair("producer", caller);
-              return calls.anywhere(
-                  calls.coordinating(id),
-                  group -> serve(group, id, pair, participant, adds),
-                  () ->
-                      EnlistRequest.newBuilder()
-                          .setTransactionalId(id)
-                          .setProducer(caller)
-                          .setParticipant(TransactionMessages.participant(participant))
-                          .setAdds(adds)
-                          .build(),
-                  EnlistResponse.class);
-            })
-        .handle(
-            (response, failure) -> {
-              if (failure != null) {
-                throw new BrokerException(forParticipant(BrokerErrors.from(failure)));
-              }
-              return response.getNumber();
-            });
+        .ifSupported(() -> {
+          String id = TransactionRequests.id(producer.transactionalId());
+          ProducerEpoch caller =
+              TransactionMessages.producer(producer.producerId(), producer.epoch());
+          ProducerPair pair = TransactionRequests.pair("producer", caller);
+          return calls.anywhere(
+              calls.coordinating(id),
+              group -> serve(group, id, pair, participant, adds),
+              () ->
+                  EnlistRequest.newBuilder()
+                      .setTransactionalId(id)
+                      .setProducer(caller)
+                      .setParticipant(TransactionMessages.participant(participant))
+                      .setAdds(adds)
+                      .build(),
+              EnlistResponse.class);
+        })
+        .handle((response, failure) -> {
+          if (failure != null) {
+            throw new BrokerException(forParticipant(BrokerErrors.from(failure)));
+          }
+          return response.getNumber();
+        });
   }
 
   /** The participant has written nothing, and the coordinator's leader is not its own. */

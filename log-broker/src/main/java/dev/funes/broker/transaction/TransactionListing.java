@@ -64,27 +64,23 @@ final class TransactionListing {
         node.view().featureLevel() >= FeatureLevel.TRANSACTIONS
             ? CompletableFuture.completedFuture(node.view())
             : node.syncedView();
-    return current.thenCompose(
-        view -> {
-          if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
-            return CompletableFuture.completedFuture(ListTransactionsResponse.getDefaultInstance());
-          }
-          List<CompletableFuture<ListTransactionsResponse>> parts =
-              localOnly
-                  ? node.groups().stream()
-                      .filter(Group::leads)
-                      .map(group -> scan(group, request))
-                      .toList()
-                  : view.placement().hashedRaftGroups().stream()
-                      .map(id -> ask(id, request))
-                      .toList();
-          return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-              .thenApply(
-                  _ ->
-                      merge(
-                          parts.stream().map(CompletableFuture::join).toList(),
-                          TransactionApi.listLimit(request)));
-        });
+    return current.thenCompose(view -> {
+      if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
+        return CompletableFuture.completedFuture(ListTransactionsResponse.getDefaultInstance());
+      }
+      List<CompletableFuture<ListTransactionsResponse>> parts =
+          localOnly
+              ? node.groups().stream()
+                  .filter(Group::leads)
+                  .map(group -> scan(group, request))
+                  .toList()
+              : view.placement().hashedRaftGroups().stream().map(id -> ask(id, request)).toList();
+      return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+          .thenApply(_ ->
+              merge(
+                  parts.stream().map(CompletableFuture::join).toList(),
+                  TransactionApi.listLimit(request)));
+    });
   }
 
   /** Serves the call of a node that lists the whole cluster. */

@@ -84,12 +84,11 @@ final class TransactionOperations implements TransactionApi {
         group ->
             transitions
                 .init(group, id, timeoutMillis, previous)
-                .thenApply(
-                    record ->
-                        InitTransactionsResponse.newBuilder()
-                            .setProducer(TransactionMessages.producer(record))
-                            .setBatchBytesMax(limits.batchBytesMax())
-                            .build()),
+                .thenApply(record ->
+                    InitTransactionsResponse.newBuilder()
+                        .setProducer(TransactionMessages.producer(record))
+                        .setBatchBytesMax(limits.batchBytesMax())
+                        .build()),
         leader ->
             node.write(
                 context,
@@ -111,16 +110,15 @@ final class TransactionOperations implements TransactionApi {
         missing(known, partitions).isEmpty()
             ? CompletableFuture.completedFuture(known)
             : node.syncedView();
-    return current.thenCompose(
-        view -> {
-          Map<NamedPartition, BrokerError> errors = missing(view, partitions);
-          if (!errors.isEmpty() || partitions.isEmpty()) {
-            return CompletableFuture.completedFuture(new Added(0, errors));
-          }
-          List<Participant> participants =
-              partitions.stream().map(named -> participant(view, named)).toList();
-          return add(producer, participants).thenApply(number -> new Added(number, Map.of()));
-        });
+    return current.thenCompose(view -> {
+      Map<NamedPartition, BrokerError> errors = missing(view, partitions);
+      if (!errors.isEmpty() || partitions.isEmpty()) {
+        return CompletableFuture.completedFuture(new Added(0, errors));
+      }
+      List<Participant> participants =
+          partitions.stream().map(named -> participant(view, named)).toList();
+      return add(producer, participants).thenApply(number -> new Added(number, Map.of()));
+    });
   }
 
   @Override
@@ -144,11 +142,10 @@ final class TransactionOperations implements TransactionApi {
         group ->
             transitions
                 .end(group, id, producer, request.getCommit())
-                .thenApply(
-                    record ->
-                        EndTransactionResponse.newBuilder()
-                            .setProducer(TransactionMessages.producer(record))
-                            .build()),
+                .thenApply(record ->
+                    EndTransactionResponse.newBuilder()
+                        .setProducer(TransactionMessages.producer(record))
+                        .build()),
         leader ->
             node.write(
                 context,
@@ -201,11 +198,10 @@ final class TransactionOperations implements TransactionApi {
         group ->
             transitions
                 .abort(group, id, request.getNumber())
-                .thenApply(
-                    record ->
-                        AbortTransactionResponse.newBuilder()
-                            .setTransaction(listing.summary(id, record))
-                            .build()),
+                .thenApply(record ->
+                    AbortTransactionResponse.newBuilder()
+                        .setTransaction(listing.summary(id, record))
+                        .build()),
         leader ->
             node.write(
                 context,

@@ -211,11 +211,10 @@ class FileAuditLogTest {
             "it is not a regular file",
             other.resolve("audit.log"),
             "FileAlreadyExists " + other)
-        .forEach(
-            (unusable, reason) ->
-                assertThatThrownBy(new FileAuditLog(unusable, () -> now)::start)
-                    .hasMessage(
-                        "cannot use the audit log %s (security.audit-log): %s", unusable, reason));
+        .forEach((unusable, reason) ->
+            assertThatThrownBy(new FileAuditLog(unusable, () -> now)::start)
+                .hasMessage(
+                    "cannot use the audit log %s (security.audit-log): %s", unusable, reason));
     assertThat(other).hasContent("unchanged");
   }
 

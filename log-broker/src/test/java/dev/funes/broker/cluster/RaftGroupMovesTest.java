@@ -143,13 +143,12 @@ class RaftGroupMovesTest {
   /** The metadata Raft group rejects this removal permanently, so this check does not. */
   @Test
   void aNodeOnWhichARaftGroupIsPlacedIsLeftToTheMetadata() {
-    assertThatCode(
-            () ->
-                NodeRemovalCheck.requireRemovable(
-                    FOUR,
-                    cluster(
-                        raftGroup(0, List.of(1, 2, 3, 4), List.of()),
-                        raftGroup(1, List.of(1, 2, 4), List.of(1, 2, 4)))))
+    assertThatCode(() ->
+            NodeRemovalCheck.requireRemovable(
+                FOUR,
+                cluster(
+                    raftGroup(0, List.of(1, 2, 3, 4), List.of()),
+                    raftGroup(1, List.of(1, 2, 4), List.of(1, 2, 4)))))
         .doesNotThrowAnyException();
   }
 

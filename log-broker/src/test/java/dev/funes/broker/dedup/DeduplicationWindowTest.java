@@ -285,19 +285,14 @@ class DeduplicationWindowTest {
     return lookup
         .claim(partitions.get(partition), topic(partitionCount), WINDOW, batch, false)
         .thenApply(ids -> SelectedBatch.of(batch, ids, meters, executor))
-        .thenCompose(
-            selected ->
-                selected
-                    .propose(Command.Append.ANY_OFFSET)
-                    .thenApply(
-                        outcome ->
-                            outcome instanceof Outcome.Appended appended
-                                ? text(
-                                    partition,
-                                    batch,
-                                    appended.baseOffset(),
-                                    selected.duplicates(appended))
-                                : outcome.getClass().getSimpleName()))
+        .thenCompose(selected ->
+            selected
+                .propose(Command.Append.ANY_OFFSET)
+                .thenApply(outcome ->
+                    outcome instanceof Outcome.Appended appended
+                        ? text(
+                            partition, batch, appended.baseOffset(), selected.duplicates(appended))
+                        : outcome.getClass().getSimpleName()))
         .exceptionally(failure -> BrokerErrors.from(failure).code().name());
   }
 

@@ -39,12 +39,11 @@ class ClusterChecksTest {
   private List<String> alarms() {
     List<ClusterChecks.Probed> probes =
         IntStream.rangeClosed(1, 3)
-            .mapToObj(
-                id ->
-                    id == oldNode
-                        ? new ClusterChecks.Probed(id, null, null, true)
-                        : new ClusterChecks.Probed(
-                            id, reports.get(id - 1).build(), clocks[id - 1], false))
+            .mapToObj(id ->
+                id == oldNode
+                    ? new ClusterChecks.Probed(id, null, null, true)
+                    : new ClusterChecks.Probed(
+                        id, reports.get(id - 1).build(), clocks[id - 1], false))
             .toList();
     List<String> alarms = new ArrayList<>();
     for (NodeChecks node :

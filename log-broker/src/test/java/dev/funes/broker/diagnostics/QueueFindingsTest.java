@@ -125,7 +125,8 @@ final class QueueFindingsTest {
         """
         summary {queue {settings {delivery_rate: 3}} consumer_count: 1 figures {ready: 5 oldest_age_millis: 60000}}
         consumers {holder: "h" details {tag: "billing-7" address: "127.0.0.1:9" prefetch: 2 selector: "a = 1"} %s}
-        %s"""
+        %s\
+        """
             .formatted(consumer, more);
     return QueueFindings.explain(
         TextFormat.parse(description, DescribeQueueResponse.class), () -> false);

@@ -116,15 +116,14 @@ class MovePlannerTest {
       }
 
       assertTopicsAreSpread(after);
-      partitions.replaceAll(
-          each ->
-              new PlannedPartition(
-                  each.id(),
-                  each.raftGroup(),
-                  new Load(
-                      (long) (each.load().sizeBytes() * random.nextDouble(0.99, 1.01)),
-                      each.load().bytesPerSecond() * random.nextDouble(0.95, 1.05)),
-                  false));
+      partitions.replaceAll(each ->
+          new PlannedPartition(
+              each.id(),
+              each.raftGroup(),
+              new Load(
+                  (long) (each.load().sizeBytes() * random.nextDouble(0.99, 1.01)),
+                  each.load().bytesPerSecond() * random.nextDouble(0.95, 1.05)),
+              false));
       assertThat(balance(after)).as("seed %d", seed).isEmpty();
     }
   }
@@ -188,13 +187,12 @@ class MovePlannerTest {
     List<Destination> plan = MovePlanner.plan(partitions, raftGroups);
     Map<PartitionId, RaftGroupId> targets =
         plan.stream().collect(toMap(Destination::partition, Destination::to));
-    partitions.replaceAll(
-        each ->
-            new PlannedPartition(
-                each.id(),
-                targets.getOrDefault(each.id(), each.raftGroup()),
-                each.load(),
-                each.incidental()));
+    partitions.replaceAll(each ->
+        new PlannedPartition(
+            each.id(),
+            targets.getOrDefault(each.id(), each.raftGroup()),
+            each.load(),
+            each.incidental()));
     return plan;
   }
 

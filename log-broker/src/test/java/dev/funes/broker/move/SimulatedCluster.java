@@ -67,10 +67,9 @@ final class SimulatedCluster implements AutoCloseable {
     if (random.nextInt(100) >= faultPercent) {
       reply = Optional.of(command.get());
     } else if (random.nextBoolean()) {
-      delay(
-          () -> {
-            var _ = command.get();
-          });
+      delay(() -> {
+        var _ = command.get();
+      });
     } else if (random.nextBoolean()) {
       var _ = command.get();
     }

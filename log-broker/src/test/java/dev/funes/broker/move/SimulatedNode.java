@@ -83,12 +83,11 @@ final class SimulatedNode implements MoveNode {
     // The segment that holds the step's bytes may be gone when it arrives.
     Command sent = DataEntry.decode(new DataEntry(0, List.of(step)).encode()).commands().getFirst();
     var outcome = cluster.call(() -> group.apply(sent));
-    cluster.maybeRepeat(
-        () -> {
-          if (mayRepeat(step, group)) {
-            group.apply(sent);
-          }
-        });
+    cluster.maybeRepeat(() -> {
+      if (mayRepeat(step, group)) {
+        group.apply(sent);
+      }
+    });
     return switch (outcome.orElseThrow(SimulatedNode::timeout)) {
       case Outcome.Done _ -> 0;
       case Outcome.Appended(long offset, _) -> offset;

@@ -43,13 +43,11 @@ class RecoveryWindowTest {
 
   private CompletableFuture<Void> recoverAll(CompletableFuture<Void> response) {
     return CompletableFuture.allOf(
-        Stream.generate(
-                () ->
-                    window.run(
-                        () -> {
-                          started.incrementAndGet();
-                          return response;
-                        }))
+        Stream.generate(() ->
+                window.run(() -> {
+                  started.incrementAndGet();
+                  return response;
+                }))
             .limit(CONSUMERS)
             .toArray(CompletableFuture<?>[]::new));
   }

@@ -102,11 +102,10 @@ class SpoolTest {
     List<String> evicted = new CopyOnWriteArrayList<>();
     AtomicReference<SpoolAccount> stalled = new AtomicReference<>();
     stalled.set(
-        spool.open(
-            _ -> {
-              evicted.add("stalled");
-              stalled.get().close();
-            }));
+        spool.open(_ -> {
+          evicted.add("stalled");
+          stalled.get().close();
+        }));
     try (SpoolAccount reading = spool.open(_ -> evicted.add("reading"));
         SpoolAccount small = spool.open(_ -> evicted.add("small"))) {
       small.hold(bytes(100));

@@ -29,9 +29,8 @@ final class FakeRaftState implements LocalRaftState {
   public ClusterView view() {
     List<NodeEndpoint> nodes =
         Stream.of(SELF, SECOND, THIRD)
-            .map(
-                id ->
-                    new NodeEndpoint(id, "127.0.0.1", 1_000 + id.value(), 2_000 + id.value(), "a"))
+            .map(id ->
+                new NodeEndpoint(id, "127.0.0.1", 1_000 + id.value(), 2_000 + id.value(), "a"))
             .toList();
     return ClusterView.empty(
         new Placement(

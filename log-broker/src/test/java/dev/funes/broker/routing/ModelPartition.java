@@ -60,10 +60,9 @@ final class ModelPartition implements IsolatedLog.Transactions, AutoCloseable {
   List<Long> expected(Isolation isolation) {
     return stored.stream()
         .filter(offset -> offset >= log.logStartOffset())
-        .filter(
-            offset ->
-                isolation == Isolation.READ_UNCOMMITTED
-                    || (offset < log.stableOffset() && !abortedOffsets.contains(offset)))
+        .filter(offset ->
+            isolation == Isolation.READ_UNCOMMITTED
+                || (offset < log.stableOffset() && !abortedOffsets.contains(offset)))
         .toList();
   }
 

@@ -28,10 +28,9 @@ class SchemaCandidateTest {
     var now = new AtomicLong();
 
     assertThat(candidate.problemsAsNextVersion(subject, registry, schemas, now::get)).isEmpty();
-    assertThatThrownBy(
-            () ->
-                candidate.problemsAsNextVersion(
-                    subject, registry, schemas, () -> now.addAndGet(TimeUnit.SECONDS.toNanos(21))))
+    assertThatThrownBy(() ->
+            candidate.problemsAsNextVersion(
+                subject, registry, schemas, () -> now.addAndGet(TimeUnit.SECONDS.toNanos(21))))
         .hasMessageContaining("more than 20 s");
   }
 }

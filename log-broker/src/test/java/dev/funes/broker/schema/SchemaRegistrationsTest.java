@@ -99,9 +99,8 @@ class SchemaRegistrationsTest {
         .hasToString("{" + field + "=null}");
     assertThat(register("rows", avro(text.formatted(",{'name':'n','type':'int','default':0}"))))
         .isEqualTo(8);
-    assertThatThrownBy(
-            () ->
-                register("rows", avro(text.formatted(",{'name':'n','type':'int','default':'x'}"))))
+    assertThatThrownBy(() ->
+            register("rows", avro(text.formatted(",{'name':'n','type':'int','default':'x'}"))))
         .hasMessageContaining("default");
   }
 

@@ -24,10 +24,9 @@ final class AccessSyntax {
           .filter(each -> each != Operation.UNKNOWN)
           .filter(each -> each.name().replace("_", "").equalsIgnoreCase(letters))
           .findAny()
-          .orElseThrow(
-              () ->
-                  new TypeConversionException(
-                      "'%s' is not one of all, %s".formatted(text, OPERATIONS)));
+          .orElseThrow(() ->
+              new TypeConversionException(
+                  "'%s' is not one of all, %s".formatted(text, OPERATIONS)));
     }
   }
 

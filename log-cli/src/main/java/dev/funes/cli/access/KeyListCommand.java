@@ -50,10 +50,9 @@ final class KeyListCommand implements Callable<Integer> {
       case JSON -> keys.forEach(key -> JsonOut.print(out, json -> write(key, json)));
       case TABLE -> {
         TextTable table = new TextTable("USER", "KEY", "CREATED");
-        keys.forEach(
-            key ->
-                table.row(
-                    key.user(), key.id(), TimeFormat.printTimestamp(key.created().toEpochMilli())));
+        keys.forEach(key ->
+            table.row(
+                key.user(), key.id(), TimeFormat.printTimestamp(key.created().toEpochMilli())));
         table.print(out);
       }
     }

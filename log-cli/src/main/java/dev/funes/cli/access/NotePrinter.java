@@ -25,12 +25,11 @@ final class NotePrinter {
     tokenGroups.stream()
         .filter(group -> !group.contains(":"))
         .distinct()
-        .forEach(
-            group ->
-                print(
-                    spec,
-                    "warning: token group '%1$s' lacks an issuer's prefix, as in 'ISSUER:%1$s', so it matches only the tokens of an issuer that has none"
-                        .formatted(group)));
+        .forEach(group ->
+            print(
+                spec,
+                "warning: token group '%1$s' lacks an issuer's prefix, as in 'ISSUER:%1$s', so it matches only the tokens of an issuer that has none"
+                    .formatted(group)));
   }
 
   static String members(int count) {

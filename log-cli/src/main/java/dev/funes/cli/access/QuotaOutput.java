@@ -24,13 +24,12 @@ final class QuotaOutput {
           quotas.forEach((name, limits) -> JsonOut.print(out, json -> write(name, limits, json)));
       case TABLE -> {
         TextTable table = new TextTable("PRINCIPAL", "PRODUCE/S", "FETCH/S", "CONNECTIONS");
-        quotas.forEach(
-            (name, limits) ->
-                table.row(
-                    name,
-                    size(limits.produceBytesPerSecond()),
-                    size(limits.fetchBytesPerSecond()),
-                    Objects.toString(limits.connections(), "-")));
+        quotas.forEach((name, limits) ->
+            table.row(
+                name,
+                size(limits.produceBytesPerSecond()),
+                size(limits.fetchBytesPerSecond()),
+                Objects.toString(limits.connections(), "-")));
         table.print(out);
       }
     }

@@ -38,25 +38,23 @@ final class BackupVerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return store.with(
-        backups -> {
-          BackupManifest backup = choice.one(backups, id);
-          PrintWriter err = spec.commandLine().getErr();
-          // No error, because a backup is also verified before its restore into a new cluster.
-          if (id.equals(BackupSelector.LATEST) && store.isOfOtherCluster(backups, backup)) {
-            err.println(
-                "warning: backup "
-                    + backup.id()
-                    + " is of another cluster than --config describes; --of chooses the cluster");
-            err.flush();
-          }
-          requireIntact(backups, backup, err);
-          PrintWriter out = spec.commandLine().getOut();
-          out.println(
-              "backup " + backup.id() + " is intact: " + SizeFormat.print(backup.sizeBytes()));
-          out.flush();
-          return ExitCode.OK;
-        });
+    return store.with(backups -> {
+      BackupManifest backup = choice.one(backups, id);
+      PrintWriter err = spec.commandLine().getErr();
+      // No error, because a backup is also verified before its restore into a new cluster.
+      if (id.equals(BackupSelector.LATEST) && store.isOfOtherCluster(backups, backup)) {
+        err.println(
+            "warning: backup "
+                + backup.id()
+                + " is of another cluster than --config describes; --of chooses the cluster");
+        err.flush();
+      }
+      requireIntact(backups, backup, err);
+      PrintWriter out = spec.commandLine().getOut();
+      out.println("backup " + backup.id() + " is intact: " + SizeFormat.print(backup.sizeBytes()));
+      out.flush();
+      return ExitCode.OK;
+    });
   }
 
   static void requireIntact(BackupStore backups, BackupManifest backup, PrintWriter err)

@@ -54,21 +54,20 @@ final class RestoredGroups {
       }
     }
     List<RestoreStep> steps = new ArrayList<>();
-    stored.forEach(
-        (group, offsets) ->
-            steps.add(
-                new RestoreStep(
-                    "group %s: offsets in %d of %d partitions"
-                        .formatted(group, offsets.size(), partitions.size()),
-                    mirror ->
-                        admin
-                            .mirrors()
-                            .copyOffsets(
-                                group,
-                                offsets.stream()
-                                    .map(each -> restored(mirror, each, partitions))
-                                    .toList(),
-                                /* promoting= */ false))));
+    stored.forEach((group, offsets) ->
+        steps.add(
+            new RestoreStep(
+                "group %s: offsets in %d of %d partitions"
+                    .formatted(group, offsets.size(), partitions.size()),
+                mirror ->
+                    admin
+                        .mirrors()
+                        .copyOffsets(
+                            group,
+                            offsets.stream()
+                                .map(each -> restored(mirror, each, partitions))
+                                .toList(),
+                            /* promoting= */ false))));
     return steps;
   }
 

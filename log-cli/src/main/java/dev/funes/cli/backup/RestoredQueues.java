@@ -118,14 +118,13 @@ final class RestoredQueues {
 
   private List<StoredBacklog> backlogs(Queue queue, int removalsMax) {
     return IntStream.range(0, partitions.size())
-        .mapToObj(
-            i ->
-                StoredBacklog.read(
-                    new ReplicaRows(partitions.get(i).rows(), queue.getQueueId()),
-                    i,
-                    i < queue.getStartOffsetsCount() ? queue.getStartOffsets(i) : 0,
-                    partitions.get(i).startOffset(),
-                    removalsMax))
+        .mapToObj(i ->
+            StoredBacklog.read(
+                new ReplicaRows(partitions.get(i).rows(), queue.getQueueId()),
+                i,
+                i < queue.getStartOffsetsCount() ? queue.getStartOffsets(i) : 0,
+                partitions.get(i).startOffset(),
+                removalsMax))
         .toList();
   }
 

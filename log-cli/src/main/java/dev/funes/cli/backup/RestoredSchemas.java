@@ -76,10 +76,9 @@ final class RestoredSchemas {
       StoredSubjects.Version target, List<StoredSubjects.Version> all) {
     return all.stream()
         .flatMap(each -> each.schema().getReferencesList().stream())
-        .anyMatch(
-            reference ->
-                reference.getSubject().equals(target.version().getSubject())
-                    && reference.getVersion() == target.version().getVersion());
+        .anyMatch(reference ->
+            reference.getSubject().equals(target.version().getSubject())
+                && reference.getVersion() == target.version().getVersion());
   }
 
   private static ObjectNode json(StoredSubjects.Version stored) throws IOException {

@@ -184,9 +184,8 @@ public final class TopicRestoreCommand implements Callable<Integer> {
 
   private boolean isRestored(Admin admin, BackupManifest backup, Topic topic) {
     return admin.mirrors().listPromoted().stream()
-        .anyMatch(
-            each ->
-                each.topic().equals(target()) && each.sourceId().equals(sourceId(backup, topic)));
+        .anyMatch(each ->
+            each.topic().equals(target()) && each.sourceId().equals(sourceId(backup, topic)));
   }
 
   private void requireUnused(Admin admin, String begun) {

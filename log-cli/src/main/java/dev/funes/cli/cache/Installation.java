@@ -42,10 +42,8 @@ record Installation(
     ASSIGNMENT
         .matcher(text.replace("\\\n", ""))
         .results()
-        .forEach(
-            line ->
-                variables.put(
-                    line.group(1), line.group(2).strip().replaceAll("^[\"']|[\"']$", "")));
+        .forEach(line ->
+            variables.put(line.group(1), line.group(2).strip().replaceAll("^[\"']|[\"']$", "")));
     return variables;
   }
 

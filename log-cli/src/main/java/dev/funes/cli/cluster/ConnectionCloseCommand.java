@@ -39,9 +39,8 @@ final class ConnectionCloseCommand implements Callable<Integer> {
           admin
               .clientConnections()
               .close(id)
-              .orElseThrow(
-                  () ->
-                      new CommandFailure(ExitCode.NOT_FOUND, "connection " + id + " is not open"));
+              .orElseThrow(() ->
+                  new CommandFailure(ExitCode.NOT_FOUND, "connection " + id + " is not open"));
       switch (format.value()) {
         case JSON -> ConnectionOutput.printJson(closed, out);
         case TABLE ->

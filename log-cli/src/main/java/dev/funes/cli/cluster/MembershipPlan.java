@@ -62,9 +62,8 @@ record MembershipPlan(
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    replacements.forEach(
-        (id, successor) ->
-            lines.add("replace node %d with node %d".formatted(id, successor.nodeId())));
+    replacements.forEach((id, successor) ->
+        lines.add("replace node %d with node %d".formatted(id, successor.nodeId())));
     removals.forEach(id -> lines.add("remove node " + id));
     additions.forEach(node -> lines.add("add node " + node.nodeId()));
     return lines;
@@ -76,10 +75,9 @@ record MembershipPlan(
             .filter(node -> !node.reachable())
             .map(node -> node.address().nodeId())
             .findFirst()
-            .map(
-                down ->
-                    "node %d is down; if its data is lost, list a new node in its place"
-                        .formatted(down))
+            .map(down ->
+                "node %d is down; if its data is lost, list a new node in its place"
+                    .formatted(down))
             .orElse("run 'funes cluster drain %d' first".formatted(id));
     return "node %d is not listed, but may still have replicas; %s".formatted(id, advice);
   }

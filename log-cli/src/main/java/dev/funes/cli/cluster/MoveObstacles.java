@@ -52,11 +52,10 @@ final class MoveObstacles {
     return cluster.nodes().stream()
         .filter(node -> !node.reachable())
         .map(node -> node.address().nodeId())
-        .filter(
-            id -> {
-              ClusterMember member = NodePlacementSummary.member(cluster, id);
-              return member != null && member.duty() == NodeDuty.ACTIVE;
-            })
+        .filter(id -> {
+          ClusterMember member = NodePlacementSummary.member(cluster, id);
+          return member != null && member.duty() == NodeDuty.ACTIVE;
+        })
         .toList();
   }
 

@@ -70,14 +70,13 @@ final class ReconcileCommand implements Callable<Integer> {
           MembershipPlan.of(
               cluster,
               listed.nodes().stream()
-                  .map(
-                      node ->
-                          new ClusterNode(
-                              node.id().value(),
-                              node.host(),
-                              node.clientPort(),
-                              node.raftPort(),
-                              node.zone()))
+                  .map(node ->
+                      new ClusterNode(
+                          node.id().value(),
+                          node.host(),
+                          node.clientPort(),
+                          node.raftPort(),
+                          node.zone()))
                   .toList());
       print(plan, !dryRun && (plan.lines().isEmpty() || apply(plan, admin, cluster.description())));
     }

@@ -118,14 +118,13 @@ final class ScrubCommand implements Callable<Integer> {
             ExitCode.UNREACHABLE, "a node stopped responding during the scrub");
       }
       if (Terminal.onStandardError()) {
-        now.forEach(
-            (id, scrub) ->
-                err.println(
-                    "node %d: %s of %s"
-                        .formatted(
-                            id,
-                            SizeFormat.print(scrub.passDoneBytes()),
-                            SizeFormat.print(scrub.passTotalBytes()))));
+        now.forEach((id, scrub) ->
+            err.println(
+                "node %d: %s of %s"
+                    .formatted(
+                        id,
+                        SizeFormat.print(scrub.passDoneBytes()),
+                        SizeFormat.print(scrub.passTotalBytes()))));
         err.flush();
       }
     }

@@ -102,10 +102,9 @@ final class UpgradeCommand implements Callable<Integer> {
         cluster.nodes().stream().mapToInt(node -> node.supportedFeatureLevel()).max().orElse(0);
     List<Integer> old =
         cluster.nodes().stream()
-            .filter(
-                node ->
-                    node.description().reachable()
-                        && node.supportedFeatureLevel() < Math.max(1, newest))
+            .filter(node ->
+                node.description().reachable()
+                    && node.supportedFeatureLevel() < Math.max(1, newest))
             .map(node -> node.description().address().nodeId())
             .toList();
     if (!old.isEmpty()) {

@@ -174,12 +174,11 @@ public final class ConnectionTarget {
     from.stream()
         .filter(source -> source.hasAny(group))
         .findFirst()
-        .ifPresent(
-            source ->
-                source
-                    .only(group)
-                    .values()
-                    .forEach((key, text) -> values.put(key, new Value(text, source.origin(key)))));
+        .ifPresent(source ->
+            source
+                .only(group)
+                .values()
+                .forEach((key, text) -> values.put(key, new Value(text, source.origin(key)))));
   }
 
   private void takePassword() {

@@ -40,10 +40,9 @@ record CopyReaders(List<AccessRule> source, List<AccessRule> copy, RuleOwners ow
 
   private boolean covered(AccessRule rule, List<AccessRule> rules, Effect effect) {
     return reads(rules, effect)
-        .anyMatch(
-            each ->
-                owners.includes(each.principal(), rule.principal())
-                    && includes(each.host(), rule.host()));
+        .anyMatch(each ->
+            owners.includes(each.principal(), rule.principal())
+                && includes(each.host(), rule.host()));
   }
 
   private static Stream<AccessRule> reads(List<AccessRule> rules, Effect effect) {

@@ -102,14 +102,11 @@ public final class DecodeOption implements Decoding {
           .ifPresent(part -> parts.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(part));
     }
     Map<String, Iterator<ConvertedValue>> results = new HashMap<>();
-    parts.forEach(
-        (topic, list) ->
-            results.put(topic, admin.schemas().decodeParts(topic, which, list).iterator()));
+    parts.forEach((topic, list) ->
+        results.put(topic, admin.schemas().decodeParts(topic, which, list).iterator()));
     return records.stream()
-        .map(
-            each ->
-                part(each, which)
-                    .map(_ -> Objects.requireNonNull(results.get(each.topic())).next()))
+        .map(each ->
+            part(each, which).map(_ -> Objects.requireNonNull(results.get(each.topic())).next()))
         .iterator();
   }
 

@@ -28,11 +28,10 @@ public final class InterruptHandler implements AutoCloseable {
 
   /** Installs a handler. The callback should unblock the command. */
   public static InterruptHandler listen(Runnable onRequest) {
-    return listenUntil(
-        () -> {
-          onRequest.run();
-          return false;
-        });
+    return listenUntil(() -> {
+      onRequest.run();
+      return false;
+    });
   }
 
   /** Installs a handler. If the callback returns true, the process exits without waiting. */

@@ -54,10 +54,9 @@ public final class KeyFormatOption {
         case ESCAPED ->
             ESCAPE
                 .matcher(new String(TypedBytes.encode(key), StandardCharsets.ISO_8859_1))
-                .replaceAll(
-                    match ->
-                        Matcher.quoteReplacement(
-                            Character.toString(HexFormat.fromHexDigits(match.group(1)))))
+                .replaceAll(match ->
+                    Matcher.quoteReplacement(
+                        Character.toString(HexFormat.fromHexDigits(match.group(1)))))
                 .getBytes(StandardCharsets.ISO_8859_1);
       };
     } catch (IllegalArgumentException e) {

@@ -88,16 +88,15 @@ public final class ShellCommand {
     // The write blocks while the command does not read, which would pin a virtual thread.
     Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              try (OutputStream in = process.getOutputStream()) {
-                if (input != null) {
-                  in.write(input);
-                }
-              } catch (IOException e) {
-                // The command need not read all of its input.
-              }
-            });
+        .start(() -> {
+          try (OutputStream in = process.getOutputStream()) {
+            if (input != null) {
+              in.write(input);
+            }
+          } catch (IOException e) {
+            // The command need not read all of its input.
+          }
+        });
   }
 
   /** Kills a process and its descendants. */

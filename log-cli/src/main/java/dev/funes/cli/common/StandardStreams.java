@@ -32,21 +32,20 @@ public record StandardStreams(InputStream in, CheckedOutput out) {
    */
   public void checkOutputOf(CommandLine commandLine) {
     IExecutionStrategy strategy = commandLine.getExecutionStrategy();
-    commandLine.setExecutionStrategy(
-        parsed -> {
-          try {
-            int exitCode = strategy.execute(parsed);
-            commandLine.getOut().flush();
-            out.check();
-            return exitCode;
-          } catch (IOException e) {
-            throw new ExecutionException(commandLine, e.getMessage(), e);
-          } catch (ExecutionException e) {
-            if (CheckedOutput.isClosedPipe(e)) {
-              return ExitCode.OK;
-            }
-            throw e;
-          }
-        });
+    commandLine.setExecutionStrategy(parsed -> {
+      try {
+        int exitCode = strategy.execute(parsed);
+        commandLine.getOut().flush();
+        out.check();
+        return exitCode;
+      } catch (IOException e) {
+        throw new ExecutionException(commandLine, e.getMessage(), e);
+      } catch (ExecutionException e) {
+        if (CheckedOutput.isClosedPipe(e)) {
+          return ExitCode.OK;
+        }
+        throw e;
+      }
+    });
   }
 }

@@ -83,15 +83,14 @@ record ChosenTopics(
   /** The partitions with these numbers in each topic; all partitions if there are no numbers. */
   List<TopicPartition> partitions(List<Integer> numbers) {
     List<TopicPartition> partitions = new ArrayList<>();
-    partitionCounts.forEach(
-        (topic, count) -> {
-          numbers.forEach(number -> TopicFinder.requirePartition(topic, count, number));
-          for (int i = 0; i < count; i++) {
-            if (numbers.isEmpty() || numbers.contains(i)) {
-              partitions.add(new TopicPartition(topic, i));
-            }
-          }
-        });
+    partitionCounts.forEach((topic, count) -> {
+      numbers.forEach(number -> TopicFinder.requirePartition(topic, count, number));
+      for (int i = 0; i < count; i++) {
+        if (numbers.isEmpty() || numbers.contains(i)) {
+          partitions.add(new TopicPartition(topic, i));
+        }
+      }
+    });
     return partitions;
   }
 

@@ -118,14 +118,11 @@ final class ConsumeLoop {
     } else {
       written.offsets().entrySet().stream()
           .limit(RESUME_LINES_MAX)
-          .forEach(
-              entry ->
-                  err.println(
-                      "to resume: funes consume %s -p %d -o %d"
-                          .formatted(
-                              entry.getKey().topic(),
-                              entry.getKey().partition(),
-                              entry.getValue())));
+          .forEach(entry ->
+              err.println(
+                  "to resume: funes consume %s -p %d -o %d"
+                      .formatted(
+                          entry.getKey().topic(), entry.getKey().partition(), entry.getValue())));
     }
     err.flush();
   }

@@ -149,9 +149,8 @@ public final class ApplyDefinitionsCommand implements Callable<Integer> {
   private String summary(DefinitionsPlan plan) {
     Object[] counts =
         Stream.of("create", "alter", "delete")
-            .map(
-                action ->
-                    plan.changes().stream().filter(each -> each.action().equals(action)).count())
+            .map(action ->
+                plan.changes().stream().filter(each -> each.action().equals(action)).count())
             .toArray();
     return plan.changes().isEmpty()
         ? "no changes"

@@ -15,12 +15,9 @@ public final class SizeFormat {
    */
   public static long parse(String text) {
     return Quantities.bytes(text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "'"
-                        + text
-                        + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "'" + text + "' is not a size: use bytes, or a number with KiB, MiB, GiB or TiB"));
   }
 
   /** Formats a size with one decimal, in the largest unit that gives at least 1. */

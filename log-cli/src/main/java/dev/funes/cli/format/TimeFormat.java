@@ -109,12 +109,11 @@ public final class TimeFormat {
   public static Duration parseDuration(String text) {
     long millis =
         Quantities.millis(text)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "'"
-                            + text
-                            + "' is not a duration: use a number with ms, s, m, h, d or w, such as 1h30m"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "'"
+                        + text
+                        + "' is not a duration: use a number with ms, s, m, h, d or w, such as 1h30m"));
     return Duration.ofMillis(millis);
   }
 

@@ -109,16 +109,15 @@ public final class ForkCommand implements Callable<Integer> {
   private void noteOpenTransactions(Cut written, Cut stable) {
     written
         .offsets()
-        .forEach(
-            (partition, end) -> {
-              if (stable.offset(partition) < end) {
-                spec.commandLine()
-                    .getErr()
-                    .println(
-                        "%s: the fork ends at an open transaction, and leaves out the offsets %d to %d"
-                            .formatted(partition, stable.offset(partition), end - 1));
-              }
-            });
+        .forEach((partition, end) -> {
+          if (stable.offset(partition) < end) {
+            spec.commandLine()
+                .getErr()
+                .println(
+                    "%s: the fork ends at an open transaction, and leaves out the offsets %d to %d"
+                        .formatted(partition, stable.offset(partition), end - 1));
+          }
+        });
   }
 
   private Cut cut(Admin admin, PositionArgument position) {

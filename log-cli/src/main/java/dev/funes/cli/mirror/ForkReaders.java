@@ -94,12 +94,11 @@ final class ForkReaders {
             .map(QueueSummary::info)
             .filter(each -> group.equals(each.shareGroup()))
             .findAny()
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.NOT_FOUND,
-                        "group %s has no offsets in topic %s"
-                            .formatted(Terminal.printable(group), source)));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "group %s has no offsets in topic %s"
+                        .formatted(Terminal.printable(group), source)));
     Map<Integer, Long> starts = startOffsets(admin, shared, end);
     return fork ->
         admin.mirrors().copyShareGroup(name, fork, starts, Map.of(), /* promoting= */ false);

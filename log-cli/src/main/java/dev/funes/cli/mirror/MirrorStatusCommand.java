@@ -60,10 +60,9 @@ final class MirrorStatusCommand implements Callable<Integer> {
           TimeFormat.printTimestamp(each.reported().toEpochMilli()));
     }
     table.print(out);
-    mirrors.forEach(
-        each ->
-            each.errors()
-                .forEach(error -> out.println(each.topic() + ", " + Terminal.printable(error))));
+    mirrors.forEach(each ->
+        each.errors()
+            .forEach(error -> out.println(each.topic() + ", " + Terminal.printable(error))));
     out.flush();
   }
 

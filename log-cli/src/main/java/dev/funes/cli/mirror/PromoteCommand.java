@@ -42,7 +42,8 @@ final class PromoteCommand implements Callable<Integer> {
       - A transaction may be torn: some of its records are here, and others are not.
       - Group offsets may be older or newer than the output that their consumers wrote, so work may repeat or be missing.
       - Offsets stored outside the cluster may lie beyond the end. Reset them before producers start.
-      - The newest topics, partitions and schemas may be missing.""";
+      - The newest topics, partitions and schemas may be missing.\
+      """;
 
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;

@@ -57,9 +57,8 @@ record DevContainer(Path volume, String hostName, List<Link> links, List<String>
   private static List<Link> readLinks() throws IOException {
     return NetworkInterface.networkInterfaces()
         .flatMap(each -> each.getInterfaceAddresses().stream())
-        .filter(
-            each ->
-                each.getAddress() instanceof Inet4Address && !each.getAddress().isLoopbackAddress())
+        .filter(each ->
+            each.getAddress() instanceof Inet4Address && !each.getAddress().isLoopbackAddress())
         .map(each -> new Link(each.getAddress().getHostAddress(), each.getNetworkPrefixLength()))
         .toList();
   }
@@ -72,11 +71,10 @@ record DevContainer(Path volume, String hostName, List<Link> links, List<String>
         .map(line -> line.split("\\s+", -1))
         .filter(columns -> columns.length > 2 && columns[2].matches("(?!0+$)\\p{XDigit}{8}"))
         .map(columns -> HexFormat.of().parseHex(columns[2]))
-        .map(
-            bytes ->
-                IntStream.of(3, 2, 1, 0)
-                    .mapToObj(i -> String.valueOf(Byte.toUnsignedInt(bytes[i])))
-                    .collect(Collectors.joining(".")))
+        .map(bytes ->
+            IntStream.of(3, 2, 1, 0)
+                .mapToObj(i -> String.valueOf(Byte.toUnsignedInt(bytes[i])))
+                .collect(Collectors.joining(".")))
         .toList();
   }
 

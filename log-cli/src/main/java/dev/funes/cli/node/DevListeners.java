@@ -135,9 +135,8 @@ final class DevListeners {
   }
 
   void validateSettings(CommandLine commandLine) {
-    origins.forEach(
-        each ->
-            require(commandLine, ORIGIN_OPTION, DevListener.settingProblem(MQTT, ORIGINS, each)));
+    origins.forEach(each ->
+        require(commandLine, ORIGIN_OPTION, DevListener.settingProblem(MQTT, ORIGINS, each)));
     urls.forEach(
         each -> require(commandLine, URL_OPTION, DevListener.settingProblem(AWS, URLS, each)));
   }

@@ -247,15 +247,14 @@ final class DevNetwork {
         String option = "--" + listener.name() + "-port";
         requireRange(option, listener.port(), 65_536 - nodes);
         List<Integer> ports = DevPorts.from(listener.port(), nodes);
-        taken.forEach(
-            (owner, others) -> {
-              if (!Collections.disjoint(ports, others)) {
-                throw new ParameterException(
-                    spec.commandLine(),
-                    "%s: the ports from %d overlap %s, %s"
-                        .formatted(option, ports.getFirst(), owner, others));
-              }
-            });
+        taken.forEach((owner, others) -> {
+          if (!Collections.disjoint(ports, others)) {
+            throw new ParameterException(
+                spec.commandLine(),
+                "%s: the ports from %d overlap %s, %s"
+                    .formatted(option, ports.getFirst(), owner, others));
+          }
+        });
         taken.put("those of " + option, ports);
       }
     }

@@ -28,11 +28,10 @@ final class DevPorts {
     List<Integer> ports = from(first, nodes);
     boolean available =
         ports.stream()
-            .allMatch(
-                port ->
-                    !reserved.contains(port)
-                        && isFree("127.0.0.1", port)
-                        && (bindHost == null || isFree(bindHost, port)));
+            .allMatch(port ->
+                !reserved.contains(port)
+                    && isFree("127.0.0.1", port)
+                    && (bindHost == null || isFree(bindHost, port)));
     return available ? ports : free(nodes, reserved);
   }
 

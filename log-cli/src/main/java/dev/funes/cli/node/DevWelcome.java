@@ -41,17 +41,17 @@ final class DevWelcome {
     List<String> http = addresses(DevListeners.HTTP);
     String securityLines = security == null ? "" : DevProfile.write(security, addresses, kafka);
     return """
-        %d node%s up: %s
-        %sdata directory: %s%s
+    %d node%s up: %s
+    %sdata directory: %s%s
 
-        In another terminal:
-          %sfunes topic create greetings --partitions 3
-          echo hello | funes produce greetings
-          funes consume greetings -e
-          funes cluster describe
-        %s
-        Press Ctrl-C to stop the cluster.
-        """
+    In another terminal:
+      %sfunes topic create greetings --partitions 3
+      echo hello | funes produce greetings
+      funes consume greetings -e
+      funes cluster describe
+    %s
+    Press Ctrl-C to stop the cluster.
+    """
         .formatted(
             addresses.size(),
             addresses.size() == 1 ? " is" : "s are",

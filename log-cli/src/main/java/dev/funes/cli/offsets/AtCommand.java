@@ -102,26 +102,25 @@ final class AtCommand implements Callable<Integer> {
   private void print(SortedMap<TopicPartition, ListedOffset> cut) {
     PrintWriter out = spec.commandLine().getOut();
     TextTable table = new TextTable("PARTITION", "OFFSET", "TIMESTAMP");
-    cut.forEach(
-        (partition, listed) -> {
-          Long timestamp = listed.timestampMillis();
-          switch (format.value()) {
-            case JSON ->
-                JsonOut.print(
-                    out,
-                    json -> {
-                      json.writeStringField("topic", partition.topic());
-                      json.writeNumberField("partition", partition.partition());
-                      json.writeNumberField("offset", listed.offset());
-                      JsonOut.number("timestamp", timestamp, json);
-                    });
-            case TABLE ->
-                table.row(
-                    PartitionName.print(partition),
-                    listed.offset(),
-                    timestamp == null ? "-" : TimeFormat.printTimestamp(timestamp));
-          }
-        });
+    cut.forEach((partition, listed) -> {
+      Long timestamp = listed.timestampMillis();
+      switch (format.value()) {
+        case JSON ->
+            JsonOut.print(
+                out,
+                json -> {
+                  json.writeStringField("topic", partition.topic());
+                  json.writeNumberField("partition", partition.partition());
+                  json.writeNumberField("offset", listed.offset());
+                  JsonOut.number("timestamp", timestamp, json);
+                });
+        case TABLE ->
+            table.row(
+                PartitionName.print(partition),
+                listed.offset(),
+                timestamp == null ? "-" : TimeFormat.printTimestamp(timestamp));
+      }
+    });
     if (format.value() == OutputFormat.TABLE) {
       table.print(out);
     }

@@ -50,10 +50,9 @@ final class CommitCommand implements Callable<Integer> {
               });
     }
     PrintWriter out = spec.commandLine().getOut();
-    parsed.forEach(
-        offset ->
-            out.println(
-                group + ": " + PartitionName.print(offset.partition()) + "=" + offset.offset()));
+    parsed.forEach(offset ->
+        out.println(
+            group + ": " + PartitionName.print(offset.partition()) + "=" + offset.offset()));
     out.flush();
     return ExitCode.OK;
   }

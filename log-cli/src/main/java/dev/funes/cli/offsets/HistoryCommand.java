@@ -133,14 +133,13 @@ final class HistoryCommand implements Callable<Integer> {
     String shown =
         changes.stream()
             .limit(CHANGES_SHOWN_MAX)
-            .map(
-                change ->
-                    "%s/%d %s -> %s"
-                        .formatted(
-                            change.topic(),
-                            change.partition(),
-                            OffsetChangePrinter.orDash(change.from()),
-                            OffsetChangePrinter.orDash(change.to())))
+            .map(change ->
+                "%s/%d %s -> %s"
+                    .formatted(
+                        change.topic(),
+                        change.partition(),
+                        OffsetChangePrinter.orDash(change.from()),
+                        OffsetChangePrinter.orDash(change.to())))
             .collect(Collectors.joining(", "));
     return changes.size() > CHANGES_SHOWN_MAX ? shown + ", ..." : shown;
   }

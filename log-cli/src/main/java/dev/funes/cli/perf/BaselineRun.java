@@ -124,13 +124,12 @@ record BaselineRun(String file, ComparableFigures figures) {
   private void forEachNumber(ComparableFigures now, BiConsumer<String, Comparison> action) {
     figures
         .numbers()
-        .forEach(
-            (name, earlier) -> {
-              Double value = now.numbers().get(name);
-              if (value != null) {
-                action.accept(name, new Comparison(earlier, value));
-              }
-            });
+        .forEach((name, earlier) -> {
+          Double value = now.numbers().get(name);
+          if (value != null) {
+            action.accept(name, new Comparison(earlier, value));
+          }
+        });
   }
 
   private SortedSet<String> differentSettings(ComparableFigures now) {

@@ -51,13 +51,12 @@ final class CpuMeter {
           new Watched(
               ProcessHandle.of(pid)
                   .filter(process -> process.info().totalCpuDuration().isPresent())
-                  .orElseThrow(
-                      () ->
-                          new CommandFailure(
-                              ExitCode.NOT_FOUND,
-                              "--pid: process "
-                                  + pid
-                                  + " does not exist, or its CPU time is not readable"))));
+                  .orElseThrow(() ->
+                      new CommandFailure(
+                          ExitCode.NOT_FOUND,
+                          "--pid: process "
+                              + pid
+                              + " does not exist, or its CPU time is not readable"))));
     }
   }
 

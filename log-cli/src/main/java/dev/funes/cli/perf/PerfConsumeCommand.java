@@ -97,10 +97,9 @@ final class PerfConsumeCommand implements Callable<Integer> {
     public List<PerfWorker> open(LoadTopic topic) {
       int consumers = Math.min(load.clients(), topic.partitionCount());
       return IntStream.range(0, consumers)
-          .<PerfWorker>mapToObj(
-              i ->
-                  new ConsumeWorker(
-                      config, connection.waiting(), topic.partitionsOf(i, consumers), start))
+          .<PerfWorker>mapToObj(i ->
+              new ConsumeWorker(
+                  config, connection.waiting(), topic.partitionsOf(i, consumers), start))
           .toList();
     }
 

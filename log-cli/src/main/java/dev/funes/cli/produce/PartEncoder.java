@@ -54,10 +54,8 @@ final class PartEncoder {
             request
                 .apply(
                     records.stream()
-                        .map(
-                            each ->
-                                requireNonNull(
-                                    which == SchemaHeader.KEY ? each.key() : each.value()))
+                        .map(each ->
+                            requireNonNull(which == SchemaHeader.KEY ? each.key() : each.value()))
                         .toList(),
                     records.stream().map(each -> each.origins().getOrDefault(which, "")).toList())
                 .iterator();

@@ -252,14 +252,13 @@ public final class ProduceCommand implements Callable<Integer> {
         new AtomicDelivery(producer, template, expectedOffset, input.unit(values), offsets);
     try (producer;
         InterruptHandler _ =
-            InterruptHandler.listenUntil(
-                () -> {
-                  boolean nothing = delivery.interrupt();
-                  if (nothing) {
-                    report.nothing();
-                  }
-                  return nothing;
-                })) {
+            InterruptHandler.listenUntil(() -> {
+              boolean nothing = delivery.interrupt();
+              if (nothing) {
+                report.nothing();
+              }
+              return nothing;
+            })) {
       AcknowledgementCounter done = delivery.deliver(source);
       offsets.close();
       report.done(done, done.records());

@@ -115,16 +115,15 @@ final class TransactionDelivery {
     CompletableFuture<RecordPosition> sent =
         transaction.send(template.recordToSend(record, template.target(record)));
     var _ =
-        sent.whenComplete(
-            (position, failure) -> {
-              // Other records fail as a result of the first, and their lines are not at fault.
-              if (!(failure instanceof TransactionAbortedException)) {
-                acknowledgements.completed(line, bytes, position, failure);
-              }
-              if (failure != null) {
-                failed = true;
-              }
-            });
+        sent.whenComplete((position, failure) -> {
+          // Other records fail as a result of the first, and their lines are not at fault.
+          if (!(failure instanceof TransactionAbortedException)) {
+            acknowledgements.completed(line, bytes, position, failure);
+          }
+          if (failure != null) {
+            failed = true;
+          }
+        });
     held.offsets().add(line, sent);
   }
 

@@ -35,22 +35,21 @@ final class ProfileListCommand implements Callable<Integer> {
     TextTable table = new TextTable("PROFILE", "DEFAULT", "SERVERS", "CREDENTIALS");
     profiles
         .byName()
-        .forEach(
-            (name, profile) -> {
-              boolean isDefault = name.equals(profiles.defaultName());
-              String servers = String.valueOf(profile.get(ConnectionSetting.SERVER));
-              table.row(name, isDefault ? "yes" : "no", servers, credentials(name, profile));
-              if (format.value() == OutputFormat.JSON) {
-                JsonOut.print(
-                    out,
-                    json -> {
-                      json.writeStringField("name", name);
-                      json.writeBooleanField("default", isDefault);
-                      json.writeStringField("servers", servers);
-                      json.writeStringField("credentials", credentials(name, profile));
-                    });
-              }
-            });
+        .forEach((name, profile) -> {
+          boolean isDefault = name.equals(profiles.defaultName());
+          String servers = String.valueOf(profile.get(ConnectionSetting.SERVER));
+          table.row(name, isDefault ? "yes" : "no", servers, credentials(name, profile));
+          if (format.value() == OutputFormat.JSON) {
+            JsonOut.print(
+                out,
+                json -> {
+                  json.writeStringField("name", name);
+                  json.writeBooleanField("default", isDefault);
+                  json.writeStringField("servers", servers);
+                  json.writeStringField("credentials", credentials(name, profile));
+                });
+          }
+        });
     if (format.value() == OutputFormat.TABLE) {
       table.print(out);
     }

@@ -43,13 +43,12 @@ final class ProfileShowCommand implements Callable<Integer> {
     TextTable table = new TextTable("SETTING", "VALUE", "SOURCE");
     target
         .values()
-        .forEach(
-            (setting, value) ->
-                show(
-                    table,
-                    setting.key(),
-                    setting.isSecret() ? HIDDEN : value.text(),
-                    value.origin().replace(setting.key() + " of ", "")));
+        .forEach((setting, value) ->
+            show(
+                table,
+                setting.key(),
+                setting.isSecret() ? HIDDEN : value.text(),
+                value.origin().replace(setting.key() + " of ", "")));
     String loggedIn = Logins.usedBy(file, target);
     if (loggedIn != null) {
       show(table, "login", HIDDEN, "profile " + loggedIn);

@@ -138,12 +138,11 @@ final class ExecWorkers {
       outcome = record.nack(options.retryDelay());
     }
     var _ =
-        outcome.thenAccept(
-            result -> {
-              if (result == SettleOutcome.LEASE_LOST) {
-                report(record, "the lease ended before the command did");
-              }
-            });
+        outcome.thenAccept(result -> {
+          if (result == SettleOutcome.LEASE_LOST) {
+            report(record, "the lease ended before the command did");
+          }
+        });
   }
 
   private void report(QueueRecord record, String message) {

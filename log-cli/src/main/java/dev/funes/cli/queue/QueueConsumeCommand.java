@@ -268,10 +268,9 @@ final class QueueConsumeCommand implements Callable<Integer> {
         release(records);
         throw e;
       }
-      records.forEach(
-          record -> {
-            var _ = record.ack();
-          });
+      records.forEach(record -> {
+        var _ = record.ack();
+      });
     }
   }
 }

@@ -52,12 +52,9 @@ final class QueueListCommand implements Callable<Integer>, ClientNames.HostFilte
     ClientNames names = ClientNames.of(spec);
     List<QueueSummary> queues =
         all.stream()
-            .filter(
-                queue ->
-                    !names.hasVirtualHost()
-                        || ClientQueueName.of(queue.info())
-                            .virtualHost()
-                            .equals(names.virtualHost()))
+            .filter(queue ->
+                !names.hasVirtualHost()
+                    || ClientQueueName.of(queue.info()).virtualHost().equals(names.virtualHost()))
             .toList();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {

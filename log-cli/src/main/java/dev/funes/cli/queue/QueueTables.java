@@ -81,9 +81,8 @@ final class QueueTables {
     if (!total.droppedTotal().isEmpty()) {
       out.println(
           total.droppedTotal().entrySet().stream()
-              .map(
-                  each ->
-                      SizeFormat.count(each.getValue()) + " " + Terminal.printable(each.getKey()))
+              .map(each ->
+                  SizeFormat.count(each.getValue()) + " " + Terminal.printable(each.getKey()))
               .collect(Collectors.joining(", ", "dropped:  ", "")));
     }
     if (total.behindTransaction() > 0) {

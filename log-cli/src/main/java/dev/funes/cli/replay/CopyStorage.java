@@ -34,10 +34,9 @@ record CopyStorage(Admin admin, TopicDetails target) {
     Cut end = admin.cut(topics(range), new LogPosition.End());
     List<TopicPartition> sampled =
         range.from().offsets().keySet().stream()
-            .filter(
-                each ->
-                    offsets(range, each) > 0
-                        && range.from().offset(each) < end.offsets().getOrDefault(each, 0L))
+            .filter(each ->
+                offsets(range, each) > 0
+                    && range.from().offset(each) < end.offsets().getOrDefault(each, 0L))
             .limit(SAMPLED_PARTITIONS_MAX)
             .toList();
     for (TopicPartition each : sampled) {

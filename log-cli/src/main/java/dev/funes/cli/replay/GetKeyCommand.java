@@ -114,10 +114,9 @@ public final class GetKeyCommand implements Callable<Integer> {
               .formatted(key, topic, position instanceof PositionArgument.End ? "" : " at " + at);
       return admin
           .get(query(admin, position))
-          .orElseThrow(
-              () ->
-                  new CommandFailure(
-                      ExitCode.NOT_FOUND, Terminal.printable(absent), keyFormat.hint(key), null));
+          .orElseThrow(() ->
+              new CommandFailure(
+                  ExitCode.NOT_FOUND, Terminal.printable(absent), keyFormat.hint(key), null));
     } catch (FunesException e) {
       // Scripts must be able to tell an unknown value from an absent one.
       throw e.code() == ErrorCode.OFFSET_OUT_OF_RANGE

@@ -119,11 +119,10 @@ record GroupReplay(
     Cut now = position();
     return admin.describeGroup(group).partitions().stream()
         .filter(partition -> !partition.memberId().isEmpty())
-        .anyMatch(
-            partition -> {
-              Long end = range.to().offsets().get(partition.partition());
-              return end != null && now.offset(partition.partition()) < end;
-            });
+        .anyMatch(partition -> {
+          Long end = range.to().offsets().get(partition.partition());
+          return end != null && now.offset(partition.partition()) < end;
+        });
   }
 
   private Map<TopicPartition, Long> committed() {

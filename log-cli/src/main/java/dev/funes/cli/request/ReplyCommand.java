@@ -107,11 +107,10 @@ public final class ReplyCommand implements Callable<Integer> {
                 new ErrorLines(err),
                 connection.waiting());
         InterruptHandler interruption =
-            InterruptHandler.listen(
-                () -> {
-                  handler.stop();
-                  replier.stop();
-                })) {
+            InterruptHandler.listen(() -> {
+              handler.stop();
+              replier.stop();
+            })) {
       long answered = replier.run(count == null ? Long.MAX_VALUE : count);
       if (interruption.isRequested()) {
         printMessage(err, "interrupted: " + answered + " requests handled");

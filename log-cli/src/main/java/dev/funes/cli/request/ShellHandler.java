@@ -115,18 +115,17 @@ final class ShellHandler implements RequestHandler {
    */
   private static FutureTask<byte[]> read(InputStream in, int bytesMax) {
     FutureTask<byte[]> task =
-        new FutureTask<>(
-            () -> {
-              ByteArrayOutputStream kept = new ByteArrayOutputStream();
-              byte[] buffer = new byte[8 << 10];
-              for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                kept.write(buffer, 0, Math.min(read, bytesMax - kept.size()));
-                if (kept.size() == bytesMax && bytesMax > ERROR_BYTES_MAX) {
-                  break;
-                }
-              }
-              return kept.toByteArray();
-            });
+        new FutureTask<>(() -> {
+          ByteArrayOutputStream kept = new ByteArrayOutputStream();
+          byte[] buffer = new byte[8 << 10];
+          for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+            kept.write(buffer, 0, Math.min(read, bytesMax - kept.size()));
+            if (kept.size() == bytesMax && bytesMax > ERROR_BYTES_MAX) {
+              break;
+            }
+          }
+          return kept.toByteArray();
+        });
     Thread.ofVirtual().start(task);
     return task;
   }

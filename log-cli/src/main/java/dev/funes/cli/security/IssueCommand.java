@@ -86,12 +86,10 @@ final class IssueCommand implements Callable<Integer> {
         nodes.stream()
             .filter(each -> each.id() == id)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCode.NOT_FOUND,
-                        "%s has no node %d; add it to 'nodes' first"
-                            .formatted(options.config, id)));
+            .orElseThrow(() ->
+                new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "%s has no node %d; add it to 'nodes' first".formatted(options.config, id)));
     if (node.certificate().equals(node.key())) {
       throw new CommandFailure(
           ExitCode.USAGE, options.config + ": certificate and key must be different files");

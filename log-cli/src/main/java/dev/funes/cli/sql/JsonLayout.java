@@ -162,26 +162,24 @@ final class JsonLayout {
     Map<String, SqlType.Field> fields = new LinkedHashMap<>();
     shape
         .fields()
-        .forEach(
-            (key, field) ->
-                fields.put(
-                    key,
-                    new SqlType.Field(
-                        requireNonNull(names.get(key)),
-                        typeOf(
-                            field,
-                            new Place(
-                                place.path() + "." + key,
-                                place.name(),
-                                key,
-                                place.isNamed() && query.mentions(key))))));
+        .forEach((key, field) ->
+            fields.put(
+                key,
+                new SqlType.Field(
+                    requireNonNull(names.get(key)),
+                    typeOf(
+                        field,
+                        new Place(
+                            place.path() + "." + key,
+                            place.name(),
+                            key,
+                            place.isNamed() && query.mentions(key))))));
     boolean hasRest =
         shape.omitsFields()
             || shape.kinds().stream()
-                .anyMatch(
-                    kind ->
-                        kind != Kind.STRUCT
-                            && (kind != Kind.SCALAR || !keys.contains(JsonShape.XML_TEXT)));
+                .anyMatch(kind ->
+                    kind != Kind.STRUCT
+                        && (kind != Kind.SCALAR || !keys.contains(JsonShape.XML_TEXT)));
     warnIf(
         hasRest
             && Stream.of("->>", "SINGLE_ARROW", "json_extract", "json_extract_string")

@@ -74,12 +74,11 @@ final class JsonShape {
             yield Kind.MAP;
           }
           case ValueType.Struct(var all) -> {
-            all.forEach(
-                (name, field) -> {
-                  if (top.test(name)) {
-                    inField(name, shape -> shape.declare(field, nested, nested));
-                  }
-                });
+            all.forEach((name, field) -> {
+              if (top.test(name)) {
+                inField(name, shape -> shape.declare(field, nested, nested));
+              }
+            });
             yield all.isEmpty() ? null : Kind.STRUCT;
           }
           case ValueType.Decimal _, ValueType.Scalar _ ->
@@ -106,12 +105,11 @@ final class JsonShape {
         seen.add(Kind.MAP);
         entries.values().forEach(element(Kind.MAP)::add);
         // Other values may have a record here.
-        entries.forEach(
-            (name, entry) -> {
-              if (isNamed.test((String) name)) {
-                inField((String) name, shape -> shape.add(entry));
-              }
-            });
+        entries.forEach((name, entry) -> {
+          if (isNamed.test((String) name)) {
+            inField((String) name, shape -> shape.add(entry));
+          }
+        });
       }
       case List<?> items -> {
         seen.add(Kind.LIST);

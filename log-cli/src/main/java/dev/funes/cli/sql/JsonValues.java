@@ -65,12 +65,11 @@ final class JsonValues {
       }
       case Map<?, ?> all -> {
         Map<Object, @Nullable Object> fields = new LinkedHashMap<>();
-        all.forEach(
-            (name, value) -> {
-              if (wanted.test((String) name)) {
-                fields.put(name, ofDecoded(value, _ -> true));
-              }
-            });
+        all.forEach((name, value) -> {
+          if (wanted.test((String) name)) {
+            fields.put(name, ofDecoded(value, _ -> true));
+          }
+        });
         yield fields;
       }
       case List<?> all -> {

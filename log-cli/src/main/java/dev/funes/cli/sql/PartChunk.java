@@ -47,16 +47,15 @@ final class PartChunk {
             .registry()
             .decodeParts(topic.topic(), source.which(), List.copyOf(encoded.values()))
             .iterator();
-    encoded.forEach(
-        (row, part) -> {
-          ConvertedValue result = results.next();
-          String problem = result.problem();
-          if (problem == null) {
-            decoded.put(row, result);
-          } else if (!isReadableAsItIs(part)) {
-            problems.put(row, problem);
-          }
-        });
+    encoded.forEach((row, part) -> {
+      ConvertedValue result = results.next();
+      String problem = result.problem();
+      if (problem == null) {
+        decoded.put(row, result);
+      } else if (!isReadableAsItIs(part)) {
+        problems.put(row, problem);
+      }
+    });
   }
 
   private boolean needsNode(EncodedPart part) {
@@ -133,12 +132,11 @@ final class PartChunk {
         problems.put(row, String.valueOf(e.getMessage()));
       }
     }
-    trees.forEach(
-        (row, tree) -> {
-          if (!column.holds(tree)) {
-            problems.put(row, "the value is not a JSON object, unlike others");
-          }
-        });
+    trees.forEach((row, tree) -> {
+      if (!column.holds(tree)) {
+        problems.put(row, "the value is not a JSON object, unlike others");
+      }
+    });
     trees.keySet().removeAll(problems.keySet());
     return trees;
   }
@@ -148,12 +146,11 @@ final class PartChunk {
     Map<Integer, Object> trees = learn();
     SqlType type = source.column().layout().type();
     byte[][] json = new byte[parts.size()][];
-    trees.forEach(
-        (row, tree) -> {
-          StringBuilder out = new StringBuilder(128);
-          type.write(tree, out);
-          json[row] = out.toString().getBytes(UTF_8);
-        });
+    trees.forEach((row, tree) -> {
+      StringBuilder out = new StringBuilder(128);
+      type.write(tree, out);
+      json[row] = out.toString().getBytes(UTF_8);
+    });
     return json;
   }
 }

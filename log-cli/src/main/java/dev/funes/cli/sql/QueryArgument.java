@@ -41,13 +41,12 @@ final class QueryArgument {
     @SuppressWarnings("JdkObsolete") // picocli's interface
     public boolean preprocess(
         Stack<String> args, CommandSpec command, ArgSpec argument, Map<String, Object> info) {
-      args.replaceAll(
-          each ->
-              each.startsWith("--")
-                      && each.contains("\n")
-                      && !command.optionsMap().containsKey(each.split("=", 2)[0])
-                  ? " " + each
-                  : each);
+      args.replaceAll(each ->
+          each.startsWith("--")
+                  && each.contains("\n")
+                  && !command.optionsMap().containsKey(each.split("=", 2)[0])
+              ? " " + each
+              : each);
       return false;
     }
   }

@@ -60,11 +60,8 @@ final class QueryRun implements AutoCloseable {
       }
       Map<String, TextOrder> orders = new HashMap<>();
       layouts()
-          .forEach(
-              layout ->
-                  layout
-                      .orders()
-                      .forEach((name, order) -> orders.merge(name, order, TextOrder::with)));
+          .forEach(layout ->
+              layout.orders().forEach((name, order) -> orders.merge(name, order, TextOrder::with)));
       try {
         attempt.run(
             new QueryRewrite(new Syntax(database), query, () -> hasTextComparison = true)

@@ -103,11 +103,10 @@ final class RecordSchemas {
       reader = Objects.requireNonNullElse(parse(currentId).counterpart(writer), writer);
       reader.problemsReading(writer).stream()
           .limit(warnings.size() < WARNINGS_MAX ? 1 : 0)
-          .forEach(
-              problem ->
-                  warnings.add(
-                      "schema %d cannot read all of schema %d, so some fields may be NULL or keep their old form: %s"
-                          .formatted(currentId, name.writerId(), problem)));
+          .forEach(problem ->
+              warnings.add(
+                  "schema %d cannot read all of schema %d, so some fields may be NULL or keep their old form: %s"
+                      .formatted(currentId, name.writerId(), problem)));
     }
     hasDeclared |= isBinary(reader);
     column.declare(reader.valueType(), _ -> true);

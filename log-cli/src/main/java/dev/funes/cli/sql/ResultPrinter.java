@@ -78,13 +78,8 @@ record ResultPrinter(ResultFile result, Writer out, boolean isExact) {
   private static String escaped(String text) {
     return UNPRINTABLE
         .matcher(text)
-        .replaceAll(
-            match ->
-                match
-                    .group()
-                    .chars()
-                    .mapToObj("\\\\u%04X"::formatted)
-                    .collect(Collectors.joining()));
+        .replaceAll(match ->
+            match.group().chars().mapToObj("\\\\u%04X"::formatted).collect(Collectors.joining()));
   }
 
   private void jsonRow(List<@Nullable String> cells) throws IOException {
@@ -98,11 +93,10 @@ record ResultPrinter(ResultFile result, Writer out, boolean isExact) {
     String json =
         STRING_OR_NOT_JSON
             .matcher(line)
-            .replaceAll(
-                match ->
-                    match.start(1) >= 0
-                        ? "$1"
-                        : match.start(2) >= 0 ? "\"$2\"" : match.start(3) >= 0 ? "0." : "");
+            .replaceAll(match ->
+                match.start(1) >= 0
+                    ? "$1"
+                    : match.start(2) >= 0 ? "\"$2\"" : match.start(3) >= 0 ? "0." : "");
     out.write(escaped(json) + "}\n");
   }
 

@@ -124,15 +124,14 @@ sealed interface SqlType {
       if ((value instanceof JsonValues.DeclaredMap map ? map.entries() : value)
           instanceof Map<?, ?> object) {
         Map<Object, @Nullable Object> others = new LinkedHashMap<>();
-        object.forEach(
-            (key, each) -> {
-              Field field = fields.get(key);
-              if (field == null) {
-                others.put(key, each);
-              } else {
-                member(field, each, out, start);
-              }
-            });
+        object.forEach((key, each) -> {
+          Field field = fields.get(key);
+          if (field == null) {
+            others.put(key, each);
+          } else {
+            member(field, each, out, start);
+          }
+        });
         member(rest, others.isEmpty() ? null : others, out, start);
       } else {
         member(

@@ -87,20 +87,19 @@ final class TopicScan implements AutoCloseable {
 
   /** Call it once the columns of a chunk are read. */
   void countProblems() {
-    parts.forEach(
-        (which, part) -> {
-          var first = part.problems().firstEntry();
-          if (first != null) {
-            ConsumedRecord record = chunk.get(first.getKey());
-            String example =
-                "offset %d of partition %d: %s"
-                    .formatted(record.offset(), record.partition(), first.getValue());
-            problems.merge(
-                which,
-                new Problems(part.problems().size(), example),
-                (earlier, later) -> new Problems(earlier.count() + later.count(), earlier.first()));
-          }
-        });
+    parts.forEach((which, part) -> {
+      var first = part.problems().firstEntry();
+      if (first != null) {
+        ConsumedRecord record = chunk.get(first.getKey());
+        String example =
+            "offset %d of partition %d: %s"
+                .formatted(record.offset(), record.partition(), first.getValue());
+        problems.merge(
+            which,
+            new Problems(part.problems().size(), example),
+            (earlier, later) -> new Problems(earlier.count() + later.count(), earlier.first()));
+      }
+    });
     if (problems.containsKey(SchemaHeader.KEY)
         && source.keys().isHidden()
         && (source.query().uses().isOperand("key") || source.query().usesKeyFields())) {

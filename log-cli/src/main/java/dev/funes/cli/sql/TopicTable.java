@@ -126,12 +126,12 @@ final class TopicTable
     hasReadFields = false;
     database.run(
         """
-      CREATE OR REPLACE VIEW %s AS
-      SELECT "partition"::INTEGER AS "partition", "offset",
-        try(make_timestamptz("timestamp" * 1000)) AS "timestamp", key, value,
-        headers::JSON::MAP(VARCHAR, VARCHAR) AS headers, %s AS json%s
-      FROM %s()
-      """
+        CREATE OR REPLACE VIEW %s AS
+        SELECT "partition"::INTEGER AS "partition", "offset",
+          try(make_timestamptz("timestamp" * 1000)) AS "timestamp", key, value,
+          headers::JSON::MAP(VARCHAR, VARCHAR) AS headers, %s AS json%s
+        FROM %s()
+        """
             .formatted(
                 SqlText.name(source.topic()),
                 source.values().column().expression(),
@@ -193,10 +193,9 @@ final class TopicTable
       List<ConsumedRecord> chunk = cursor.scan.next(out.capacity());
       boolean readsFields =
           source.typedParts().stream()
-              .allMatch(
-                  part ->
-                      cursor.columns.contains(
-                          part.which() == SchemaHeader.KEY ? Column.KEY_JSON : Column.JSON));
+              .allMatch(part ->
+                  cursor.columns.contains(
+                      part.which() == SchemaHeader.KEY ? Column.KEY_JSON : Column.JSON));
       if (readsFields) {
         hasReadFields = true;
       }
@@ -279,14 +278,13 @@ final class TopicTable
       scans.stream()
           .flatMap(scan -> scan.problems(part.which()).stream())
           .max(Comparator.comparingLong(TopicScan.Problems::count))
-          .ifPresent(
-              found ->
-                  warnings.add(
-                      form.formatted(
-                          SizeFormat.count(found.count()),
-                          found.count() == 1 ? "" : "s",
-                          source.topic(),
-                          found.first())));
+          .ifPresent(found ->
+              warnings.add(
+                  form.formatted(
+                      SizeFormat.count(found.count()),
+                      found.count() == 1 ? "" : "s",
+                      source.topic(),
+                      found.first())));
       warnings.addAll(part.schemas().warnings());
     }
     layouts().forEach(layout -> warnings.addAll(layout.warnings()));

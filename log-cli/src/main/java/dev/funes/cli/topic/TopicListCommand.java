@@ -54,10 +54,8 @@ final class TopicListCommand implements Callable<Integer> {
           topics.forEach(topic -> JsonOut.print(out, json -> TopicJson.write(topic, json)));
       case TABLE -> {
         TextTable table = new TextTable("TOPIC", "PARTITIONS", "SETTINGS");
-        topics.forEach(
-            topic ->
-                table.row(
-                    topic.info().name(), topic.info().partitionCount(), TopicSummary.of(topic)));
+        topics.forEach(topic ->
+            table.row(topic.info().name(), topic.info().partitionCount(), TopicSummary.of(topic)));
         table.print(out);
       }
     }
@@ -74,10 +72,9 @@ final class TopicListCommand implements Callable<Integer> {
         .filter(QueueInfo::ownsTopic)
         .forEach(queue -> storage.add(queue.topic()));
     return topics.stream()
-        .filter(
-            topic ->
-                !storage.contains(topic.info().name())
-                    && !topic.info().name().startsWith(InternalNames.TOPIC_PREFIX))
+        .filter(topic ->
+            !storage.contains(topic.info().name())
+                && !topic.info().name().startsWith(InternalNames.TOPIC_PREFIX))
         .toList();
   }
 }

@@ -129,9 +129,8 @@ final class TrimCommand implements Callable<Integer> {
         admin
             .cutBefore(Cut.of(ends), kept)
             .offsets()
-            .forEach(
-                (partition, offset) ->
-                    before.put(partition.partition(), new LogPosition.At(offset)));
+            .forEach((partition, offset) ->
+                before.put(partition.partition(), new LogPosition.At(offset)));
         yield admin.trimTopic(name, before, true);
       }
     };

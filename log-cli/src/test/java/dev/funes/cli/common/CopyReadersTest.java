@@ -86,16 +86,15 @@ class CopyReadersTest {
   private static List<AccessRule> rules(String text) {
     return Stream.of(text.split(", ", -1))
         .map(each -> each.split(" ", -1))
-        .map(
-            words ->
-                new AccessRule(
-                    words[2],
-                    words[3],
-                    AccessRule.ResourceType.TOPIC,
-                    "t",
-                    AccessRule.Pattern.LITERAL,
-                    AccessRule.Operation.valueOf(words[1]),
-                    AccessRule.Effect.valueOf(words[0])))
+        .map(words ->
+            new AccessRule(
+                words[2],
+                words[3],
+                AccessRule.ResourceType.TOPIC,
+                "t",
+                AccessRule.Pattern.LITERAL,
+                AccessRule.Operation.valueOf(words[1]),
+                AccessRule.Effect.valueOf(words[0])))
         .toList();
   }
 }

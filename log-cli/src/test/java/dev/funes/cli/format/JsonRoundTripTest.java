@@ -100,14 +100,13 @@ class JsonRoundTripTest {
         new JsonSource(input("{} {\"value\":\"v\"}\n{\"offset\":9,\"topic\":\"x\"}"));
 
     assertThat(source.next())
-        .satisfies(
-            record -> {
-              assertThat(record).isNotNull();
-              assertThat(record.key()).isNull();
-              assertThat(record.value()).isNull();
-              assertThat(record.partition()).isNull();
-              assertThat(record.timestampMillis()).isEqualTo(InputRecord.NOW);
-            });
+        .satisfies(record -> {
+          assertThat(record).isNotNull();
+          assertThat(record.key()).isNull();
+          assertThat(record.value()).isNull();
+          assertThat(record.partition()).isNull();
+          assertThat(record.timestampMillis()).isEqualTo(InputRecord.NOW);
+        });
     assertThat(source.next()).satisfies(record -> assertThat(record.value()).isEqualTo(bytes("v")));
     assertThat(source.next()).isNotNull();
     assertThat(source.next()).isNull();

@@ -101,13 +101,12 @@ class PhaseRecordingTest {
     AtomicBoolean done = new AtomicBoolean();
     Thread writer =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  for (int i = 0; i < records; i++) {
-                    recorder.arrived(START, START + i, 1);
-                  }
-                  done.set(true);
-                });
+            .start(() -> {
+              for (int i = 0; i < records; i++) {
+                recorder.arrived(START, START + i, 1);
+              }
+              done.set(true);
+            });
     while (!done.get()) {
       recording.tick(START + MILLI);
     }

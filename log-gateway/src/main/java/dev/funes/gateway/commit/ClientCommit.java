@@ -120,25 +120,22 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
   @Override
   public CompletableFuture<Boolean> publish(Message message, List<String> moreRoutingKeys) {
     return Futures.call(() -> publisher.publish(TopicAddress.resolve(message), moreRoutingKeys))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                state.updateAndGet(
-                    now ->
-                        now instanceof Preparing(var work, _) ? new Preparing(work, failure) : now);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            state.updateAndGet(
+                now -> now instanceof Preparing(var work, _) ? new Preparing(work, failure) : now);
+          }
+        });
   }
 
   @Override
   public CompletableFuture<Boolean> publishMandatory(
       Message message, List<String> moreRoutingKeys) {
     return publish(message, moreRoutingKeys)
-        .thenCompose(
-            routed ->
-                routed
-                    ? CompletableFuture.completedFuture(true)
-                    : publisher.reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
+        .thenCompose(routed ->
+            routed
+                ? CompletableFuture.completedFuture(true)
+                : publisher.reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
   }
 
   /** Every target must accept its copy. */
@@ -193,14 +190,13 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
 
   private CompletableFuture<Void> decidedBy(
       CompletableFuture<Void> write, Predicate<Throwable> isUnknown) {
-    return write.whenComplete(
-        (_, failure) -> {
-          if (failure == null) {
-            state.set(Prepared.COMMITTED);
-          } else if (isUnknown.test(failure)) {
-            state.set(Prepared.IN_DOUBT);
-          }
-        });
+    return write.whenComplete((_, failure) -> {
+      if (failure == null) {
+        state.set(Prepared.COMMITTED);
+      } else if (isUnknown.test(failure)) {
+        state.set(Prepared.IN_DOUBT);
+      }
+    });
   }
 
   private CompletableFuture<Void> rollBack() {
@@ -213,10 +209,9 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
     }
     return transaction
         .abort()
-        .thenCompose(
-            _ -> {
-              var _ = staging.relay();
-              return settlements.failed();
-            });
+        .thenCompose(_ -> {
+          var _ = staging.relay();
+          return settlements.failed();
+        });
   }
 }

@@ -118,13 +118,11 @@ final class CommitRelay {
     var builder = new RecordBatchBuilder(Compression.NONE, RecordBatch.BYTES_MAX);
     staged
         .records(RecordBatch.BYTES_MAX)
-        .forEach(
-            each -> {
-              if (!builder.append(
-                  each.timestampMillis(), each.key(), each.value(), each.headers())) {
-                throw new IllegalStateException("expected the records of a batch to fit in one");
-              }
-            });
+        .forEach(each -> {
+          if (!builder.append(each.timestampMillis(), each.key(), each.value(), each.headers())) {
+            throw new IllegalStateException("expected the records of a batch to fit in one");
+          }
+        });
     builder.producer(staging.producerId(), (short) 0, Math.toIntExact(staged.baseOffset()));
     var request = AppendRequest.ofBuiltBatch(target.name(), 0, builder.build());
     await(BrokerCalls.ignoring(ErrorCode.OUT_OF_ORDER_SEQUENCE, appender.append(request)));

@@ -42,11 +42,10 @@ final class CommitStaging {
 
   CompletableFuture<Void> append(Topic target, int partition, RecordBatch batch) {
     return topicFor(target)
-        .thenCompose(
-            staged ->
-                staged.isPresent()
-                    ? transaction.appendAlone(staged.get().topic, batch)
-                    : transaction.append(target, partition, batch));
+        .thenCompose(staged ->
+            staged.isPresent()
+                ? transaction.appendAlone(staged.get().topic, batch)
+                : transaction.append(target, partition, batch));
   }
 
   /**
@@ -64,11 +63,10 @@ final class CommitStaging {
   }
 
   private CompletableFuture<Void> relay(CompletableFuture<Optional<Staged>> created) {
-    return created.thenCompose(
-        staged ->
-            staged.isPresent()
-                ? node.relays.finish(staged.get().id)
-                : CompletableFuture.completedFuture(null));
+    return created.thenCompose(staged ->
+        staged.isPresent()
+            ? node.relays.finish(staged.get().id)
+            : CompletableFuture.completedFuture(null));
   }
 
   private synchronized CompletableFuture<Optional<Staged>> topicFor(Topic target) {
@@ -97,20 +95,18 @@ final class CommitStaging {
     node.relays.claim(id);
     return BrokerCalls.retryIdempotent(
             () -> BrokerCalls.ignoring(ErrorCode.TOPIC_EXISTS, broker.catalog().change(change)))
-        .thenApply(
-            _ -> {
-              Topic topic = broker.view().topic(id.name());
-              if (topic == null) {
-                throw unavailable("topic " + id.name() + " was just deleted");
-              }
-              return Optional.of(new Staged(id, topic));
-            })
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                node.relays.abandon(id);
-              }
-            });
+        .thenApply(_ -> {
+          Topic topic = broker.view().topic(id.name());
+          if (topic == null) {
+            throw unavailable("topic " + id.name() + " was just deleted");
+          }
+          return Optional.of(new Staged(id, topic));
+        })
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            node.relays.abandon(id);
+          }
+        });
   }
 
   private static BrokerException unavailable(String message) {

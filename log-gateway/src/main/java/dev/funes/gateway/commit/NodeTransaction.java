@@ -122,13 +122,12 @@ final class NodeTransaction {
         (request, sequence) ->
             appender
                 .apply(request)
-                .thenAccept(
-                    offset -> {
-                      if (offset.longValue() != sequence.longValue()) {
-                        throw unavailable("the commit timed out");
-                      }
-                      addParticipant();
-                    }));
+                .thenAccept(offset -> {
+                  if (offset.longValue() != sequence.longValue()) {
+                    throw unavailable("the commit timed out");
+                  }
+                  addParticipant();
+                }));
   }
 
   private CompletableFuture<Void> append(
@@ -139,37 +138,31 @@ final class NodeTransaction {
     int sequence =
         sequences.merge(topic.partition(partition), batch.recordCount(), Integer::sum)
             - batch.recordCount();
-    return id().thenCompose(
-            own -> {
-              var request =
-                  AppendRequest.ofBuiltBatch(
-                      new NamedPartition(topic.name(), partition),
-                      batch.withTransaction(
-                          own.producer().getProducerId(),
-                          (short) own.producer().getEpoch(),
-                          sequence),
-                      own.name());
-              return write(() -> attempt.apply(request, sequence));
-            });
+    return id().thenCompose(own -> {
+      var request =
+          AppendRequest.ofBuiltBatch(
+              new NamedPartition(topic.name(), partition),
+              batch.withTransaction(
+                  own.producer().getProducerId(), (short) own.producer().getEpoch(), sequence),
+              own.name());
+      return write(() -> attempt.apply(request, sequence));
+    });
   }
 
   /** Fails with IN_USE if a record has been leased again. A deleted queue needs no settlement. */
   CompletableFuture<Void> stage(String queue, List<Settlement> settlements) {
-    return id().thenCompose(
-            own -> {
-              var request =
-                  StageSettlementsRequest.newBuilder()
-                      .setQueue(queue)
-                      .addAllSettlements(settlements)
-                      .setTransactionalId(own.name())
-                      .setProducer(own.producer())
-                      .build();
-              return write(
-                  () ->
-                      BrokerCalls.ignoring(
-                          ErrorCode.UNKNOWN_QUEUE,
-                          node.stage(request).thenAccept(this::requireStaged)));
-            });
+    return id().thenCompose(own -> {
+      var request =
+          StageSettlementsRequest.newBuilder()
+              .setQueue(queue)
+              .addAllSettlements(settlements)
+              .setTransactionalId(own.name())
+              .setProducer(own.producer())
+              .build();
+      return write(() ->
+          BrokerCalls.ignoring(
+              ErrorCode.UNKNOWN_QUEUE, node.stage(request).thenAccept(this::requireStaged)));
+    });
   }
 
   /** Every write must have succeeded. */
@@ -200,10 +193,9 @@ final class NodeTransaction {
     // The replica of a new topic can lag behind the metadata.
     CompletableFuture<Void> written =
         retry
-            .alsoAfter(
-                failure ->
-                    BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
-                        || BrokerCalls.failedWith(failure, ErrorCode.TRANSACTION_ENDING))
+            .alsoAfter(failure ->
+                BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
+                    || BrokerCalls.failedWith(failure, ErrorCode.TRANSACTION_ENDING))
             .until(() -> state instanceof Ended)
             .idempotent(attempt);
     return node.clock()
@@ -300,16 +292,13 @@ final class NodeTransaction {
     return retry
         .idempotent(
             () -> node.end(request).whenComplete((_, failure) -> attemptEnded(commit, failure)))
-        .whenComplete(
-            (response, failure) -> {
-              if (failure == null
-                  && isReusable
-                  && node.clock().nanos() - startNanos < SLOW_END_NANOS) {
-                ids.release(client, new TransactionalIds.Id(own.name(), response.getProducer()));
-              } else {
-                ids.discard(client, own);
-              }
-            })
+        .whenComplete((response, failure) -> {
+          if (failure == null && isReusable && node.clock().nanos() - startNanos < SLOW_END_NANOS) {
+            ids.release(client, new TransactionalIds.Id(own.name(), response.getProducer()));
+          } else {
+            ids.discard(client, own);
+          }
+        })
         .thenRun(() -> {});
   }
 

@@ -33,12 +33,11 @@ final class SharedAppender implements AutoCloseable {
         .thenComposeAsync(
             _ -> appender.append(context, request, () -> own.complete(null)), executor)
         .whenComplete((_, _) -> own.complete(null))
-        .thenApply(
-            result ->
-                switch (result) {
-                  case AppendResult.Appended appended -> appended.baseOffset();
-                  case AppendResult.Failed failed -> throw new BrokerException(failed.error());
-                });
+        .thenApply(result ->
+            switch (result) {
+              case AppendResult.Appended appended -> appended.baseOffset();
+              case AppendResult.Failed failed -> throw new BrokerException(failed.error());
+            });
   }
 
   @Override

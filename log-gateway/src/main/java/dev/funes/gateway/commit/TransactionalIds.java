@@ -61,12 +61,11 @@ final class TransactionalIds {
     CompletableFuture<Void> turn = turns.take(client, 1);
     return (turn.isDone() ? turn : turn.thenRunAsync(() -> {}, node.executor()))
         .thenCompose(_ -> node.retry().idempotent(this::next))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                turns.release(client, 1);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            turns.release(client, 1);
+          }
+        });
   }
 
   synchronized void release(int client, Id id) {
@@ -124,11 +123,10 @@ final class TransactionalIds {
             .build();
     return Futures.call(() -> node.init(request))
         .thenApply(response -> new Id(name, response.getProducer()))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                avoid(name);
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            avoid(name);
+          }
+        });
   }
 }

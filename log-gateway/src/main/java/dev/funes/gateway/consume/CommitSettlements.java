@@ -53,19 +53,18 @@ public final class CommitSettlements {
     List<CompletableFuture<Void>> results = new ArrayList<>();
     staged.stream()
         .collect(Collectors.groupingBy(each -> each.message.handle()))
-        .forEach(
-            (queue, entries) -> {
-              String name = queue.stored().orElseThrow().queue().getName();
-              CompletableFuture<Void> last = queue.requireRead();
-              for (List<Settlement> some :
-                  entries.stream()
-                      .map(each -> each.message.settlement(each.disposition))
-                      .gather(Gatherers.windowFixed(REQUEST_SETTLEMENTS_MAX))
-                      .toList()) {
-                last = last.thenCompose(_ -> transaction.apply(name, some));
-              }
-              results.add(last);
-            });
+        .forEach((queue, entries) -> {
+          String name = queue.stored().orElseThrow().queue().getName();
+          CompletableFuture<Void> last = queue.requireRead();
+          for (List<Settlement> some :
+              entries.stream()
+                  .map(each -> each.message.settlement(each.disposition))
+                  .gather(Gatherers.windowFixed(REQUEST_SETTLEMENTS_MAX))
+                  .toList()) {
+            last = last.thenCompose(_ -> transaction.apply(name, some));
+          }
+          results.add(last);
+        });
     return Futures.all(results);
   }
 

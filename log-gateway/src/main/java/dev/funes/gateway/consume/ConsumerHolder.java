@@ -80,15 +80,14 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
 
   CompletableFuture<Void> open() {
     return Futures.call(() -> sink == null ? queue.hold(this) : queue.consume(this, options))
-        .whenComplete(
-            (opened, failure) -> {
-              if (failure == null) {
-                session.complete(opened);
-              } else {
-                onEnd.accept(this);
-                session.completeExceptionally(failure);
-              }
-            })
+        .whenComplete((opened, failure) -> {
+          if (failure == null) {
+            session.complete(opened);
+          } else {
+            onEnd.accept(this);
+            session.completeExceptionally(failure);
+          }
+        })
         .thenRun(() -> {});
   }
 
@@ -122,11 +121,10 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     int count = Math.min(messagesMax, POLL_MESSAGES_MAX);
     return session
         .thenCompose(opened -> BrokerCalls.retryIdempotent(() -> opened.receive(count)))
-        .thenApply(
-            deliveries -> {
-              deliver(deliveries);
-              return deliveries.size();
-            });
+        .thenApply(deliveries -> {
+          deliver(deliveries);
+          return deliveries.size();
+        });
   }
 
   @Override
@@ -241,33 +239,29 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
    */
   private CompletableFuture<Void> handOver() {
     return Futures.ended(withdraw())
-        .thenCompose(
-            _ -> {
-              CompletableFuture<Void> settled = new CompletableFuture<>();
-              synchronized (this) {
-                allSettled = settled;
-              }
-              release(0);
-              CompletableFuture<Void> done =
-                  settled
-                      .completeOnTimeout(null, HAND_OVER_SECONDS_MAX, TimeUnit.SECONDS)
-                      .thenCompose(_ -> unsubscribe());
-              return settled.isDone() ? done : completedFuture(null);
-            });
+        .thenCompose(_ -> {
+          CompletableFuture<Void> settled = new CompletableFuture<>();
+          synchronized (this) {
+            allSettled = settled;
+          }
+          release(0);
+          CompletableFuture<Void> done =
+              settled
+                  .completeOnTimeout(null, HAND_OVER_SECONDS_MAX, TimeUnit.SECONDS)
+                  .thenCompose(_ -> unsubscribe());
+          return settled.isDone() ? done : completedFuture(null);
+        });
   }
 
   private CompletableFuture<Void> unsubscribe() {
     return Futures.ended(session.thenCompose(QueueSession::unsubscribe))
-        .thenCompose(
-            _ -> {
-              synchronized (this) {
-                stopped = true;
-              }
-              release(0);
-              return sink == null || options.browses()
-                  ? completedFuture(null)
-                  : queue.consumerLeft();
-            });
+        .thenCompose(_ -> {
+          synchronized (this) {
+            stopped = true;
+          }
+          release(0);
+          return sink == null || options.browses() ? completedFuture(null) : queue.consumerLeft();
+        });
   }
 
   private List<ReceivedMessage> leases(List<Delivery> deliveries) {
@@ -311,11 +305,10 @@ final class ConsumerHolder implements ConsumerSubscription, QueueSink {
     var _ =
         session
             .thenCompose(QueueSession::leave)
-            .whenComplete(
-                (_, _) -> {
-                  onEnd.accept(this);
-                  result.complete(null);
-                });
+            .whenComplete((_, _) -> {
+              onEnd.accept(this);
+              result.complete(null);
+            });
     return result;
   }
 }

@@ -73,12 +73,11 @@ final class LeaseSettler {
     Request request = enqueue(settlement);
     return request
         .settled()
-        .thenRun(
-            () -> {
-              if (request.lost().contains(settlement)) {
-                throw GatewayException.leaseLost();
-              }
-            });
+        .thenRun(() -> {
+          if (request.lost().contains(settlement)) {
+            throw GatewayException.leaseLost();
+          }
+        });
   }
 
   private Request enqueue(Settlement settlement) {
@@ -138,21 +137,20 @@ final class LeaseSettler {
     var _ =
         BrokerCalls.ignoring(
                 ErrorCode.UNKNOWN_QUEUE, retry.apply(() -> attempt(open, request.lost())))
-            .whenComplete(
-                (_, failure) -> {
-                  List<Settlement> repeated =
-                      isRepeated(failure) ? Objects.requireNonNull(open.get()) : List.of();
-                  for (Settlement settlement : repeated) {
-                    var _ = add(settlement);
-                  }
-                  sendLater();
-                  onSettled.accept(request.settlements().size() - repeated.size());
-                  if (failure == null) {
-                    request.settled().complete(null);
-                  } else {
-                    request.settled().completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              List<Settlement> repeated =
+                  isRepeated(failure) ? Objects.requireNonNull(open.get()) : List.of();
+              for (Settlement settlement : repeated) {
+                var _ = add(settlement);
+              }
+              sendLater();
+              onSettled.accept(request.settlements().size() - repeated.size());
+              if (failure == null) {
+                request.settled().complete(null);
+              } else {
+                request.settled().completeExceptionally(failure);
+              }
+            });
   }
 
   /** Leaves the settlements with an unknown result in the reference, and then fails. */
@@ -161,22 +159,21 @@ final class LeaseSettler {
     List<Settlement> sent = Objects.requireNonNull(open.get());
     return settle
         .apply(sent)
-        .thenAccept(
-            response -> {
-              List<Settlement> unknown = new ArrayList<>();
-              for (int i = 0; i < sent.size(); i++) {
-                if (response.getResults(i) == SettleResponse.Result.UNKNOWN) {
-                  unknown.add(sent.get(i));
-                } else if (response.getResults(i) == SettleResponse.Result.LEASE_LOST) {
-                  lost.add(sent.get(i));
-                }
-              }
-              if (!unknown.isEmpty()) {
-                open.set(unknown);
-                throw new GatewayException(
-                    GatewayException.Kind.UNAVAILABLE,
-                    "the leader of a queue did not confirm a settlement");
-              }
-            });
+        .thenAccept(response -> {
+          List<Settlement> unknown = new ArrayList<>();
+          for (int i = 0; i < sent.size(); i++) {
+            if (response.getResults(i) == SettleResponse.Result.UNKNOWN) {
+              unknown.add(sent.get(i));
+            } else if (response.getResults(i) == SettleResponse.Result.LEASE_LOST) {
+              lost.add(sent.get(i));
+            }
+          }
+          if (!unknown.isEmpty()) {
+            open.set(unknown);
+            throw new GatewayException(
+                GatewayException.Kind.UNAVAILABLE,
+                "the leader of a queue did not confirm a settlement");
+          }
+        });
   }
 }

@@ -43,12 +43,11 @@ final class PrefetchedLeases {
           Settlement.newBuilder().setAction(Settlement.Action.EXTEND).setMillis(leaseMillis);
       // After a failure, a later settlement extends them.
       var _ =
-          Futures.call(
-              () ->
-                  queue.settle(
-                      sinceNanos.keySet().stream()
-                          .map(each -> extension.setReceipt(each).build())
-                          .toList()));
+          Futures.call(() ->
+              queue.settle(
+                  sinceNanos.keySet().stream()
+                      .map(each -> extension.setReceipt(each).build())
+                      .toList()));
     }
   }
 }

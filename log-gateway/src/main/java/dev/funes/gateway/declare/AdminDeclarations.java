@@ -52,13 +52,12 @@ record AdminDeclarations(Broker broker, Gateway gateway)
     String host = host(virtualHost);
     return change(
             context, host, key(host, name), false, client -> client.deleteExchange(name, false))
-        .thenApply(
-            response -> {
-              if (!response.getChanged()) {
-                throw toBroker(GatewayException.notFound("exchange", host, name));
-              }
-              return response;
-            });
+        .thenApply(response -> {
+          if (!response.getChanged()) {
+            throw toBroker(GatewayException.notFound("exchange", host, name));
+          }
+          return response;
+        });
   }
 
   @Override
@@ -183,14 +182,12 @@ record AdminDeclarations(Broker broker, Gateway gateway)
     return broker
         .catalog()
         .sync()
-        .thenCompose(
-            before ->
-                run(context, host, operation)
-                    .thenApply(
-                        _ ->
-                            ExchangeChangeResponse.newBuilder()
-                                .setChanged((before.get(key) == null) == creates)
-                                .build()));
+        .thenCompose(before ->
+            run(context, host, operation)
+                .thenApply(_ ->
+                    ExchangeChangeResponse.newBuilder()
+                        .setChanged((before.get(key) == null) == creates)
+                        .build()));
   }
 
   private CompletableFuture<Void> run(
@@ -199,19 +196,16 @@ record AdminDeclarations(Broker broker, Gateway gateway)
       Function<GatewayClient, CompletableFuture<Void>> operation) {
     return gateway
         .connect(context, host)
-        .thenCompose(
-            client ->
-                Futures.call(() -> operation.apply(client))
-                    .whenComplete(
-                        (_, _) -> {
-                          var _ = client.close();
-                        }))
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    BrokerErrors.unwrap(failure) instanceof GatewayException known
-                        ? toBroker(known)
-                        : failure));
+        .thenCompose(client ->
+            Futures.call(() -> operation.apply(client))
+                .whenComplete((_, _) -> {
+                  var _ = client.close();
+                }))
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                BrokerErrors.unwrap(failure) instanceof GatewayException known
+                    ? toBroker(known)
+                    : failure));
   }
 
   private static BindingSpec spec(BindingRequest request) {

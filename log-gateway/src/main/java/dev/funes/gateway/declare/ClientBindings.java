@@ -63,17 +63,14 @@ public final class ClientBindings {
   }
 
   public CompletableFuture<Void> bind(BindingSpec spec) {
-    return BrokerCalls.retryIdempotent(
-        () ->
-            authorize(spec)
-                .thenCompose(
-                    destination ->
-                        use(spec.exchange())
-                            .thenCompose(
-                                source -> {
-                                  BindingRules.validate(source.getType(), spec);
-                                  return add(stored(spec, destination), destination.id());
-                                })));
+    return BrokerCalls.retryIdempotent(() ->
+        authorize(spec)
+            .thenCompose(destination ->
+                use(spec.exchange())
+                    .thenCompose(source -> {
+                      BindingRules.validate(source.getType(), spec);
+                      return add(stored(spec, destination), destination.id());
+                    })));
   }
 
   public CompletableFuture<Void> unbind(BindingSpec spec) {
@@ -85,20 +82,17 @@ public final class ClientBindings {
   public CompletableFuture<List<BindingSpec>> like(BindingSpec spec) {
     return BrokerCalls.retryIdempotent(() -> routes.sync().thenCompose(_ -> authorize(spec)))
         .thenApply(to -> between(spec, to))
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                    ? completedFuture(List.of())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                ? completedFuture(List.of())
+                : CompletableFuture.failedFuture(failure));
   }
 
   private List<BindingSpec> between(BindingSpec spec, Destination to) {
     return ExchangeEntries.bindingsWithSameEnds(routes.catalog(), stored(spec, to)).stream()
         .map(ExchangeEntries::binding)
-        .filter(
-            each ->
-                !each.hasSubscriber()
-                    && each.getBinding().getRoutingKey().equals(spec.routingKey()))
+        .filter(each ->
+            !each.hasSubscriber() && each.getBinding().getRoutingKey().equals(spec.routingKey()))
         .flatMap(each -> BindingSpec.of(spec.exchange(), each.getBinding()).stream())
         .toList();
   }
@@ -116,23 +110,21 @@ public final class ClientBindings {
     }
     return mayRead
         .thenCompose(_ -> queues.open(name))
-        .thenCompose(
-            handle ->
-                switch (handle) {
-                  case TransientQueueHandle _ ->
-                      completedFuture(
-                          new Destination(
-                              DestinationType.EXCLUSIVE_QUEUE, caller.queueResource(name), 0));
-                  case StoredQueue stored -> {
-                    Queue queue = stored.declared().queue();
-                    yield binder
-                        .requireWriteToQueue(name, queue.getTopic())
-                        .thenApply(
-                            _ ->
-                                new Destination(
-                                    DestinationType.QUEUE, queue.getName(), queue.getQueueId()));
-                  }
-                });
+        .thenCompose(handle ->
+            switch (handle) {
+              case TransientQueueHandle _ ->
+                  completedFuture(
+                      new Destination(
+                          DestinationType.EXCLUSIVE_QUEUE, caller.queueResource(name), 0));
+              case StoredQueue stored -> {
+                Queue queue = stored.declared().queue();
+                yield binder
+                    .requireWriteToQueue(name, queue.getTopic())
+                    .thenApply(_ ->
+                        new Destination(
+                            DestinationType.QUEUE, queue.getName(), queue.getQueueId()));
+              }
+            });
   }
 
   private GatewayCaller binder(BindingSpec spec, HostIntent.Kind kind) {

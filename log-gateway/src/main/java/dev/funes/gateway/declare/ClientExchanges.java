@@ -48,12 +48,11 @@ public final class ClientExchanges {
     requireNotDefault(spec.name());
     Exchange wanted = exchange(spec);
     return findOrCreate(wanted, spec.otherArguments())
-        .thenAccept(
-            current ->
-                DeclarationEquivalence.require(
-                    caller.exchange(spec.name()),
-                    DeclarationEquivalence.settings(wanted),
-                    DeclarationEquivalence.settings(current)));
+        .thenAccept(current ->
+            DeclarationEquivalence.require(
+                caller.exchange(spec.name()),
+                DeclarationEquivalence.settings(wanted),
+                DeclarationEquivalence.settings(current)));
   }
 
   CompletableFuture<Exchange> findOrCreate(Exchange wanted) {
@@ -68,10 +67,9 @@ public final class ClientExchanges {
         .thenCompose(_ -> definitions.find(caller.virtualHost(), wanted.getName()))
         .thenCompose(
             found -> found.isPresent() ? completedFuture(found.get()) : create(wanted, others))
-        .thenCompose(
-            exchange ->
-                BrokerCalls.retryIdempotent(() -> definitions.requireRouter(exchange.getTopic()))
-                    .thenApply(_ -> exchange));
+        .thenCompose(exchange ->
+            BrokerCalls.retryIdempotent(() -> definitions.requireRouter(exchange.getTopic()))
+                .thenApply(_ -> exchange));
   }
 
   public CompletableFuture<Void> check(String name) {
@@ -81,12 +79,11 @@ public final class ClientExchanges {
     return caller
         .requireOnExchange(Operation.DESCRIBE, name)
         .thenCompose(_ -> definitions.find(caller.virtualHost(), name))
-        .thenAccept(
-            found -> {
-              if (found.isEmpty()) {
-                throw caller.noExchange(name);
-              }
-            });
+        .thenAccept(found -> {
+          if (found.isEmpty()) {
+            throw caller.noExchange(name);
+          }
+        });
   }
 
   /** True also if this node does not know the exchange yet, so that no delay is skipped. */
@@ -103,14 +100,13 @@ public final class ClientExchanges {
     String topic = caller.exchangeTopic(name);
     return caller
         .requireOnExchange(Operation.DELETE, name)
-        .thenCompose(
-            _ ->
-                caller.audited(
-                    "DeleteExchange",
-                    Operation.DELETE,
-                    Resource.topic(topic),
-                    "",
-                    remove(name, ifUnused)));
+        .thenCompose(_ ->
+            caller.audited(
+                "DeleteExchange",
+                Operation.DELETE,
+                Resource.topic(topic),
+                "",
+                remove(name, ifUnused)));
   }
 
   static void requireNotDefault(String name) {
@@ -150,15 +146,13 @@ public final class ClientExchanges {
     CompletableFuture<Void> allowed = requireCreate(wanted.getName());
     if (wanted.getType() == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH) {
       allowed =
-          allowed.thenCompose(
-              _ ->
-                  BrokerCalls.retryIdempotent(
-                      () ->
-                          caller
-                              .broker()
-                              .catalog()
-                              .requireFeatureLevel(
-                                  FeatureLevel.HASH_EXCHANGES, "an x-consistent-hash exchange")));
+          allowed.thenCompose(_ ->
+              BrokerCalls.retryIdempotent(() ->
+                  caller
+                      .broker()
+                      .catalog()
+                      .requireFeatureLevel(
+                          FeatureLevel.HASH_EXCHANGES, "an x-consistent-hash exchange")));
     }
     if (wanted.hasAlternateExchange()) { // It acts as a binding.
       allowed =
@@ -167,14 +161,13 @@ public final class ClientExchanges {
               .thenCompose(
                   _ -> caller.requireOnExchange(Operation.WRITE, wanted.getAlternateExchange()));
     }
-    return allowed.thenCompose(
-        _ ->
-            caller.audited(
-                "DeclareExchange",
-                Operation.CREATE,
-                topic,
-                "",
-                BrokerCalls.retryIdempotent(() -> definitions.createIfAbsent(wanted))));
+    return allowed.thenCompose(_ ->
+        caller.audited(
+            "DeclareExchange",
+            Operation.CREATE,
+            topic,
+            "",
+            BrokerCalls.retryIdempotent(() -> definitions.createIfAbsent(wanted))));
   }
 
   private CompletableFuture<Void> requireCreate(String name) {
@@ -229,11 +222,10 @@ public final class ClientExchanges {
     spec.hashHeader().ifPresent(exchange::setHashHeader);
     spec.hashProperty().ifPresent(exchange::setHashProperty);
     spec.alternateExchange()
-        .ifPresent(
-            name -> {
-              GatewayLimits.requireName("the name of the alternate exchange", name);
-              exchange.setAlternateExchange(name);
-            });
+        .ifPresent(name -> {
+          GatewayLimits.requireName("the name of the alternate exchange", name);
+          exchange.setAlternateExchange(name);
+        });
     return exchange.build();
   }
 }

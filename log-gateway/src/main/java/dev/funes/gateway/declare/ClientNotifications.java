@@ -58,15 +58,13 @@ public final class ClientNotifications implements NotificationApi {
                       .putAllAttributes(attributes)
                       .build());
             })
-        .thenApply(
-            exchange -> {
-              if (!isUsable(exchange)) {
-                throw new GatewayException(
-                    Kind.INVALID,
-                    caller.exchange(name) + " exists, and is internal or auto-delete");
-              }
-              return exchange;
-            });
+        .thenApply(exchange -> {
+          if (!isUsable(exchange)) {
+            throw new GatewayException(
+                Kind.INVALID, caller.exchange(name) + " exists, and is internal or auto-delete");
+          }
+          return exchange;
+        });
   }
 
   @Override
@@ -81,48 +79,42 @@ public final class ClientNotifications implements NotificationApi {
         .authorizer()
         .ready(caller.context())
         .thenCompose(_ -> BrokerCalls.retryIdempotent(routes::sync))
-        .thenApply(
-            _ ->
-                routes.exchanges().stream()
-                    .filter(
-                        each ->
-                            each.getVirtualHost().equals(caller.virtualHost()) && isUsable(each))
-                    .filter(each -> each.getName().compareTo(firstName) >= 0)
-                    .sorted(Comparator.comparing(Exchange::getName))
-                    .filter(
-                        each -> caller.allows(Operation.DESCRIBE, Resource.topic(each.getTopic())))
-                    .limit(countMax)
-                    .toList());
+        .thenApply(_ ->
+            routes.exchanges().stream()
+                .filter(
+                    each -> each.getVirtualHost().equals(caller.virtualHost()) && isUsable(each))
+                .filter(each -> each.getName().compareTo(firstName) >= 0)
+                .sorted(Comparator.comparing(Exchange::getName))
+                .filter(each -> caller.allows(Operation.DESCRIBE, Resource.topic(each.getTopic())))
+                .limit(countMax)
+                .toList());
   }
 
   @Override
   public CompletableFuture<Void> alter(
       String name, Function<Exchange, Map<String, String>> attributes) {
-    return BrokerCalls.retryIdempotent(
-        () ->
-            use(Operation.ALTER, name, true)
-                .thenCompose(
-                    exchange -> {
-                      CatalogEntry entry = routes.catalog().get(ExchangeEntries.key(exchange));
-                      if (entry == null || !ExchangeEntries.exchange(entry).equals(exchange)) {
-                        return definitions.conflict();
-                      }
-                      Map<String, String> changed = attributes.apply(exchange);
-                      SubscriberDefinitions.requireSize(changed);
-                      byte[] value =
-                          exchange.toBuilder()
-                              .clearAttributes()
-                              .putAllAttributes(changed)
-                              .build()
-                              .toByteArray();
-                      return audited(
-                          "AlterExchange",
-                          Operation.ALTER,
-                          name,
-                          "",
-                          definitions.change(
-                              CatalogChange.NONE.put(entry.key(), entry.version(), value)));
-                    }));
+    return BrokerCalls.retryIdempotent(() ->
+        use(Operation.ALTER, name, true)
+            .thenCompose(exchange -> {
+              CatalogEntry entry = routes.catalog().get(ExchangeEntries.key(exchange));
+              if (entry == null || !ExchangeEntries.exchange(entry).equals(exchange)) {
+                return definitions.conflict();
+              }
+              Map<String, String> changed = attributes.apply(exchange);
+              SubscriberDefinitions.requireSize(changed);
+              byte[] value =
+                  exchange.toBuilder()
+                      .clearAttributes()
+                      .putAllAttributes(changed)
+                      .build()
+                      .toByteArray();
+              return audited(
+                  "AlterExchange",
+                  Operation.ALTER,
+                  name,
+                  "",
+                  definitions.change(CatalogChange.NONE.put(entry.key(), entry.version(), value)));
+            }));
   }
 
   CompletableFuture<Exchange> use(Operation operation, String name, boolean latest) {
@@ -131,11 +123,8 @@ public final class ClientNotifications implements NotificationApi {
         .thenCompose(
             _ -> latest ? BrokerCalls.retryIdempotent(routes::sync) : completedFuture(null))
         .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
-        .thenApply(
-            found ->
-                found
-                    .filter(ClientNotifications::isUsable)
-                    .orElseThrow(() -> caller.noExchange(name)));
+        .thenApply(found ->
+            found.filter(ClientNotifications::isUsable).orElseThrow(() -> caller.noExchange(name)));
   }
 
   <T> CompletableFuture<T> audited(

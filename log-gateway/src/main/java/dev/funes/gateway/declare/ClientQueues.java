@@ -79,20 +79,17 @@ public final class ClientQueues {
                 given.autoDelete(),
                 given.arguments())
             : given;
-    return BrokerCalls.retryIdempotent(
-        () ->
-            requireDescribe(spec.name())
-                .thenCompose(_ -> routes.ready())
-                .thenCompose(
-                    _ -> {
-                      // A miss needs no read barrier, because the creation then meets a conflict.
-                      QueueHandle known = lookUp(spec.name());
-                      return known == null
-                          ? create(
-                              spec.in(VirtualHosts.get(routes.catalog(), caller.virtualHost())),
-                              generated)
-                          : redeclare(known, spec);
-                    }));
+    return BrokerCalls.retryIdempotent(() ->
+        requireDescribe(spec.name())
+            .thenCompose(_ -> routes.ready())
+            .thenCompose(_ -> {
+              // A miss needs no read barrier, because the creation then meets a conflict.
+              QueueHandle known = lookUp(spec.name());
+              return known == null
+                  ? create(
+                      spec.in(VirtualHosts.get(routes.catalog(), caller.virtualHost())), generated)
+                  : redeclare(known, spec);
+            }));
   }
 
   public CompletableFuture<QueueStatus> check(String name) {
@@ -113,30 +110,26 @@ public final class ClientQueues {
               new QueueSpec(name, false, true, true, QueueArguments.NONE)));
     }
     return open(name)
-        .thenApply(
-            queue ->
-                switch (queue) {
-                  case StoredQueue stored -> QueueDeclaration.of(stored.declared());
-                  case TransientQueueHandle handle -> QueueDeclaration.ofTransient(handle.spec());
-                });
+        .thenApply(queue ->
+            switch (queue) {
+              case StoredQueue stored -> QueueDeclaration.of(stored.declared());
+              case TransientQueueHandle handle -> QueueDeclaration.ofTransient(handle.spec());
+            });
   }
 
   public CompletableFuture<Long> delete(String name, boolean ifUnused, boolean ifEmpty) {
     return open(name)
-        .thenCompose(
-            queue ->
-                (ifUnused ? queue.certainStatus() : queue.status())
-                    .thenCompose(
-                        status -> {
-                          if (ifUnused && status.consumers() > 0) {
-                            throw new GatewayException(Kind.IN_USE, caller.queue(name) + " in use");
-                          }
-                          if (ifEmpty && status.ready() + status.pending() > 0) {
-                            throw new GatewayException(
-                                Kind.NOT_EMPTY, caller.queue(name) + " not empty");
-                          }
-                          return queue.delete().thenApply(_ -> status.ready());
-                        }))
+        .thenCompose(queue ->
+            (ifUnused ? queue.certainStatus() : queue.status())
+                .thenCompose(status -> {
+                  if (ifUnused && status.consumers() > 0) {
+                    throw new GatewayException(Kind.IN_USE, caller.queue(name) + " in use");
+                  }
+                  if (ifEmpty && status.ready() + status.pending() > 0) {
+                    throw new GatewayException(Kind.NOT_EMPTY, caller.queue(name) + " not empty");
+                  }
+                  return queue.delete().thenApply(_ -> status.ready());
+                }))
         .exceptionallyCompose(
             failure -> isNotFound(failure) ? completedFuture(0L) : failedFuture(failure));
   }
@@ -194,10 +187,9 @@ public final class ClientQueues {
       stored
           .declared()
           .storedArguments()
-          .ifPresent(
-              current ->
-                  DeclarationEquivalence.requireSameHandling(
-                      caller.queue(spec.name()), spec.arguments(), current));
+          .ifPresent(current ->
+              DeclarationEquivalence.requireSameHandling(
+                  caller.queue(spec.name()), spec.arguments(), current));
     }
     return use(queue)
         .exceptionallyCompose(
@@ -229,11 +221,10 @@ public final class ClientQueues {
     return Futures.call(() -> caller.broker().queues().create(context, request))
         .thenCompose(
             response -> routes.ready().thenCompose(_ -> created(response.getQueue(), empty)))
-        .exceptionallyCompose(
-            failure ->
-                BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
-                    ? definitions.conflict()
-                    : failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
+                ? definitions.conflict()
+                : failedFuture(failure));
   }
 
   /** True if a policy gives the queue settings, which a transient queue cannot have. */

@@ -50,31 +50,24 @@ public final class ClientSubscribers implements SubscriberApi {
   @Override
   public CompletableFuture<Subscriber> subscribe(String name, Subscriber wanted) {
     Subscriber owned = wanted.toBuilder().setOwner(caller.context().principal().name()).build();
-    return BrokerCalls.retryIdempotent(
-        () ->
-            exchanges
-                .use(Operation.READ, name, true)
-                .thenCompose(
-                    exchange ->
-                        withDeadLetterQueue(owned)
-                            .thenCompose(subscriber -> add(exchange, subscriber))));
+    return BrokerCalls.retryIdempotent(() ->
+        exchanges
+            .use(Operation.READ, name, true)
+            .thenCompose(exchange ->
+                withDeadLetterQueue(owned).thenCompose(subscriber -> add(exchange, subscriber))));
   }
 
   @Override
   public CompletableFuture<Subscriber> confirm(String name, String token) {
-    return BrokerCalls.retryIdempotent(
-            () ->
-                routes
-                    .sync()
-                    .thenCompose(_ -> subscribers.confirm(caller.exchangeTopic(name), token)))
-        .thenCompose(
-            confirmed ->
-                exchanges.audited(
-                    "ConfirmSubscription",
-                    Operation.READ,
-                    name,
-                    confirmed.getId(),
-                    completedFuture(confirmed)));
+    return BrokerCalls.retryIdempotent(() ->
+            routes.sync().thenCompose(_ -> subscribers.confirm(caller.exchangeTopic(name), token)))
+        .thenCompose(confirmed ->
+            exchanges.audited(
+                "ConfirmSubscription",
+                Operation.READ,
+                name,
+                confirmed.getId(),
+                completedFuture(confirmed)));
   }
 
   @Override
@@ -90,50 +83,39 @@ public final class ClientSubscribers implements SubscriberApi {
     return (name.isPresent()
             ? exchanges.describe(name.get(), true).thenApply(List::of)
             : exchanges.list(firstName, Integer.MAX_VALUE))
-        .thenApply(
-            all ->
-                all.stream()
-                    .flatMap(each -> visibleSubscribers(each, after))
-                    .limit(countMax)
-                    .toList());
+        .thenApply(all ->
+            all.stream().flatMap(each -> visibleSubscribers(each, after)).limit(countMax).toList());
   }
 
   @Override
   public CompletableFuture<Void> alter(String name, String id, UnaryOperator<Subscriber> change) {
-    return BrokerCalls.retryIdempotent(
-        () ->
-            authorizeChange(name, id)
-                .thenCompose(
-                    current -> {
-                      Subscriber changed = change.apply(current.subscriber());
-                      boolean isAuthorized =
-                          changed.getDeadLetterQueueId() != 0
-                              && changed
-                                  .getDeadLetterQueue()
-                                  .equals(current.subscriber().getDeadLetterQueue());
-                      return (isAuthorized
-                              ? completedFuture(changed)
-                              : withDeadLetterQueue(changed))
-                          .thenCompose(
-                              after ->
-                                  exchanges.audited(
-                                      "AlterSubscription",
-                                      Operation.READ,
-                                      name,
-                                      id,
-                                      subscribers.replace(current, after)));
-                    }));
+    return BrokerCalls.retryIdempotent(() ->
+        authorizeChange(name, id)
+            .thenCompose(current -> {
+              Subscriber changed = change.apply(current.subscriber());
+              boolean isAuthorized =
+                  changed.getDeadLetterQueueId() != 0
+                      && changed
+                          .getDeadLetterQueue()
+                          .equals(current.subscriber().getDeadLetterQueue());
+              return (isAuthorized ? completedFuture(changed) : withDeadLetterQueue(changed))
+                  .thenCompose(after ->
+                      exchanges.audited(
+                          "AlterSubscription",
+                          Operation.READ,
+                          name,
+                          id,
+                          subscribers.replace(current, after)));
+            }));
   }
 
   @Override
   public CompletableFuture<Void> unsubscribe(String name, String id) {
-    return BrokerCalls.retryIdempotentRemoval(
-        () ->
-            authorizeChange(name, id)
-                .thenCompose(
-                    current ->
-                        exchanges.audited(
-                            "Unsubscribe", Operation.READ, name, id, subscribers.remove(current))));
+    return BrokerCalls.retryIdempotentRemoval(() ->
+        authorizeChange(name, id)
+            .thenCompose(current ->
+                exchanges.audited(
+                    "Unsubscribe", Operation.READ, name, id, subscribers.remove(current))));
   }
 
   private CompletableFuture<Subscriber> add(Exchange exchange, Subscriber subscriber) {
@@ -145,43 +127,40 @@ public final class ClientSubscribers implements SubscriberApi {
             "URL",
             Futures.call(() -> subscribers.addUrl(exchange, subscriber, caller.author())))
         : writable(subscriber.getQueue())
-            .thenCompose(
-                queueId ->
-                    exchanges.audited(
-                        "Subscribe",
-                        Operation.READ,
-                        exchange.getName(),
-                        caller.queueResource(subscriber.getQueue()),
-                        subscribers.addQueue(exchange, subscriber, queueId, caller.author())));
+            .thenCompose(queueId ->
+                exchanges.audited(
+                    "Subscribe",
+                    Operation.READ,
+                    exchange.getName(),
+                    caller.queueResource(subscriber.getQueue()),
+                    subscribers.addQueue(exchange, subscriber, queueId, caller.author())));
   }
 
   private CompletableFuture<SubscriberBinding> authorizeChange(String name, String id) {
     return exchanges
         .use(Operation.READ, name, true)
-        .thenCompose(
-            _ -> {
-              SubscriberBinding current = find(name, id);
-              Subscriber subscriber = current.subscriber();
-              CompletableFuture<?> allowed =
-                  subscriber.hasQueue()
-                      ? caller.requireWriteToQueue(subscriber.getQueue(), topicOf(current))
-                      : subscriber.getOwner().equals(caller.context().principal().name())
-                          ? completedFuture(null)
-                          : caller.requireOnExchange(Operation.ALTER, name);
-              return allowed.thenApply(_ -> current);
-            });
+        .thenCompose(_ -> {
+          SubscriberBinding current = find(name, id);
+          Subscriber subscriber = current.subscriber();
+          CompletableFuture<?> allowed =
+              subscriber.hasQueue()
+                  ? caller.requireWriteToQueue(subscriber.getQueue(), topicOf(current))
+                  : subscriber.getOwner().equals(caller.context().principal().name())
+                      ? completedFuture(null)
+                      : caller.requireOnExchange(Operation.ALTER, name);
+          return allowed.thenApply(_ -> current);
+        });
   }
 
   private CompletableFuture<Subscriber> withDeadLetterQueue(Subscriber subscriber) {
     return subscriber.getDeadLetterQueue().isEmpty()
         ? completedFuture(subscriber)
         : writable(subscriber.getDeadLetterQueue())
-            .thenApply(
-                queueId ->
-                    subscriber.toBuilder()
-                        .setDeadLetterQueueId(queueId)
-                        .setDeadLetterAuthor(caller.author())
-                        .build());
+            .thenApply(queueId ->
+                subscriber.toBuilder()
+                    .setDeadLetterQueueId(queueId)
+                    .setDeadLetterAuthor(caller.author())
+                    .build());
   }
 
   /** While the queue is missing, this is the topic that its successor must read. */
@@ -195,24 +174,20 @@ public final class ClientSubscribers implements SubscriberApi {
     GatewayLimits.requireName("the name of a queue", name);
     return queues
         .open(name)
-        .thenCompose(
-            handle -> {
-              if (!(handle instanceof StoredQueue stored)) {
-                throw new GatewayException(Kind.LOCKED, caller.queue(name) + " is exclusive");
-              }
-              Queue queue = stored.declared().queue();
-              return caller
-                  .requireWriteToQueue(name, queue.getTopic())
-                  .thenApply(_ -> queue.getQueueId());
-            })
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == Kind.NOT_FOUND
-                        && subscribers.allowsMissingQueues()
-                    ? caller
-                        .requireWriteToQueue(name, caller.queueResource(name))
-                        .thenApply(_ -> 0L)
-                    : CompletableFuture.failedFuture(failure));
+        .thenCompose(handle -> {
+          if (!(handle instanceof StoredQueue stored)) {
+            throw new GatewayException(Kind.LOCKED, caller.queue(name) + " is exclusive");
+          }
+          Queue queue = stored.declared().queue();
+          return caller
+              .requireWriteToQueue(name, queue.getTopic())
+              .thenApply(_ -> queue.getQueueId());
+        })
+        .exceptionallyCompose(failure ->
+            GatewayException.from(failure).kind() == Kind.NOT_FOUND
+                    && subscribers.allowsMissingQueues()
+                ? caller.requireWriteToQueue(name, caller.queueResource(name)).thenApply(_ -> 0L)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private SubscriberBinding find(String name, String id) {
@@ -226,9 +201,8 @@ public final class ClientSubscribers implements SubscriberApi {
 
   private Stream<Listed> visibleSubscribers(Exchange exchange, String after) {
     return routes.subscribers(exchange.getTopic()).values().stream()
-        .filter(
-            each ->
-                SubscriberApi.position(exchange, each.subscriber().getId()).compareTo(after) > 0)
+        .filter(each ->
+            SubscriberApi.position(exchange, each.subscriber().getId()).compareTo(after) > 0)
         .sorted(Comparator.comparing(each -> each.subscriber().getId()))
         .filter(this::isVisible)
         .map(each -> new Listed(exchange, each.subscriber()));

@@ -36,16 +36,15 @@ record DeadLetterPurge(GatewayCaller caller, long queueId) {
     return broker
         .catalog()
         .sync()
-        .thenCompose(
-            catalog -> {
-              Queue queue = broker.queueLookup().byId(queueId);
-              return queue != null && lacksExchange(queue, catalog)
-                  ? broker
-                      .queues()
-                      .redrive(caller.context(), discard)
-                      .thenApply(RedriveResponse::getMore)
-                  : completedFuture(false);
-            });
+        .thenCompose(catalog -> {
+          Queue queue = broker.queueLookup().byId(queueId);
+          return queue != null && lacksExchange(queue, catalog)
+              ? broker
+                  .queues()
+                  .redrive(caller.context(), discard)
+                  .thenApply(RedriveResponse::getMore)
+              : completedFuture(false);
+        });
   }
 
   private static boolean lacksExchange(Queue queue, Catalog catalog) {

@@ -97,13 +97,12 @@ public final class DefinitionRemover {
   /** Leaves a later transient queue with the same name alone. */
   public CompletableFuture<Void> deleteTransientQueue(StoredTap transientQueue) {
     CatalogKey key = ExchangeEntries.key(transientQueue);
-    return BrokerCalls.retryIdempotent(
-        () -> {
-          CatalogEntry entry = routes.catalog().get(key);
-          return entry == null || !ExchangeEntries.tap(entry).equals(transientQueue)
-              ? completedFuture(null)
-              : delete(entry);
-        });
+    return BrokerCalls.retryIdempotent(() -> {
+      CatalogEntry entry = routes.catalog().get(key);
+      return entry == null || !ExchangeEntries.tap(entry).equals(transientQueue)
+          ? completedFuture(null)
+          : delete(entry);
+    });
   }
 
   /**
@@ -112,19 +111,17 @@ public final class DefinitionRemover {
    * scheduled messages, until a later sweep.
    */
   public CompletableFuture<Void> deleteIfAbandoned(String topic) {
-    return BrokerCalls.retryIdempotent(
-        () -> {
-          Catalog catalog = routes.catalog();
-          CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
-          return entry != null
-                  && entry.version() != entry.id()
-                  && ExchangeEntries.exchange(entry).getAutoDelete()
-                  && !ExchangeEntries.hasBindingsFrom(catalog, topic)
-                  && !broker.protection().isProtected(entry)
-              ? mayHaveScheduled(entry)
-                  .thenCompose(has -> has ? completedFuture(null) : delete(entry))
-              : completedFuture(null);
-        });
+    return BrokerCalls.retryIdempotent(() -> {
+      Catalog catalog = routes.catalog();
+      CatalogEntry entry = catalog.get(CatalogKind.EXCHANGE, topic);
+      return entry != null
+              && entry.version() != entry.id()
+              && ExchangeEntries.exchange(entry).getAutoDelete()
+              && !ExchangeEntries.hasBindingsFrom(catalog, topic)
+              && !broker.protection().isProtected(entry)
+          ? mayHaveScheduled(entry).thenCompose(has -> has ? completedFuture(null) : delete(entry))
+          : completedFuture(null);
+    });
   }
 
   private CompletableFuture<Boolean> mayHaveScheduled(CatalogEntry exchange) {
@@ -134,12 +131,11 @@ public final class DefinitionRemover {
     var request = DescribeQueueRequest.newBuilder().setName(InternalQueues.ofRouter(exchange));
     return Futures.call(() -> broker.queues().describe(node, request.build()))
         .thenApply(DescribeQueueResponse::getSummary)
-        .thenApply(
-            router -> {
-              QueueFigures figures = router.getFigures();
-              return router.getIncomplete()
-                  || figures.getReady() + figures.getLeased() + figures.getDelayed() > 0;
-            })
+        .thenApply(router -> {
+          QueueFigures figures = router.getFigures();
+          return router.getIncomplete()
+              || figures.getReady() + figures.getLeased() + figures.getDelayed() > 0;
+        })
         .exceptionally(_ -> true);
   }
 
@@ -152,14 +148,12 @@ public final class DefinitionRemover {
         DeleteQueueRequest.newBuilder().setName(queue.getName()).setQueueId(queue.getQueueId());
     Set<String> sources = sourcesOf(routes.catalog().get(CatalogKind.QUEUE, queue.getName()));
     return flushDeadLetters(context, queue)
-        .thenCompose(
-            left ->
-                BrokerCalls.retryIdempotent(
-                    () ->
-                        BrokerCalls.ignoring(
-                            ErrorCode.UNKNOWN_QUEUE,
-                            Futures.call(() -> broker.queues().delete(context, request.build()))
-                                .thenRun(() -> countDropped(left, unused)))))
+        .thenCompose(left ->
+            BrokerCalls.retryIdempotent(() ->
+                BrokerCalls.ignoring(
+                    ErrorCode.UNKNOWN_QUEUE,
+                    Futures.call(() -> broker.queues().delete(context, request.build()))
+                        .thenRun(() -> countDropped(left, unused)))))
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
@@ -181,16 +175,13 @@ public final class DefinitionRemover {
     Authorizer authorizer = broker.authorizer();
     return authorizer
         .require(context, Operation.DELETE, Resource.group(queue.getName()))
-        .thenCompose(
-            _ ->
-                queue.getOwnsTopic()
-                    ? authorizer.require(
-                        context, Operation.DELETE, Resource.topic(queue.getTopic()))
-                    : completedFuture(null))
-        .thenRun(
-            () ->
-                Optional.ofNullable(routes.catalog().get(queue.getQueueId()))
-                    .ifPresent(broker.protection()::requireDeletable))
+        .thenCompose(_ ->
+            queue.getOwnsTopic()
+                ? authorizer.require(context, Operation.DELETE, Resource.topic(queue.getTopic()))
+                : completedFuture(null))
+        .thenRun(() ->
+            Optional.ofNullable(routes.catalog().get(queue.getQueueId()))
+                .ifPresent(broker.protection()::requireDeletable))
         .thenCompose(_ -> deadLetters.flush(queue));
   }
 

@@ -64,18 +64,16 @@ public final class DefinitionWriter {
     String topic = ResourceNames.exchangeTopic(virtualHost, name);
     return routes
         .find(() -> routes.exchangeOfTopic(topic))
-        .thenCompose(
-            found -> {
-              Optional<Exchange> builtIn = BuiltInExchanges.find(virtualHost, name);
-              if (found.isPresent() && needsRouter(found.get()) && lacksRouter(topic)) {
-                return BrokerCalls.retryIdempotent(() -> requireRouter(topic))
-                    .thenApply(_ -> found);
-              }
-              return found.isPresent() || builtIn.isEmpty()
-                  ? completedFuture(found)
-                  : BrokerCalls.retryIdempotent(() -> createIfAbsent(builtIn.get()))
-                      .thenCompose(_ -> use(virtualHost, name));
-            });
+        .thenCompose(found -> {
+          Optional<Exchange> builtIn = BuiltInExchanges.find(virtualHost, name);
+          if (found.isPresent() && needsRouter(found.get()) && lacksRouter(topic)) {
+            return BrokerCalls.retryIdempotent(() -> requireRouter(topic)).thenApply(_ -> found);
+          }
+          return found.isPresent() || builtIn.isEmpty()
+              ? completedFuture(found)
+              : BrokerCalls.retryIdempotent(() -> createIfAbsent(builtIn.get()))
+                  .thenCompose(_ -> use(virtualHost, name));
+        });
   }
 
   /** True if messages that clients publish may wait for the router. */
@@ -164,12 +162,11 @@ public final class DefinitionWriter {
   public CompletableFuture<Void> change(CatalogChange change) {
     return Futures.call(() -> broker.catalog().change(change))
         .thenApply(result -> result instanceof CatalogResult.Changed)
-        .exceptionallyCompose(
-            failure ->
-                BrokerCalls.failedWith(failure, ErrorCode.TOPIC_EXISTS)
-                        || BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
-                    ? completedFuture(false)
-                    : failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            BrokerCalls.failedWith(failure, ErrorCode.TOPIC_EXISTS)
+                    || BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_TOPIC)
+                ? completedFuture(false)
+                : failedFuture(failure))
         .thenCompose(changed -> changed ? routes.ready() : conflict());
   }
 
@@ -177,12 +174,11 @@ public final class DefinitionWriter {
   <T> CompletableFuture<T> conflict() {
     return routes
         .sync()
-        .thenCompose(
-            _ ->
-                failedFuture(
-                    new GatewayException(
-                        GatewayException.Kind.UNAVAILABLE,
-                        "other clients keep changing the same exchange or queue")));
+        .thenCompose(_ ->
+            failedFuture(
+                new GatewayException(
+                    GatewayException.Kind.UNAVAILABLE,
+                    "other clients keep changing the same exchange or queue")));
   }
 
   /** The router of an attached topic starts at its end, and would skip a message before that. */

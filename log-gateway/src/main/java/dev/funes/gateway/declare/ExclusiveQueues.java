@@ -74,17 +74,16 @@ public final class ExclusiveQueues {
     requireRoom();
     return transientQueues
         .open("of direct replies", _ -> {})
-        .thenApply(
-            transientQueue -> {
-              var spec =
-                  new QueueSpec(
-                      transientQueue.address().replyName(), false, true, true, QueueArguments.NONE);
-              return add(
-                  transientQueue,
-                  spec,
-                  TransientQueueAccess.ofReplies(caller),
-                  () -> completedFuture(null));
-            });
+        .thenApply(transientQueue -> {
+          var spec =
+              new QueueSpec(
+                  transientQueue.address().replyName(), false, true, true, QueueArguments.NONE);
+          return add(
+              transientQueue,
+              spec,
+              TransientQueueAccess.ofReplies(caller),
+              () -> completedFuture(null));
+        });
   }
 
   /** See {@link dev.funes.gateway.GatewayClient#lockQueue}. The lock is a transient queue. */
@@ -97,15 +96,14 @@ public final class ExclusiveQueues {
         .thenCompose(_ -> BrokerCalls.retryIdempotent(routes::sync))
         .thenCompose(
             _ -> heldLock(queue) != null ? completedFuture(false) : takeLock(queue + LOCK_SUFFIX))
-        .thenApply(
-            taken -> {
-              if (!taken && heldLock(queue) == null) {
-                throw new GatewayException(
-                    GatewayException.Kind.LOCKED,
-                    "another connection has locked " + caller.queue(queue));
-              }
-              return taken;
-            });
+        .thenApply(taken -> {
+          if (!taken && heldLock(queue) == null) {
+            throw new GatewayException(
+                GatewayException.Kind.LOCKED,
+                "another connection has locked " + caller.queue(queue));
+          }
+          return taken;
+        });
   }
 
   public CompletableFuture<Void> unlock(String queue) {
@@ -207,12 +205,11 @@ public final class ExclusiveQueues {
             TransientQueueAccess.ofQueue(caller, spec.name()),
             () -> removals.deleteTransientQueue(entry));
     return BrokerCalls.retryIdempotent(() -> put(entry))
-        .whenComplete(
-            (created, _) -> {
-              if (created == null || !created) {
-                var _ = queue.delete();
-              }
-            });
+        .whenComplete((created, _) -> {
+          if (created == null || !created) {
+            var _ = queue.delete();
+          }
+        });
   }
 
   private CompletableFuture<Boolean> put(StoredTap transientQueue) {
@@ -252,12 +249,11 @@ public final class ExclusiveQueues {
   }
 
   private void forgetLost() {
-    open.forEach(
-        (id, queue) -> {
-          if (!transientQueues.isOpen(id)) {
-            var _ = queue.delete();
-          }
-        });
+    open.forEach((id, queue) -> {
+      if (!transientQueues.isOpen(id)) {
+        var _ = queue.delete();
+      }
+    });
   }
 
   private void requireRoom() {

@@ -44,37 +44,35 @@ record GatewayRules(Broker broker) implements DeclarationRules {
 
   @Override
   public void validate(Exchange exchange) {
-    check(
-        () -> {
-          ExchangeSpec spec = spec(exchange);
-          if (builtIn(exchange.getVirtualHost(), spec.name())
-              .map(GatewayRules::spec)
-              .filter(spec::equals)
-              .isEmpty()) {
-            requireNames(exchange.getVirtualHost(), spec.name());
-          }
-          var _ = ClientExchanges.exchange(exchange.getVirtualHost(), spec);
-          validateHash(spec);
-          validateOtherArguments(exchange, spec);
-          SubscriberDefinitions.requireSize(exchange.getAttributesMap());
-          require(
-              !exchange.getOrdered() || isSnsTopic(exchange),
-              "an ordered exchange must be a durable fanout without other options");
-          require(
-              exchange.getAttributesCount() == 0 || !(spec.internal() || spec.autoDelete()),
-              "an internal or auto-delete exchange cannot have attributes");
-        });
+    check(() -> {
+      ExchangeSpec spec = spec(exchange);
+      if (builtIn(exchange.getVirtualHost(), spec.name())
+          .map(GatewayRules::spec)
+          .filter(spec::equals)
+          .isEmpty()) {
+        requireNames(exchange.getVirtualHost(), spec.name());
+      }
+      var _ = ClientExchanges.exchange(exchange.getVirtualHost(), spec);
+      validateHash(spec);
+      validateOtherArguments(exchange, spec);
+      SubscriberDefinitions.requireSize(exchange.getAttributesMap());
+      require(
+          !exchange.getOrdered() || isSnsTopic(exchange),
+          "an ordered exchange must be a durable fanout without other options");
+      require(
+          exchange.getAttributesCount() == 0 || !(spec.internal() || spec.autoDelete()),
+          "an internal or auto-delete exchange cannot have attributes");
+    });
   }
 
   @Override
   public void validate(Subscriber subscriber) {
-    check(
-        () -> {
-          GatewayLimits.requireName("the name of a queue", subscriber.getQueue());
-          GatewayLimits.requireName("the name of a queue", subscriber.getDeadLetterQueue());
-          SubscriberDefinitions.requireSize(subscriber.getAttributesMap());
-          var _ = SubscriberBinding.policyOf(subscriber);
-        });
+    check(() -> {
+      GatewayLimits.requireName("the name of a queue", subscriber.getQueue());
+      GatewayLimits.requireName("the name of a queue", subscriber.getDeadLetterQueue());
+      SubscriberDefinitions.requireSize(subscriber.getAttributesMap());
+      var _ = SubscriberBinding.policyOf(subscriber);
+    });
   }
 
   @Override
@@ -108,10 +106,9 @@ record GatewayRules(Broker broker) implements DeclarationRules {
   @Override
   public Exchange exchange(String virtualHost, Map<String, ?> declaration) {
     JsonFields fields = fields(declaration);
-    return convert(
-        () ->
-            ClientExchanges.exchange(
-                virtualHost, RabbitJson.exchange(virtualHost, fields.text("name"), fields)));
+    return convert(() ->
+        ClientExchanges.exchange(
+            virtualHost, RabbitJson.exchange(virtualHost, fields.text("name"), fields)));
   }
 
   @Override
@@ -146,20 +143,17 @@ record GatewayRules(Broker broker) implements DeclarationRules {
   @Override
   public void requireEquivalent(Queue queue, String virtualHost, Map<String, ?> declaration) {
     JsonFields fields = fields(declaration);
-    check(
-        () -> {
-          QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
-          String subject = GatewayException.subject("queue", virtualHost, spec.name());
-          DeclaredQueue declared = DeclaredQueue.of(queue);
-          var received = DeclaredQueue.settings(spec);
-          DeclarationEquivalence.require(subject, received, declared.expectedOf(received));
-          declared
-              .storedArguments()
-              .ifPresent(
-                  stored ->
-                      DeclarationEquivalence.requireSameHandling(
-                          subject, spec.arguments(), stored));
-        });
+    check(() -> {
+      QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
+      String subject = GatewayException.subject("queue", virtualHost, spec.name());
+      DeclaredQueue declared = DeclaredQueue.of(queue);
+      var received = DeclaredQueue.settings(spec);
+      DeclarationEquivalence.require(subject, received, declared.expectedOf(received));
+      declared
+          .storedArguments()
+          .ifPresent(stored ->
+              DeclarationEquivalence.requireSameHandling(subject, spec.arguments(), stored));
+    });
   }
 
   @Override
@@ -195,32 +189,29 @@ record GatewayRules(Broker broker) implements DeclarationRules {
   private static CreateQueueRequest queue(
       String virtualHost, Map<String, ?> declaration, int featureLevel) {
     JsonFields fields = fields(declaration);
-    return convert(
-        () -> {
-          QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
-          requireNames(virtualHost, spec.name());
-          ClientQueues.validate(spec);
-          return ClientQueues.request(virtualHost, spec, NO_OWNER, featureLevel);
-        });
+    return convert(() -> {
+      QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
+      requireNames(virtualHost, spec.name());
+      ClientQueues.validate(spec);
+      return ClientQueues.request(virtualHost, spec, NO_OWNER, featureLevel);
+    });
   }
 
   @Override
   public Optional<Map<String, Object>> declaration(Queue queue) {
     return Optional.of(DeclaredQueue.of(queue))
         .filter(declared -> !declared.isNative())
-        .map(
-            declared ->
-                JSON.convertValue(
-                    RabbitJson.repeatableDefinition(declared),
-                    new TypeReference<Map<String, Object>>() {}));
+        .map(declared ->
+            JSON.convertValue(
+                RabbitJson.repeatableDefinition(declared),
+                new TypeReference<Map<String, Object>>() {}));
   }
 
   @Override
   public Set<String> ignoredArguments(Map<String, ?> declaration) {
-    return convert(
-        () ->
-            DeclaredSettings.ignored(
-                fields(declaration).child("arguments").values(), broker.view().featureLevel()));
+    return convert(() ->
+        DeclaredSettings.ignored(
+            fields(declaration).child("arguments").values(), broker.view().featureLevel()));
   }
 
   @Override

@@ -52,15 +52,13 @@ public final class InternalQueues {
     return broker
         .log()
         .listOffsets(node, queries)
-        .thenApply(
-            ends -> {
-              if (ends.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
-                throw new GatewayException(
-                    Kind.UNAVAILABLE, "a partition of the topic has no leader");
-              }
-              Queue.Builder queue = fromStart(topic.name(), settings).toBuilder();
-              ends.forEach(end -> queue.addStartOffsets(end.offset()));
-              return queue.build();
-            });
+        .thenApply(ends -> {
+          if (ends.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
+            throw new GatewayException(Kind.UNAVAILABLE, "a partition of the topic has no leader");
+          }
+          Queue.Builder queue = fromStart(topic.name(), settings).toBuilder();
+          ends.forEach(end -> queue.addStartOffsets(end.offset()));
+          return queue.build();
+        });
   }
 }

@@ -105,12 +105,10 @@ final class StoredQueue implements QueueHandle {
             .setExclusive(options.exclusive())
             .setPriority(options.priority())
             .setSelector(options.selector());
-    return idempotent(
-        () ->
-            queues
-                .consume(caller.context(), open.setAttempt(open.getAttempt() + 1).build(), sink)
-                .exceptionallyCompose(
-                    failure -> CompletableFuture.failedFuture(finalIfFull(failure))));
+    return idempotent(() ->
+        queues
+            .consume(caller.context(), open.setAttempt(open.getAttempt() + 1).build(), sink)
+            .exceptionallyCompose(failure -> CompletableFuture.failedFuture(finalIfFull(failure))));
   }
 
   /** A native client retries on another node, but the gateway could only ask this one again. */
@@ -123,12 +121,11 @@ final class StoredQueue implements QueueHandle {
 
   @Override
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return idempotent(
-        () ->
-            queues.hold(
-                caller.context(),
-                newHolder(new ConsumerOptions(false, 0, true).withNewId()).build(),
-                sink));
+    return idempotent(() ->
+        queues.hold(
+            caller.context(),
+            newHolder(new ConsumerOptions(false, 0, true).withNewId()).build(),
+            sink));
   }
 
   @Override
@@ -167,10 +164,9 @@ final class StoredQueue implements QueueHandle {
     }
     return Futures.ended(
         hold(IDLE)
-            .thenCompose(
-                session ->
-                    Futures.ended(session.awaitAvailable(List.of(), 1))
-                        .thenCompose(_ -> session.leave())));
+            .thenCompose(session ->
+                Futures.ended(session.awaitAvailable(List.of(), 1))
+                    .thenCompose(_ -> session.leave())));
   }
 
   @Override
@@ -200,11 +196,10 @@ final class StoredQueue implements QueueHandle {
       return completedFuture(null);
     }
     return certainStatus()
-        .thenCompose(
-            status ->
-                status.consumers() > 0
-                    ? completedFuture(null)
-                    : removals.deleteQueue(declared.queue()));
+        .thenCompose(status ->
+            status.consumers() > 0
+                ? completedFuture(null)
+                : removals.deleteQueue(declared.queue()));
   }
 
   @Override
@@ -267,11 +262,10 @@ final class StoredQueue implements QueueHandle {
 
   /** Replaces the broker's name for a missing queue with the client's. */
   private <T> CompletableFuture<T> withClientName(CompletableFuture<T> operation) {
-    return operation.exceptionallyCompose(
-        failure ->
-            failedFuture(
-                BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
-                    ? caller.noQueue(name())
-                    : failure));
+    return operation.exceptionallyCompose(failure ->
+        failedFuture(
+            BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_QUEUE)
+                ? caller.noQueue(name())
+                : failure));
   }
 }

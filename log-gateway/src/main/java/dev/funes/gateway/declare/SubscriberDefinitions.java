@@ -150,10 +150,9 @@ public final class SubscriberDefinitions {
     SubscriberBinding current =
         routes.subscribers(topicName).values().stream()
             .filter(each -> each.subscriber().hasUrl())
-            .filter(
-                each ->
-                    MessageDigest.isEqual(
-                        token.getBytes(UTF_8), each.subscriber().getToken().getBytes(UTF_8)))
+            .filter(each ->
+                MessageDigest.isEqual(
+                    token.getBytes(UTF_8), each.subscriber().getToken().getBytes(UTF_8)))
             .findAny()
             .orElseThrow(
                 () -> new GatewayException(Kind.INVALID, "the token is wrong or has expired"));
@@ -168,19 +167,18 @@ public final class SubscriberDefinitions {
     Subscriber confirmed = current.subscriber().toBuilder().setPending(false).build();
     CatalogKey queue = CatalogKind.QUEUE.key(InternalQueues.ofUrl(confirmed));
     return InternalQueues.fromEnd(broker, node, topic, InternalQueues.settings(LEASE_MILLIS))
-        .thenCompose(
-            definition ->
-                definitions.change(
-                    put(entry, confirmed)
-                        .put(
-                            queue,
-                            CatalogChange.ABSENT,
-                            definition.toBuilder()
-                                .setCreatedMillis(clock.millis())
-                                .build()
-                                .toByteArray(),
-                            topic.topicId(),
-                            List.of(entry.key()))))
+        .thenCompose(definition ->
+            definitions.change(
+                put(entry, confirmed)
+                    .put(
+                        queue,
+                        CatalogChange.ABSENT,
+                        definition.toBuilder()
+                            .setCreatedMillis(clock.millis())
+                            .build()
+                            .toByteArray(),
+                        topic.topicId(),
+                        List.of(entry.key()))))
         .thenApply(_ -> confirmed);
   }
 

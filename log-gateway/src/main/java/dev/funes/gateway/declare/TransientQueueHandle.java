@@ -40,10 +40,8 @@ record TransientQueueHandle(
   @Override
   public CompletableFuture<QueueSession> consume(QueueSink sink, ConsumerOptions options) {
     if (options.browses()) {
-      return revocable(
-          () ->
-              queue.browse(
-                  sink, Objects.requireNonNullElse(options.stream().selector(), _ -> true)));
+      return revocable(() ->
+          queue.browse(sink, Objects.requireNonNullElse(options.stream().selector(), _ -> true)));
     }
     return revocable(
         () -> queue.consume(sink, options.exclusive(), options.priority(), options.selector()));
@@ -68,9 +66,8 @@ record TransientQueueHandle(
   public CompletableFuture<QueueStatus> status() {
     return queue
         .counts()
-        .thenApply(
-            counts ->
-                new QueueStatus(name(), counts.ready(), counts.consumers(), counts.delayed()));
+        .thenApply(counts ->
+            new QueueStatus(name(), counts.ready(), counts.consumers(), counts.delayed()));
   }
 
   @Override
@@ -104,10 +101,9 @@ record TransientQueueHandle(
       Supplier<CompletableFuture<QueueSession>> open) {
     return requireRead()
         .thenCompose(_ -> open.get())
-        .thenApply(
-            session -> {
-              access.watch(queue);
-              return session;
-            });
+        .thenApply(session -> {
+          access.watch(queue);
+          return session;
+        });
   }
 }

@@ -55,22 +55,20 @@ final class DeadLetterCopies {
         waiting.contains(letter)
             ? completedFuture(null)
             : writeForSessions(virtualHost, message, targets.router())
-                .thenRun(
-                    () -> {
-                      if (isStored) {
-                        waiting.add(letter);
-                      }
-                    });
+                .thenRun(() -> {
+                  if (isStored) {
+                    waiting.add(letter);
+                  }
+                });
     targets.leaveOutSessions();
     CompletableFuture<Boolean> toQueues =
         dispatcher.forwardDeadLetter(virtualHost, message, targets);
     return toSessions
         .thenCompose(_ -> toQueues)
-        .thenApply(
-            routed -> {
-              waiting.remove(letter);
-              return routed;
-            });
+        .thenApply(routed -> {
+          waiting.remove(letter);
+          return routed;
+        });
   }
 
   /** If the topic rejects the copy, the exchange counts that, and the queues still get theirs. */
@@ -81,15 +79,14 @@ final class DeadLetterCopies {
     only.setSessionTopic(ResourceNames.exchangeTopic(virtualHost, TopicSession.EXCHANGE));
     return dispatcher
         .forwardDeadLetter(virtualHost, message, only)
-        .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                if (only.refusals().isEmpty()) {
-                  throw GatewayException.from(failure);
-                }
-                dispatcher.drops().count(router, only.refusals().getFirst().reason());
-              }
-              return null;
-            });
+        .handle((_, failure) -> {
+          if (failure != null) {
+            if (only.refusals().isEmpty()) {
+              throw GatewayException.from(failure);
+            }
+            dispatcher.drops().count(router, only.refusals().getFirst().reason());
+          }
+          return null;
+        });
   }
 }

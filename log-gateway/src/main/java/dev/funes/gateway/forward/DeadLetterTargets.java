@@ -78,14 +78,12 @@ final class DeadLetterTargets implements OverflowTarget {
     }
     return node.definitions()
         .use(exchange.virtualHost(), exchange.name())
-        .thenApply(
-            found ->
-                found.isPresent()
-                    ? Optional.empty()
-                    : Optional.of(
-                        GatewayException.notFound(
-                                "exchange", exchange.virtualHost(), exchange.name())
-                            .getMessage()));
+        .thenApply(found ->
+            found.isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                    GatewayException.notFound("exchange", exchange.virtualHost(), exchange.name())
+                        .getMessage()));
   }
 
   /**
@@ -97,38 +95,36 @@ final class DeadLetterTargets implements OverflowTarget {
    */
   CompletableFuture<DeadLetterResult> forward(
       DeclaredQueue source, DeadLetter letter, boolean awaitsBinding, @Nullable Set<String> owed) {
-    return Futures.call(
-        () -> {
-          Author author = source.queue().getDeadLetterAuthor();
-          node.dispatcher().authors().requireRead(author, source.queue());
-          DeadMessage dead = DeadMessage.of(source, letter);
-          DeadLetterPolicy policy = policy(source);
-          ClientName name = source.deadLetterExchange(node.routes().catalog()).orElse(null);
-          if (name != null) {
-            Message message = dead.to(name.name(), policy);
-            return inOrder(
-                subscribers.resolve(node.dispatcher().route(name.virtualHost(), message, author)),
-                targets ->
-                    owed == null
-                        ? publish(author, name, message, targets, dead.cycles(), awaitsBinding)
-                        : publishAtLeastOnce(author, name, message, targets, dead.cycles(), owed));
-          }
-          Queue target = node.broker().queueLookup().byName(policy.getTarget());
-          if (target == null) {
-            throw new GatewayException(
-                GatewayException.Kind.NOT_FOUND, missing(policy.getTarget()));
-          }
-          if (owed != null && returnsTo(dead.cycles(), target.getName())) {
-            throw loop();
-          }
-          return append(
-              author,
-              target,
-              dead,
-              letter.hasPosition()
-                  ? TransferIds.ofDeadLetter(target, source.queue().getQueueId(), letter)
-                  : null);
-        });
+    return Futures.call(() -> {
+      Author author = source.queue().getDeadLetterAuthor();
+      node.dispatcher().authors().requireRead(author, source.queue());
+      DeadMessage dead = DeadMessage.of(source, letter);
+      DeadLetterPolicy policy = policy(source);
+      ClientName name = source.deadLetterExchange(node.routes().catalog()).orElse(null);
+      if (name != null) {
+        Message message = dead.to(name.name(), policy);
+        return inOrder(
+            subscribers.resolve(node.dispatcher().route(name.virtualHost(), message, author)),
+            targets ->
+                owed == null
+                    ? publish(author, name, message, targets, dead.cycles(), awaitsBinding)
+                    : publishAtLeastOnce(author, name, message, targets, dead.cycles(), owed));
+      }
+      Queue target = node.broker().queueLookup().byName(policy.getTarget());
+      if (target == null) {
+        throw new GatewayException(GatewayException.Kind.NOT_FOUND, missing(policy.getTarget()));
+      }
+      if (owed != null && returnsTo(dead.cycles(), target.getName())) {
+        throw loop();
+      }
+      return append(
+          author,
+          target,
+          dead,
+          letter.hasPosition()
+              ? TransferIds.ofDeadLetter(target, source.queue().getQueueId(), letter)
+              : null);
+    });
   }
 
   @Override
@@ -144,21 +140,19 @@ final class DeadLetterTargets implements OverflowTarget {
             .setDeadMillis(rejected.timestampMillis())
             .build();
     return problem(source)
-        .thenCompose(
-            problem ->
-                problem.isPresent()
-                    ? completedFuture(false)
-                    : forward(source, letter, false, null)
-                        .thenApply(result -> result == DeadLetterResult.FORWARDED))
-        .exceptionally(
-            failure -> {
-              GatewayException cause = GatewayException.from(failure);
-              if (cause.kind() == GatewayException.Kind.UNAVAILABLE
-                  || cause.kind() == GatewayException.Kind.INTERNAL) {
-                throw cause;
-              }
-              return false;
-            });
+        .thenCompose(problem ->
+            problem.isPresent()
+                ? completedFuture(false)
+                : forward(source, letter, false, null)
+                    .thenApply(result -> result == DeadLetterResult.FORWARDED))
+        .exceptionally(failure -> {
+          GatewayException cause = GatewayException.from(failure);
+          if (cause.kind() == GatewayException.Kind.UNAVAILABLE
+              || cause.kind() == GatewayException.Kind.INTERNAL) {
+            throw cause;
+          }
+          return false;
+        });
   }
 
   private CompletableFuture<DeadLetterResult> inOrder(
@@ -199,11 +193,10 @@ final class DeadLetterTargets implements OverflowTarget {
     }
     boolean loops = removeQueues(targets, queue -> returnsTo(cycles, queue));
     return dispatch(author, exchange, message, targets)
-        .thenApply(
-            routed ->
-                routed
-                    ? DeadLetterResult.FORWARDED
-                    : loops ? DeadLetterResult.CYCLE : DeadLetterResult.UNROUTABLE);
+        .thenApply(routed ->
+            routed
+                ? DeadLetterResult.FORWARDED
+                : loops ? DeadLetterResult.CYCLE : DeadLetterResult.UNROUTABLE);
   }
 
   private CompletableFuture<DeadLetterResult> publishAtLeastOnce(
@@ -225,31 +218,29 @@ final class DeadLetterTargets implements OverflowTarget {
       targets.leaveOutSessions();
     } else if (reachesNoQueue(exchange, targets)) {
       return hasSubscriber(exchange, message, targets)
-          .thenCompose(
-              subscribed -> {
-                if (!subscribed) {
-                  throw loops
-                      ? loop()
-                      : new GatewayException(
-                          GatewayException.Kind.INVALID, "the exchange routes them to no queue");
-                }
-                return dispatch(author, exchange, message, targets)
-                    .thenApply(_ -> DeadLetterResult.FORWARDED);
-              });
+          .thenCompose(subscribed -> {
+            if (!subscribed) {
+              throw loops
+                  ? loop()
+                  : new GatewayException(
+                      GatewayException.Kind.INVALID, "the exchange routes them to no queue");
+            }
+            return dispatch(author, exchange, message, targets)
+                .thenApply(_ -> DeadLetterResult.FORWARDED);
+          });
     }
     return dispatch(author, exchange, message, targets)
-        .thenApply(
-            _ -> {
-              owed.clear();
-              targets.refusals().stream()
-                  .filter(this::mayAcceptLater)
-                  .forEach(each -> owed.add(each.queue()));
-              if (!owed.isEmpty()) {
-                throw new GatewayException(
-                    GatewayException.Kind.FULL, "a queue of the exchange is full");
-              }
-              return DeadLetterResult.FORWARDED;
-            });
+        .thenApply(_ -> {
+          owed.clear();
+          targets.refusals().stream()
+              .filter(this::mayAcceptLater)
+              .forEach(each -> owed.add(each.queue()));
+          if (!owed.isEmpty()) {
+            throw new GatewayException(
+                GatewayException.Kind.FULL, "a queue of the exchange is full");
+          }
+          return DeadLetterResult.FORWARDED;
+        });
   }
 
   private CompletableFuture<Boolean> dispatch(
@@ -258,11 +249,9 @@ final class DeadLetterTargets implements OverflowTarget {
       targets.ignoreLengthLimits();
     }
     return Futures.call(() -> copies.write(exchange.virtualHost(), message, targets))
-        .exceptionallyCompose(
-            failure ->
-                DeadLetterRejections.explained(
-                    failure,
-                    () -> DeadLetterRejections.ofExchange(node.broker(), targets, author)));
+        .exceptionallyCompose(failure ->
+            DeadLetterRejections.explained(
+                failure, () -> DeadLetterRejections.ofExchange(node.broker(), targets, author)));
   }
 
   /** False for a full queue that passes what it rejects to its own target. */
@@ -322,13 +311,12 @@ final class DeadLetterTargets implements OverflowTarget {
             message.value(),
             dead.recordHeaders(),
             transferId)
-        .exceptionallyCompose(
-            failure ->
-                DeadLetterRejections.explained(
-                    failure,
-                    () ->
-                        "queue %s rejects them because of the size limit, compaction or schema of its topic, or because that is a mirror"
-                            .formatted(target.getName())))
+        .exceptionallyCompose(failure ->
+            DeadLetterRejections.explained(
+                failure,
+                () ->
+                    "queue %s rejects them because of the size limit, compaction or schema of its topic, or because that is a mirror"
+                        .formatted(target.getName())))
         .thenApply(_ -> DeadLetterResult.FORWARDED);
   }
 

@@ -74,27 +74,25 @@ final class DeadLetterTopics {
    * dead letter that stayed would not keep from retention either.
    */
   CompletableFuture<DeadLetterResult> forward(Queue source, DeadLetter letter) {
-    return Futures.call(
-        () -> {
-          requireNoLoop(letter);
-          DeadLetterTopic target = source.getDeadLetterTopic();
-          if (!target.getCopiesRecord()) {
-            return withoutContent(source, letter, null);
-          }
-          if (!letter.hasRecord()) {
-            return withoutContent(source, letter, "removed");
-          }
-          node.dispatcher().authors().requireRead(target.getAuthor(), source.getTopic());
-          return append(source, letter, letter.getRecord(), headers(source, letter))
-              .thenApply(_ -> DeadLetterResult.FORWARDED)
-              .exceptionallyCompose(
-                  failure ->
-                      switch (GatewayException.from(failure).kind()) {
-                        case LIMIT -> withoutContent(source, letter, "too-large");
-                        case INVALID -> withoutContent(source, letter, "invalid");
-                        default -> CompletableFuture.failedFuture(failure);
-                      });
-        });
+    return Futures.call(() -> {
+      requireNoLoop(letter);
+      DeadLetterTopic target = source.getDeadLetterTopic();
+      if (!target.getCopiesRecord()) {
+        return withoutContent(source, letter, null);
+      }
+      if (!letter.hasRecord()) {
+        return withoutContent(source, letter, "removed");
+      }
+      node.dispatcher().authors().requireRead(target.getAuthor(), source.getTopic());
+      return append(source, letter, letter.getRecord(), headers(source, letter))
+          .thenApply(_ -> DeadLetterResult.FORWARDED)
+          .exceptionallyCompose(failure ->
+              switch (GatewayException.from(failure).kind()) {
+                case LIMIT -> withoutContent(source, letter, "too-large");
+                case INVALID -> withoutContent(source, letter, "invalid");
+                default -> CompletableFuture.failedFuture(failure);
+              });
+    });
   }
 
   private CompletableFuture<DeadLetterResult> withoutContent(
@@ -105,13 +103,12 @@ final class DeadLetterTopics {
     }
     return append(source, letter, Record.getDefaultInstance(), headers)
         .thenApply(_ -> cause == null ? DeadLetterResult.FORWARDED : DeadLetterResult.OMITTED)
-        .exceptionallyCompose(
-            failure ->
-                DeadLetterRejections.explained(
-                    failure,
-                    () ->
-                        "topic %s rejects even their headers; check its max.message.bytes"
-                            .formatted(source.getDeadLetterTopic().getTopic())));
+        .exceptionallyCompose(failure ->
+            DeadLetterRejections.explained(
+                failure,
+                () ->
+                    "topic %s rejects even their headers; check its max.message.bytes"
+                        .formatted(source.getDeadLetterTopic().getTopic())));
   }
 
   private CompletableFuture<Void> append(

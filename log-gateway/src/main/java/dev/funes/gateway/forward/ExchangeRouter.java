@@ -297,11 +297,10 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
       targets.transientQueues().clear();
       return node.dispatcher()
           .forwardRecord(message, targets)
-          .thenApply(
-              _ -> {
-                transientOnly.add(position);
-                return later;
-              });
+          .thenApply(_ -> {
+            transientOnly.add(position);
+            return later;
+          });
     }
     if (isCopied) {
       transientOnly.remove(position);
@@ -313,17 +312,16 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     }
     return node.dispatcher()
         .forwardRecord(message, targets)
-        .thenApply(
-            routed -> {
-              if (targets.refusals().isEmpty()) {
-                boolean isTaken = routed || targets.sessionTopic() != null;
-                meters.count(isTaken ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
-              } else {
-                RouteTargets.Refusal first = targets.refusals().getFirst();
-                dropped(delivery, "queue " + first.queue() + ": " + first.cause().getMessage());
-              }
-              return settlement(delivery, Settlement.Action.ACK);
-            });
+        .thenApply(routed -> {
+          if (targets.refusals().isEmpty()) {
+            boolean isTaken = routed || targets.sessionTopic() != null;
+            meters.count(isTaken ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
+          } else {
+            RouteTargets.Refusal first = targets.refusals().getFirst();
+            dropped(delivery, "queue " + first.queue() + ": " + first.cause().getMessage());
+          }
+          return settlement(delivery, Settlement.Action.ACK);
+        });
   }
 
   /** As in a queue, a delay beyond the limit ends at the limit. */

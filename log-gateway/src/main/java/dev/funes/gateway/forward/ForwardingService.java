@@ -43,16 +43,15 @@ public final class ForwardingService implements AutoCloseable {
     var _ = workers.repeat("sweep", new DefinitionSweeper(node, abandoned, unused, GONE_MILLIS));
     node.broker()
         .catalog()
-        .addListener(
-            update -> {
-              abandoned.endSweptTransientQueues(update);
-              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
-                move.run();
-              }
-              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
-                assign.run();
-              }
-            });
+        .addListener(update -> {
+          abandoned.endSweptTransientQueues(update);
+          if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
+            move.run();
+          }
+          if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
+            assign.run();
+          }
+        });
   }
 
   @Override

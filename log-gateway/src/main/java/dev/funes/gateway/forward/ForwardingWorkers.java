@@ -60,16 +60,15 @@ public final class ForwardingWorkers implements AutoCloseable {
   <T> CompletableFuture<T> call(Callable<T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     try {
-      threads.execute(
-          () -> {
-            try {
-              result.complete(work.call());
-            } catch (InterruptedException e) {
-              result.completeExceptionally(stopping());
-            } catch (Exception e) {
-              result.completeExceptionally(e);
-            }
-          });
+      threads.execute(() -> {
+        try {
+          result.complete(work.call());
+        } catch (InterruptedException e) {
+          result.completeExceptionally(stopping());
+        } catch (Exception e) {
+          result.completeExceptionally(e);
+        }
+      });
     } catch (RejectedExecutionException e) {
       result.completeExceptionally(stopping());
     }

@@ -65,17 +65,16 @@ final class LastDeadLetters implements DeadLetterFlush {
     var _ =
         workers
             .call(() -> empty(DeclaredQueue.of(current)))
-            .whenComplete(
-                (left, failure) -> {
-                  running.remove(id);
-                  if (failure == null) {
-                    result.complete(left);
-                  } else if (isDeleted(queue)) {
-                    result.complete(0L);
-                  } else {
-                    result.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((left, failure) -> {
+              running.remove(id);
+              if (failure == null) {
+                result.complete(left);
+              } else if (isDeleted(queue)) {
+                result.complete(0L);
+              } else {
+                result.completeExceptionally(failure);
+              }
+            });
     return result;
   }
 
@@ -148,11 +147,10 @@ final class LastDeadLetters implements DeadLetterFlush {
       throws InterruptedException {
     List<CompletableFuture<DeadLetterResult>> results =
         letters.stream()
-            .map(
-                letter ->
-                    letter.hasRecord()
-                        ? targets.forward(source, letter, false, null)
-                        : completedFuture(DeadLetterResult.LOST))
+            .map(letter ->
+                letter.hasRecord()
+                    ? targets.forward(source, letter, false, null)
+                    : completedFuture(DeadLetterResult.LOST))
             .toList();
     var forwarded =
         RedriveRequest.newBuilder()
@@ -183,18 +181,16 @@ final class LastDeadLetters implements DeadLetterFlush {
     requireExists(queue);
     var request = DescribeQueueRequest.newBuilder().setName(queue.getName()).build();
     return await(
-        BrokerCalls.retryIdempotent(
-            () ->
-                node.broker()
-                    .queues()
-                    .describe(node.own(), request)
-                    .thenApply(
-                        response -> {
-                          if (response.getSummary().getIncomplete()) {
-                            throw notDeleted(queue, "one of its partitions did not respond");
-                          }
-                          return response;
-                        })));
+        BrokerCalls.retryIdempotent(() ->
+            node.broker()
+                .queues()
+                .describe(node.own(), request)
+                .thenApply(response -> {
+                  if (response.getSummary().getIncomplete()) {
+                    throw notDeleted(queue, "one of its partitions did not respond");
+                  }
+                  return response;
+                })));
   }
 
   /** The calls name the queue, so they would reach a later one with that name. */

@@ -54,21 +54,19 @@ public final class LeaderTasks implements ForwardingWorkers.Task {
     this.workers = workers;
     node.broker()
         .catalog()
-        .addListener(
-            update ->
-                update.keys().stream()
-                    .filter(key -> key.kind() == kind)
-                    .forEach(
-                        key -> {
-                          CatalogEntry before = update.before().get(key);
-                          CatalogEntry after = update.after().get(key);
-                          if (before != null && (after == null || after.id() != before.id())) {
-                            setJob(before.id(), null);
-                          }
-                          if (after != null) {
-                            setJob(after.id(), jobOf.apply(after).orElse(null));
-                          }
-                        }));
+        .addListener(update ->
+            update.keys().stream()
+                .filter(key -> key.kind() == kind)
+                .forEach(key -> {
+                  CatalogEntry before = update.before().get(key);
+                  CatalogEntry after = update.after().get(key);
+                  if (before != null && (after == null || after.id() != before.id())) {
+                    setJob(before.id(), null);
+                  }
+                  if (after != null) {
+                    setJob(after.id(), jobOf.apply(after).orElse(null));
+                  }
+                }));
   }
 
   @Override

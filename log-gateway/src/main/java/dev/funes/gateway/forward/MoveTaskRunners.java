@@ -35,12 +35,11 @@ final class MoveTaskRunners implements ForwardingWorkers.Task {
     this.moved = movedMessages(node);
     node.broker()
         .catalog()
-        .addListener(
-            update -> {
-              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
-                changed.set(true);
-              }
-            });
+        .addListener(update -> {
+          if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.MOVE_TASKS)) {
+            changed.set(true);
+          }
+        });
   }
 
   static Counter movedMessages(ForwardContext node) {

@@ -68,19 +68,17 @@ record QueueTransfers(ForwardContext node, Queue source) {
   /** Restores the exchange and routing key of a dead letter that returns to its queue. */
   private static Message withRouteTo(Queue destination, Message message) {
     return DeathHistory.of(message.headers()).deaths().stream()
-        .filter(
-            death ->
-                death.queue().equals(DeclaredQueue.of(destination).name())
-                    && !death.routingKeys().isEmpty())
+        .filter(death ->
+            death.queue().equals(DeclaredQueue.of(destination).name())
+                && !death.routingKeys().isEmpty())
         .findFirst()
-        .map(
-            death ->
-                new Message(
-                    death.exchange(),
-                    death.routingKeys().getFirst(),
-                    message.key(),
-                    message.value(),
-                    message.headers()))
+        .map(death ->
+            new Message(
+                death.exchange(),
+                death.routingKeys().getFirst(),
+                message.key(),
+                message.value(),
+                message.headers()))
         .orElse(message);
   }
 

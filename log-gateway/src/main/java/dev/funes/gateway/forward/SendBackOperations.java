@@ -47,20 +47,15 @@ public final class SendBackOperations implements SendBackApi {
         .require(context, Operation.READ, Resource.group(request.getQueue()))
         .thenCompose(_ -> broker.queueLookup().sync())
         .thenCompose(_ -> broker.queues().describe(context, describe))
-        .thenCompose(
-            described -> {
-              Queue queue = described.getSummary().getQueue();
-              return broker
-                  .authorizer()
-                  .require(context, Operation.READ, Resource.topic(queue.getTopic()))
-                  .thenCompose(_ -> source(context, queue, request.getSource()))
-                  .thenCompose(
-                      source ->
-                          start(
-                              context,
-                              queue,
-                              checked(request, described).setSource(source).build()));
-            });
+        .thenCompose(described -> {
+          Queue queue = described.getSummary().getQueue();
+          return broker
+              .authorizer()
+              .require(context, Operation.READ, Resource.topic(queue.getTopic()))
+              .thenCompose(_ -> source(context, queue, request.getSource()))
+              .thenCompose(source ->
+                  start(context, queue, checked(request, described).setSource(source).build()));
+        });
   }
 
   /** Returns the stored name. A client's name is in the virtual host of the queue. */
@@ -111,19 +106,18 @@ public final class SendBackOperations implements SendBackApi {
     }
     return CompletableFuture.supplyAsync(
             () -> run(run), Thread.ofVirtual().name("funes-send-back")::start)
-        .whenComplete(
-            (_, failure) -> {
-              slots.release();
-              broker
-                  .authorizer()
-                  .auditCall(
-                      context,
-                      "SendBack",
-                      Operation.READ,
-                      Resource.group(queue.getName()),
-                      "source=" + request.getSource(),
-                      failure == null ? "ok" : BrokerErrors.from(failure).code().name());
-            });
+        .whenComplete((_, failure) -> {
+          slots.release();
+          broker
+              .authorizer()
+              .auditCall(
+                  context,
+                  "SendBack",
+                  Operation.READ,
+                  Resource.group(queue.getName()),
+                  "source=" + request.getSource(),
+                  failure == null ? "ok" : BrokerErrors.from(failure).code().name());
+        });
   }
 
   private SendBackResponse run(SendBackRun run) {

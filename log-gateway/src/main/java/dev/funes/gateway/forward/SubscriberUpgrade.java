@@ -25,15 +25,14 @@ final class SubscriberUpgrade implements ForwardingWorkers.Task {
     this.node = node;
     node.broker()
         .catalog()
-        .addListener(
-            update -> {
-              if (update.keys().stream()
-                  .filter(key -> key.kind() == CatalogKind.BINDING)
-                  .map(update.after()::get)
-                  .anyMatch(entry -> entry != null && isAttached(ExchangeEntries.binding(entry)))) {
-                due.set(true);
-              }
-            });
+        .addListener(update -> {
+          if (update.keys().stream()
+              .filter(key -> key.kind() == CatalogKind.BINDING)
+              .map(update.after()::get)
+              .anyMatch(entry -> entry != null && isAttached(ExchangeEntries.binding(entry)))) {
+            due.set(true);
+          }
+        });
   }
 
   @Override

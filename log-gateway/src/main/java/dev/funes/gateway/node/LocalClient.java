@@ -197,11 +197,10 @@ final class LocalClient implements GatewayClient {
   public CompletableFuture<Boolean> publishMandatory(
       Message message, List<String> moreRoutingKeys) {
     return publish(message, moreRoutingKeys)
-        .thenCompose(
-            routed ->
-                routed
-                    ? completedFuture(true)
-                    : publisher.reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
+        .thenCompose(routed ->
+            routed
+                ? completedFuture(true)
+                : publisher.reachesSession(TopicAddress.resolve(message), moreRoutingKeys));
   }
 
   @Override
@@ -230,24 +229,20 @@ final class LocalClient implements GatewayClient {
   @Override
   public CompletableFuture<ConsumerSubscription> subscribe(
       String queue, ConsumerOptions options, MessageSink sink) {
-    return run(
-        () ->
-            streams
-                .subscribe(
-                    queue, options, sink, opened -> consumers.subscribe(opened, options, sink))
-                .thenApply(this::listed));
+    return run(() ->
+        streams
+            .subscribe(queue, options, sink, opened -> consumers.subscribe(opened, options, sink))
+            .thenApply(this::listed));
   }
 
   @Override
   public CompletableFuture<ConsumerSubscription> subscribe(
       String queue, boolean exclusive, MessageSink sink) {
-    return run(
-        () ->
-            queues
-                .open(queue)
-                .thenCompose(
-                    opened -> consumers.subscribe(opened, ConsumerOptions.of(exclusive), sink))
-                .thenApply(this::listed));
+    return run(() ->
+        queues
+            .open(queue)
+            .thenCompose(opened -> consumers.subscribe(opened, ConsumerOptions.of(exclusive), sink))
+            .thenApply(this::listed));
   }
 
   private ConsumerSubscription listed(ConsumerSubscription subscription) {
@@ -258,21 +253,18 @@ final class LocalClient implements GatewayClient {
   @Override
   public CompletableFuture<ConsumerSubscription> browse(
       String queue, ConsumerOptions options, MessageSink sink) {
-    return run(
-        () ->
-            streams.browse(
-                queue, options, sink, (opened, all) -> consumers.subscribe(opened, all, sink)));
+    return run(() ->
+        streams.browse(
+            queue, options, sink, (opened, all) -> consumers.subscribe(opened, all, sink)));
   }
 
   @Override
   public CompletableFuture<ConsumerSubscription> subscribeToReplies(MessageSink sink) {
-    return run(
-        () ->
-            exclusive
-                .openReplies()
-                .thenCompose(
-                    transientQueue ->
-                        consumers.subscribe(transientQueue, ConsumerOptions.of(true), sink)));
+    return run(() ->
+        exclusive
+            .openReplies()
+            .thenCompose(transientQueue ->
+                consumers.subscribe(transientQueue, ConsumerOptions.of(true), sink)));
   }
 
   @Override
@@ -296,11 +288,10 @@ final class LocalClient implements GatewayClient {
     openCommits.add(commit);
     var _ =
         run(commit::ended)
-            .whenComplete(
-                (_, _) -> {
-                  commit.interrupt();
-                  openCommits.remove(commit);
-                });
+            .whenComplete((_, _) -> {
+              commit.interrupt();
+              openCommits.remove(commit);
+            });
     return commit;
   }
 
@@ -323,11 +314,10 @@ final class LocalClient implements GatewayClient {
                 _ -> CompletableFuture.allOf(sessions.close(), consumers.close(), streams.close()))
             .thenCompose(_ -> exclusive.deleteAll())
             .thenCompose(_ -> published)
-            .whenComplete(
-                (_, _) -> {
-                  onClosed.run();
-                  closed.complete(null);
-                });
+            .whenComplete((_, _) -> {
+              onClosed.run();
+              closed.complete(null);
+            });
     return closed;
   }
 
@@ -343,13 +333,12 @@ final class LocalClient implements GatewayClient {
     }
     CompletableFuture<T> result = Futures.call(operation);
     var _ =
-        result.whenComplete(
-            (_, _) -> {
-              synchronized (this) {
-                pending.remove(key);
-              }
-              ended.complete(null);
-            });
+        result.whenComplete((_, _) -> {
+          synchronized (this) {
+            pending.remove(key);
+          }
+          ended.complete(null);
+        });
     return result;
   }
 

@@ -120,18 +120,17 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
   @Override
   public CompletableFuture<GatewayClient> connect(
       RequestContext context, String virtualHost, String clientId) {
-    return Futures.call(
-        () -> {
-          if (virtualHost.isEmpty()) {
-            throw new GatewayException(
-                GatewayException.Kind.INVALID, "the virtual host must not be empty");
-          }
-          GatewayLimits.requireName("a virtual host", virtualHost);
-          var caller = new GatewayCaller(broker, context, virtualHost, clientId);
-          return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
-              .thenCompose(_ -> HostAdmission.require(caller))
-              .thenApply(_ -> client(caller));
-        });
+    return Futures.call(() -> {
+      if (virtualHost.isEmpty()) {
+        throw new GatewayException(
+            GatewayException.Kind.INVALID, "the virtual host must not be empty");
+      }
+      GatewayLimits.requireName("a virtual host", virtualHost);
+      var caller = new GatewayCaller(broker, context, virtualHost, clientId);
+      return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
+          .thenCompose(_ -> HostAdmission.require(caller))
+          .thenApply(_ -> client(caller));
+    });
   }
 
   @Override

@@ -174,12 +174,11 @@ public final class ClientPublisher {
       return DONE;
     }
     return route(empty, keys, Author.getDefaultInstance())
-        .thenAccept(
-            targets -> {
-              if (targets.isEmpty()) {
-                throw caller.noQueue(name);
-              }
-            });
+        .thenAccept(targets -> {
+          if (targets.isEmpty()) {
+            throw caller.noQueue(name);
+          }
+        });
   }
 
   /** See {@link dev.funes.gateway.GatewayClient#importMessage}. */
@@ -228,11 +227,10 @@ public final class ClientPublisher {
     queued = dispatched.isDone() ? DONE : Futures.ended(dispatched);
     return dispatched
         .thenCompose(result)
-        .whenComplete(
-            (_, _) -> {
-              quota.end(held);
-              release();
-            });
+        .whenComplete((_, _) -> {
+          quota.end(held);
+          release();
+        });
   }
 
   /** True if a connected session subscribes to the message. */
@@ -299,13 +297,12 @@ public final class ClientPublisher {
     boolean byName = message.exchange().isEmpty();
     CompletableFuture<RouteTargets> found =
         (byName ? routes.ready() : authorizeExchange(message.exchange(), keys))
-            .thenCompose(
-                _ -> {
-                  RouteTargets targets = lookup.get();
-                  return !targets.isEmpty() || routes.hasSyncedRecently()
-                      ? completedFuture(targets)
-                      : BrokerCalls.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
-                });
+            .thenCompose(_ -> {
+              RouteTargets targets = lookup.get();
+              return !targets.isEmpty() || routes.hasSyncedRecently()
+                  ? completedFuture(targets)
+                  : BrokerCalls.retryIdempotent(routes::sync).thenApply(_ -> lookup.get());
+            });
     return byName && !caller.context().principal().isUnrestricted()
         ? found.thenCompose(targets -> authorizeQueues(keys, targets).thenApply(_ -> targets))
         : found;
@@ -317,11 +314,10 @@ public final class ClientPublisher {
         .require(Operation.ALTER, Resource.CLUSTER)
         .thenCompose(_ -> routes.find(() -> dispatcher.authors().topicOf(resource)))
         .thenApply(found -> found.orElseThrow(() -> caller.noQueue(queue)))
-        .thenCompose(
-            topic ->
-                caller
-                    .requireWriteToQueue(queue, topic.name())
-                    .thenApply(_ -> RouteTargets.ofImport(resource, topic)));
+        .thenCompose(topic ->
+            caller
+                .requireWriteToQueue(queue, topic.name())
+                .thenApply(_ -> RouteTargets.ofImport(resource, topic)));
   }
 
   private MessageDispatcher.Dispatched dispatchImport(PublishRecord record, RouteTargets targets) {
@@ -337,14 +333,13 @@ public final class ClientPublisher {
     }
     return allowed
         .thenCompose(_ -> definitions.use(caller.virtualHost(), name))
-        .thenAccept(
-            found -> {
-              if (found.orElseThrow(() -> caller.noExchange(name)).getInternal()) {
-                throw new GatewayException(
-                    GatewayException.Kind.ACCESS_DENIED,
-                    "cannot publish to internal " + caller.exchange(name));
-              }
-            });
+        .thenAccept(found -> {
+          if (found.orElseThrow(() -> caller.noExchange(name)).getInternal()) {
+            throw new GatewayException(
+                GatewayException.Kind.ACCESS_DENIED,
+                "cannot publish to internal " + caller.exchange(name));
+          }
+        });
   }
 
   /** Also for queues that do not exist, so that the result does not reveal which ones do. */

@@ -168,26 +168,24 @@ final class CopyAppender implements AutoCloseable {
                 all,
                 deadLetter(checked, waits)
                     .thenApply(checked::readmit)
-                    .thenCompose(
-                        more ->
-                            committed(more.isEmpty() ? List.of() : publisher.append(more, sender))))
+                    .thenCompose(more ->
+                        committed(more.isEmpty() ? List.of() : publisher.append(more, sender))))
             : all;
     return new Dispatched(
         count,
-        done.handle(
-            (_, failure) -> {
-              if (failure != null) {
-                failed.increment();
-                throw GatewayException.from(failure);
-              }
-              checked.countDrops(drops);
-              if (overflows && checked.acceptance() == AcceptanceRule.ALL) {
-                failed.increment();
-                throw checked.overflows().getFirst().cause();
-              }
-              (isRouted || overflows ? routed : unroutable).increment();
-              return isRouted || overflows;
-            }),
+        done.handle((_, failure) -> {
+          if (failure != null) {
+            failed.increment();
+            throw GatewayException.from(failure);
+          }
+          checked.countDrops(drops);
+          if (overflows && checked.acceptance() == AcceptanceRule.ALL) {
+            failed.increment();
+            throw checked.overflows().getFirst().cause();
+          }
+          (isRouted || overflows ? routed : unroutable).increment();
+          return isRouted || overflows;
+        }),
         queued.isEmpty() ? Optional::empty : queued.getLast()::position);
   }
 
@@ -210,10 +208,9 @@ final class CopyAppender implements AutoCloseable {
   private CompletableFuture<List<Overflow>> deadLetter(MessageCopies copies, boolean required) {
     List<Overflow> sent =
         copies.overflows().stream()
-            .filter(
-                each ->
-                    each.queue().getSettings().getOverflow()
-                        == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
+            .filter(each ->
+                each.queue().getSettings().getOverflow()
+                    == OverflowPolicy.OVERFLOW_POLICY_REJECT_AND_DEAD_LETTER)
             .limit(copies.acceptance() == AcceptanceRule.ANY ? 1 : Long.MAX_VALUE)
             .toList();
     List<CompletableFuture<Boolean>> results =
@@ -221,16 +218,15 @@ final class CopyAppender implements AutoCloseable {
             .map(each -> overflowTarget.deadLetter(each.queue(), each.copy().record().unstored()))
             .toList();
     return Futures.results(results)
-        .thenApply(
-            taken -> {
-              if (required && !taken.contains(true)) {
-                throw copies.overflows().getFirst().cause();
-              }
-              return IntStream.range(0, sent.size())
-                  .filter(i -> !taken.get(i))
-                  .mapToObj(sent::get)
-                  .toList();
-            });
+        .thenApply(taken -> {
+          if (required && !taken.contains(true)) {
+            throw copies.overflows().getFirst().cause();
+          }
+          return IntStream.range(0, sent.size())
+              .filter(i -> !taken.get(i))
+              .mapToObj(sent::get)
+              .toList();
+        });
   }
 
   GatewayPublisher publisher(String listener) {

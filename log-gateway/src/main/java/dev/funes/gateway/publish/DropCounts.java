@@ -79,13 +79,12 @@ public final class DropCounts {
   private CompletableFuture<Void> send(Queue queue, Map<String, Long> counts) {
     var report = ForwardingReport.newBuilder().putAllDropped(counts).build();
     return Futures.call(() -> broker.queues().report(queue, report))
-        .exceptionally(
-            failure -> {
-              if (!BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_OUTCOME)) {
-                counts.forEach((reason, count) -> add(queue.getQueueId(), reason, count));
-              }
-              return null;
-            });
+        .exceptionally(failure -> {
+          if (!BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_OUTCOME)) {
+            counts.forEach((reason, count) -> add(queue.getQueueId(), reason, count));
+          }
+          return null;
+        });
   }
 
   private void add(long id, String reason, long count) {

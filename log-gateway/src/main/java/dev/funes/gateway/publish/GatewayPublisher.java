@@ -210,19 +210,17 @@ final class GatewayPublisher implements AutoCloseable {
     CompletableFuture<Void> queued = new CompletableFuture<>();
     var _ =
         Futures.call(() -> writer.write(publisher.partition, attempt, () -> queued.complete(null)))
-            .whenComplete(
-                (receipt, failure) -> {
-                  queued.complete(null);
-                  update(
-                      () -> {
-                        countSent(attempt.batch().bytes, -1);
-                        if (failure == null) {
-                          onCommitted(publisher, attempt, receipt);
-                        } else {
-                          onFailed(publisher, attempt, BrokerErrors.from(failure));
-                        }
-                      });
-                });
+            .whenComplete((receipt, failure) -> {
+              queued.complete(null);
+              update(() -> {
+                countSent(attempt.batch().bytes, -1);
+                if (failure == null) {
+                  onCommitted(publisher, attempt, receipt);
+                } else {
+                  onFailed(publisher, attempt, BrokerErrors.from(failure));
+                }
+              });
+            });
     return queued;
   }
 
@@ -275,14 +273,13 @@ final class GatewayPublisher implements AutoCloseable {
 
   /** Makes a change with the lock held, on another thread, and acts on its consequences. */
   private void update(Runnable change) {
-    execute(
-        () -> {
-          synchronized (this) {
-            change.run();
-          }
-          wake();
-          complete();
-        });
+    execute(() -> {
+      synchronized (this) {
+        change.run();
+      }
+      wake();
+      complete();
+    });
   }
 
   /** Large batches are counted apart, so that they do not hold back other partitions. */

@@ -125,31 +125,28 @@ final class LengthLimits implements AutoCloseable {
         results ->
             results.contains(true)
                 ? CompletableFuture.completedFuture(results)
-                : BrokerCalls.retryIdempotent(
-                        () ->
-                            broker
-                                .deduplication()
-                                .isDuplicate(copy.topic(), partition, copy.record().unstored()))
+                : BrokerCalls.retryIdempotent(() ->
+                        broker
+                            .deduplication()
+                            .isDuplicate(copy.topic(), partition, copy.record().unstored()))
                     .thenApply(List::of),
         executor);
   }
 
   /** A queue that is deleted meanwhile must not fail the message for its other targets. */
   private CompletableFuture<QueueBacklog> read(QueuePartitionId part) {
-    return BrokerCalls.retryIdempotent(
-            () ->
-                broker
-                    .queueLookup()
-                    .find(part.queueId())
-                    .thenCompose(queue -> broker.queues().backlog(queue, part.partition())))
-        .exceptionally(
-            failure -> {
-              GatewayException cause = GatewayException.from(failure);
-              if (cause.kind() != GatewayException.Kind.NOT_FOUND) {
-                throw cause;
-              }
-              return new QueueBacklog(0, 0, false);
-            });
+    return BrokerCalls.retryIdempotent(() ->
+            broker
+                .queueLookup()
+                .find(part.queueId())
+                .thenCompose(queue -> broker.queues().backlog(queue, part.partition())))
+        .exceptionally(failure -> {
+          GatewayException cause = GatewayException.from(failure);
+          if (cause.kind() != GatewayException.Kind.NOT_FOUND) {
+            throw cause;
+          }
+          return new QueueBacklog(0, 0, false);
+        });
   }
 
   private synchronized void sweep() {

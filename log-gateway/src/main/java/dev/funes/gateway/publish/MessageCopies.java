@@ -101,24 +101,20 @@ final class MessageCopies {
   void addForTransientQueues(
       PublishRecord record, Set<TransientQueueAddress> transientQueues, ClusterView view) {
     Map<Integer, List<String>> byNode = new HashMap<>();
-    transientQueues.forEach(
-        transientQueue ->
-            byNode
-                .computeIfAbsent(transientQueue.node(), _ -> new ArrayList<>())
-                .add(transientQueue.id()));
-    byNode.forEach(
-        (id, queueIds) -> {
-          queueIds.sort(null);
-          Topic inbox = view.topic(InboxFormat.topic(id));
-          for (int from = 0;
-              inbox != null && from < queueIds.size();
-              from += InboxFormat.QUEUES_MAX) {
-            int to = Math.min(queueIds.size(), from + InboxFormat.QUEUES_MAX);
-            PublishRecord addressed =
-                forInbox(record, from).with(InboxFormat.header(queueIds.subList(from, to)));
-            copies.add(new MessageCopy(inbox, addressed, addressed.bytes()));
-          }
-        });
+    transientQueues.forEach(transientQueue ->
+        byNode
+            .computeIfAbsent(transientQueue.node(), _ -> new ArrayList<>())
+            .add(transientQueue.id()));
+    byNode.forEach((id, queueIds) -> {
+      queueIds.sort(null);
+      Topic inbox = view.topic(InboxFormat.topic(id));
+      for (int from = 0; inbox != null && from < queueIds.size(); from += InboxFormat.QUEUES_MAX) {
+        int to = Math.min(queueIds.size(), from + InboxFormat.QUEUES_MAX);
+        PublishRecord addressed =
+            forInbox(record, from).with(InboxFormat.header(queueIds.subList(from, to)));
+        copies.add(new MessageCopy(inbox, addressed, addressed.bytes()));
+      }
+    });
   }
 
   /** The copies for one inbox share a partition, where they must not count as duplicates. */

@@ -156,16 +156,15 @@ public final class MessageDispatcher implements AutoCloseable {
    * @return false if it reached no queue
    */
   public CompletableFuture<Boolean> forwardRecord(Message message, RouteTargets targets) {
-    return Futures.call(
-        () ->
-            dispatch(
-                    LISTENER,
-                    Forwarders.of(message, targets),
-                    record(message),
-                    null,
-                    targets,
-                    AcceptanceRule.EACH)
-                .committed());
+    return Futures.call(() ->
+        dispatch(
+                LISTENER,
+                Forwarders.of(message, targets),
+                record(message),
+                null,
+                targets,
+                AcceptanceRule.EACH)
+            .committed());
   }
 
   /**
@@ -176,21 +175,15 @@ public final class MessageDispatcher implements AutoCloseable {
    */
   public CompletableFuture<Boolean> forwardDeadLetter(
       String virtualHost, Message message, RouteTargets targets) {
-    return Futures.call(
-        () -> {
-          targets.requireWithinLimit(node.broker().queueLookup());
-          String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
-          String kept = routes.exchangeOfTopic(topic) != null ? topic : null;
-          PublishRecord record = record(message).withDeduplicationId(null);
-          return dispatch(
-                  LISTENER,
-                  Forwarders.of(message, targets),
-                  record,
-                  kept,
-                  targets,
-                  AcceptanceRule.ANY)
-              .committed();
-        });
+    return Futures.call(() -> {
+      targets.requireWithinLimit(node.broker().queueLookup());
+      String topic = ResourceNames.exchangeTopic(virtualHost, message.exchange());
+      String kept = routes.exchangeOfTopic(topic) != null ? topic : null;
+      PublishRecord record = record(message).withDeduplicationId(null);
+      return dispatch(
+              LISTENER, Forwarders.of(message, targets), record, kept, targets, AcceptanceRule.ANY)
+          .committed();
+    });
   }
 
   /** Call it before any message is published. */
@@ -245,15 +238,14 @@ public final class MessageDispatcher implements AutoCloseable {
 
   private CompletableFuture<Void> transfer(
       Author author, PublishSource sender, String queue, String topic, PublishRecord record) {
-    return Futures.call(
-        () -> {
-          authors.requireWrite(author, topic);
-          Topic found = node.broker().view().topic(topic);
-          if (found == null) {
-            throw new BrokerException(BrokerErrors.unknownTopic(topic));
-          }
-          return appender.transfer(sender, queue, found, record);
-        });
+    return Futures.call(() -> {
+      authors.requireWrite(author, topic);
+      Topic found = node.broker().view().topic(topic);
+      if (found == null) {
+        throw new BrokerException(BrokerErrors.unknownTopic(topic));
+      }
+      return appender.transfer(sender, queue, found, record);
+    });
   }
 
   @Override
@@ -288,10 +280,8 @@ public final class MessageDispatcher implements AutoCloseable {
       PublishRecord copy = notification(each, record);
       copies.addForQueue(each.queue(), each.topic(), copy, copy.bytes());
       each.fallback()
-          .ifPresent(
-              to ->
-                  copies.addFallback(
-                      each.queue(), new MessageCopy(to.topic(), copy, copy.bytes())));
+          .ifPresent(to ->
+              copies.addFallback(each.queue(), new MessageCopy(to.topic(), copy, copy.bytes())));
     }
     for (String name : targets.urlTopics()) {
       Topic topic = node.broker().view().topic(name);

@@ -60,15 +60,14 @@ final class PublishBatchWriter implements AutoCloseable {
     var request = AppendRequest.ofBuiltBatch(to.topic(), to.partition(), batch);
     return appender
         .append(context, request, queued)
-        .thenApply(
-            result ->
-                switch (result) {
-                  case AppendResult.Appended appended when !appended.duplicates().isEmpty() ->
-                      new BatchReceipt.Windowed(appended, attempt.batch().records.size());
-                  case AppendResult.Appended appended ->
-                      new BatchReceipt.Whole(appended.baseOffset(), attempt.batch().records.size());
-                  case AppendResult.Failed failed -> throw new BrokerException(failed.error());
-                });
+        .thenApply(result ->
+            switch (result) {
+              case AppendResult.Appended appended when !appended.duplicates().isEmpty() ->
+                  new BatchReceipt.Windowed(appended, attempt.batch().records.size());
+              case AppendResult.Appended appended ->
+                  new BatchReceipt.Whole(appended.baseOffset(), attempt.batch().records.size());
+              case AppendResult.Failed failed -> throw new BrokerException(failed.error());
+            });
   }
 
   /** The response has one result for each part. */

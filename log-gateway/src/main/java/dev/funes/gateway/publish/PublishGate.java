@@ -54,11 +54,10 @@ final class PublishGate {
     List<MessageCopy> checked = copies.remaining().stream().filter(MessageCopy::hasSchema).toList();
     List<CompletableFuture<Void>> checks =
         checked.stream()
-            .map(
-                copy ->
-                    schemas.message(
-                        copy.topic(),
-                        SchemaHeader.VALUE.part(copy.record().value(), copy.record().headers())))
+            .map(copy ->
+                schemas.message(
+                    copy.topic(),
+                    SchemaHeader.VALUE.part(copy.record().value(), copy.record().headers())))
             .toList();
     // The executor keeps a long chain from overflowing the stack, and the append from this lock.
     CompletableFuture<T> appended =
@@ -81,13 +80,12 @@ final class PublishGate {
                 executor);
     last.put(sender, appended);
     var _ =
-        appended.whenComplete(
-            (_, failure) -> {
-              last.remove(sender, appended);
-              if (failure != null) {
-                copies.written().complete(null);
-              }
-            });
+        appended.whenComplete((_, failure) -> {
+          last.remove(sender, appended);
+          if (failure != null) {
+            copies.written().complete(null);
+          }
+        });
     return appended;
   }
 }

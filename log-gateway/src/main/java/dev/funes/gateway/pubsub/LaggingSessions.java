@@ -61,10 +61,8 @@ final class LaggingSessions {
       var reads =
           found.stream()
               .limit(READS_MAX)
-              .map(
-                  each ->
-                      rows.get(
-                          shard, List.of(SessionKeys.key(SessionKeys.SUBSCRIPTIONS, each.name))))
+              .map(each ->
+                  rows.get(shard, List.of(SessionKeys.key(SessionKeys.SUBSCRIPTIONS, each.name))))
               .toList();
       for (int i = 0;
           i < reads.size() && needs.size() < SessionSubscriptions.NODE_WORDS_MAX / 4;

@@ -108,12 +108,11 @@ public final class RetainedMessages {
     return knownBytes <= bytesMax
         ? DONE
         : getRow(message.routingKey())
-            .thenAccept(
-                replaced ->
-                    GatewayLimits.require(
-                        "the bytes of all retained messages",
-                        replaced.records.isEmpty() ? knownBytes : 0,
-                        bytesMax));
+            .thenAccept(replaced ->
+                GatewayLimits.require(
+                    "the bytes of all retained messages",
+                    replaced.records.isEmpty() ? knownBytes : 0,
+                    bytesMax));
   }
 
   CompletableFuture<Found> get(String routingKey) {
@@ -149,12 +148,10 @@ public final class RetainedMessages {
       } else if (wanted.test(record)) {
         return parts
             .read(rows, record)
-            .thenApply(
-                large -> {
-                  large.ifPresent(records::add);
-                  return new Found(
-                      records, RowTableClient.after(key(record.message().routingKey())));
-                });
+            .thenApply(large -> {
+              large.ifPresent(records::add);
+              return new Found(records, RowTableClient.after(key(record.message().routingKey())));
+            });
       }
     }
     return completedFuture(new Found(records, page.next));
@@ -170,11 +167,10 @@ public final class RetainedMessages {
 
   CompletableFuture<RetainedPosition> readPosition() {
     return rows.get(POSITION_KEY)
-        .thenApply(
-            response -> {
-              knownBytes = response.getShardBytes();
-              return RowTableClient.parse(RetainedPosition.parser(), response.getRows(0));
-            });
+        .thenApply(response -> {
+          knownBytes = response.getShardBytes();
+          return RowTableClient.parse(RetainedPosition.parser(), response.getRows(0));
+        });
   }
 
   static Found found(AccessRowsResponse response) {

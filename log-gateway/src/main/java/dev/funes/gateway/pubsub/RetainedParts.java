@@ -98,16 +98,15 @@ final class RetainedParts {
   synchronized CompletableFuture<Optional<TopicRecord>> read(
       RetainedRows rows, TopicRecord placeholder) {
     CompletableFuture<Optional<TopicRecord>> result =
-        idle.thenComposeAsync(
-            _ -> {
-              TopicRecord known = last.get();
-              return known != null
-                      && rows.equals(lastRows)
-                      && known.offset() == placeholder.offset()
-                      && known.timestampMillis() == placeholder.timestampMillis()
-                  ? completedFuture(Optional.of(known))
-                  : read(rows, placeholder.offset(), 0, ByteString.EMPTY);
-            });
+        idle.thenComposeAsync(_ -> {
+          TopicRecord known = last.get();
+          return known != null
+                  && rows.equals(lastRows)
+                  && known.offset() == placeholder.offset()
+                  && known.timestampMillis() == placeholder.timestampMillis()
+              ? completedFuture(Optional.of(known))
+              : read(rows, placeholder.offset(), 0, ByteString.EMPTY);
+        });
     idle = Futures.ended(result);
     return result;
   }
@@ -115,22 +114,21 @@ final class RetainedParts {
   private CompletableFuture<Optional<TopicRecord>> read(
       RetainedRows rows, long offset, int part, ByteString before) {
     return rows.scan(partKey(offset, part), key(PARTS, offset + 1), 1)
-        .thenCompose(
-            page -> {
-              if (page.getRowsCount() == 0) {
-                return completedFuture(Optional.empty());
-              }
-              ByteString bytes = before.concat(page.getRows(0).getValue());
-              if (page.hasNext()) {
-                return read(rows, offset, part + 1, bytes);
-              }
-              TopicRecord record =
-                  TopicRecord.of(
-                      RowTableClient.parse(Record.parser(), RowTableClient.put(PARTS, bytes)));
-              last = new WeakReference<>(record);
-              lastRows = rows;
-              return completedFuture(Optional.of(record));
-            });
+        .thenCompose(page -> {
+          if (page.getRowsCount() == 0) {
+            return completedFuture(Optional.empty());
+          }
+          ByteString bytes = before.concat(page.getRows(0).getValue());
+          if (page.hasNext()) {
+            return read(rows, offset, part + 1, bytes);
+          }
+          TopicRecord record =
+              TopicRecord.of(
+                  RowTableClient.parse(Record.parser(), RowTableClient.put(PARTS, bytes)));
+          last = new WeakReference<>(record);
+          lastRows = rows;
+          return completedFuture(Optional.of(record));
+        });
   }
 
   private static ByteString partKey(long offset, int part) {

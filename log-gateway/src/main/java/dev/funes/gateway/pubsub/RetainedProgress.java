@@ -43,14 +43,13 @@ final class RetainedProgress {
         ? completedFuture(null)
         : update
             .call()
-            .thenAccept(
-                now -> {
-                  if (!now.covers(topicId, offset)) {
-                    throw new GatewayException(
-                        GatewayException.Kind.UNAVAILABLE,
-                        "the retained messages are behind the topic");
-                  }
-                });
+            .thenAccept(now -> {
+              if (!now.covers(topicId, offset)) {
+                throw new GatewayException(
+                    GatewayException.Kind.UNAVAILABLE,
+                    "the retained messages are behind the topic");
+              }
+            });
   }
 
   /** Waits until the retained messages that the topic has now are stored. */
@@ -66,20 +65,17 @@ final class RetainedProgress {
   private CompletableFuture<Reached> advance() {
     return position
         .get()
-        .thenCompose(
-            stored -> {
-              long id = stored.getTopicId();
-              long from =
-                  reached.covers(id, stored.getOffset() + 1)
-                      ? reached.offset()
-                      : stored.getOffset();
-              TopicLog log = logs.get();
-              CompletableFuture<Long> next =
-                  log == null || log.topic().topicId() != id
-                      ? completedFuture(from)
-                      : log.endOffset().thenCompose(end -> firstRetained(log, from, end));
-              return next.thenApply(offset -> reached = new Reached(id, offset));
-            });
+        .thenCompose(stored -> {
+          long id = stored.getTopicId();
+          long from =
+              reached.covers(id, stored.getOffset() + 1) ? reached.offset() : stored.getOffset();
+          TopicLog log = logs.get();
+          CompletableFuture<Long> next =
+              log == null || log.topic().topicId() != id
+                  ? completedFuture(from)
+                  : log.endOffset().thenCompose(end -> firstRetained(log, from, end));
+          return next.thenApply(offset -> reached = new Reached(id, offset));
+        });
   }
 
   /** Returns the offset of the next retained message, or as far as the log was read without one. */
@@ -89,16 +85,14 @@ final class RetainedProgress {
     }
     return log.read(from, null)
         .completeOnTimeout(new FeedPage(from, from, List.of()), READ_SECONDS_MAX, TimeUnit.SECONDS)
-        .thenCompose(
-            page ->
-                page.records().stream()
-                    .filter(TopicRecord::retain)
-                    .findFirst()
-                    .map(record -> completedFuture(record.offset()))
-                    .orElseGet(
-                        () ->
-                            page.next() > from
-                                ? firstRetained(log, page.next(), end)
-                                : completedFuture(from)));
+        .thenCompose(page ->
+            page.records().stream()
+                .filter(TopicRecord::retain)
+                .findFirst()
+                .map(record -> completedFuture(record.offset()))
+                .orElseGet(() ->
+                    page.next() > from
+                        ? firstRetained(log, page.next(), end)
+                        : completedFuture(from)));
   }
 }

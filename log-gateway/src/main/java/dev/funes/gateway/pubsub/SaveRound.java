@@ -133,11 +133,10 @@ final class SaveRound {
             .setExpiresAtMillis(record.expiresAtMillis());
     record
         .keys()
-        .forEach(
-            key ->
-                summary.addRoutingKeys(
-                    key.text()
-                        .substring(0, Math.min(key.text().length(), TopicRecord.KEY_LENGTH_MAX))));
+        .forEach(key ->
+            summary.addRoutingKeys(
+                key.text()
+                    .substring(0, Math.min(key.text().length(), TopicRecord.KEY_LENGTH_MAX))));
     return summary.build();
   }
 

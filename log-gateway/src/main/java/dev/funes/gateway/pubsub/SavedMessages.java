@@ -103,11 +103,10 @@ final class SavedMessages {
 
   CompletableFuture<State> state() {
     return rows.get(shard, List.of(key(POSITION, topicId)))
-        .thenApply(
-            found ->
-                new State(
-                    RowTableClient.parse(SavedPosition.parser(), found.getRows(0)),
-                    found.getShardBytes()));
+        .thenApply(found ->
+            new State(
+                RowTableClient.parse(SavedPosition.parser(), found.getRows(0)),
+                found.getShardBytes()));
   }
 
   /**
@@ -123,24 +122,21 @@ final class SavedMessages {
         after == null ? RowTableClient.delete(key) : RowTableClient.put(key, after.toByteString()));
     return rows.change(
             shard, before.getNonce() == 0 ? null : before.toByteString(), all, Long.MAX_VALUE)
-        .thenAccept(
-            result -> {
-              if (result != AccessRowsResponse.Result.DONE) {
-                throw new GatewayException(
-                    GatewayException.Kind.UNAVAILABLE,
-                    "another node saves the messages of sessions");
-              }
-            });
+        .thenAccept(result -> {
+          if (result != AccessRowsResponse.Result.DONE) {
+            throw new GatewayException(
+                GatewayException.Kind.UNAVAILABLE, "another node saves the messages of sessions");
+          }
+        });
   }
 
   /** Returns the first summaries between two offsets. */
   CompletableFuture<List<SavedSummary>> summaries(long from, long until) {
     return rows.scan(shard, range(SUMMARY, from, until, PAGE_BYTES_MAX))
-        .thenApply(
-            page ->
-                page.getRowsList().stream()
-                    .map(row -> RowTableClient.parse(SavedSummary.parser(), row))
-                    .toList());
+        .thenApply(page ->
+            page.getRowsList().stream()
+                .map(row -> RowTableClient.parse(SavedSummary.parser(), row))
+                .toList());
   }
 
   /** Returns the first messages between two offsets. */
@@ -151,14 +147,13 @@ final class SavedMessages {
   private CompletableFuture<FeedPage> read(
       long from, long until, AccessRowsRequest.Scan scan, List<TableRow> parts) {
     return rows.scan(shard, scan)
-        .thenCompose(
-            page -> {
-              parts.addAll(page.getRowsList());
-              long next = page.hasNext() ? offsetOf(page.getNext()) : until;
-              return page.hasNext() && next == offsetOf(parts.getFirst().getKey())
-                  ? read(from, until, scan.toBuilder().setFrom(page.getNext()).build(), parts)
-                  : completedFuture(new FeedPage(from, next, assemble(parts)));
-            });
+        .thenCompose(page -> {
+          parts.addAll(page.getRowsList());
+          long next = page.hasNext() ? offsetOf(page.getNext()) : until;
+          return page.hasNext() && next == offsetOf(parts.getFirst().getKey())
+              ? read(from, until, scan.toBuilder().setFrom(page.getNext()).build(), parts)
+              : completedFuture(new FeedPage(from, next, assemble(parts)));
+        });
   }
 
   /** Leaves out an incomplete message: it continues on the next page, or is being deleted. */

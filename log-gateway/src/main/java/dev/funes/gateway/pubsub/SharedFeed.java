@@ -175,16 +175,15 @@ final class SharedFeed implements PartitionFollower.Reader {
     // A later task of this thread completes the read. The feed must not move on before the
     // subscriber can follow it.
     var _ =
-        read.whenComplete(
-            (page, failure) -> {
-              reads.remove(first);
-              if (failure == null) {
-                serve(page, selection);
-              } else if (behind.remove(first)) {
-                first.fail(GatewayException.from(failure));
-              }
-              startReads();
-            });
+        read.whenComplete((page, failure) -> {
+          reads.remove(first);
+          if (failure == null) {
+            serve(page, selection);
+          } else if (behind.remove(first)) {
+            first.fail(GatewayException.from(failure));
+          }
+          startReads();
+        });
   }
 
   private void serve(FeedPage page, @Nullable PageSelection selection) {

@@ -60,9 +60,8 @@ final class SubscriberOutbox {
   void restore(
       List<StoredSubscriptions.Entry> entries, StoredProgress progress, boolean isSameTopic) {
     stall();
-    entries.forEach(
-        each ->
-            subscriptions.put(isSameTopic ? each : each.toBuilder().clearStartOffset().build()));
+    entries.forEach(each ->
+        subscriptions.put(isSameTopic ? each : each.toBuilder().clearStartOffset().build()));
     if (isSameTopic) {
       inFlight.restore(progress.getDeliveriesList());
       progress.getRetainedScansList().forEach(scan -> scans.put(scan.getPattern(), scan));

@@ -118,11 +118,10 @@ final class SubscriberPump {
                   }
                 },
                 operation.isDone() ? Runnable::run : this::later)
-            .exceptionally(
-                failure -> {
-                  owner.fail(GatewayException.from(failure));
-                  return null;
-                });
+            .exceptionally(failure -> {
+              owner.fail(GatewayException.from(failure));
+              return null;
+            });
   }
 
   private void later(Runnable task) {

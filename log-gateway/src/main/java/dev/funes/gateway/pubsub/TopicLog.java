@@ -144,11 +144,8 @@ record TopicLog(
       CompletableFuture<FeedPage> page) {
     var _ =
         offset(OffsetQuery.earliest(topic.name(), 0))
-            .thenCompose(
-                start ->
-                    start > offset
-                        ? removed.apply(start)
-                        : failedFuture(new BrokerException(error)))
+            .thenCompose(start ->
+                start > offset ? removed.apply(start) : failedFuture(new BrokerException(error)))
             .whenCompleteAsync(
                 (result, failure) -> {
                   if (failure == null) {
@@ -175,11 +172,10 @@ record TopicLog(
   }
 
   private CompletableFuture<Long> offset(OffsetQuery query) {
-    return BrokerCalls.retryIdempotent(
-        () ->
-            broker
-                .log()
-                .listOffsets(context, List.of(query))
-                .thenApply(results -> results.getFirst().offset()));
+    return BrokerCalls.retryIdempotent(() ->
+        broker
+            .log()
+            .listOffsets(context, List.of(query))
+            .thenApply(results -> results.getFirst().offset()));
   }
 }

@@ -36,11 +36,10 @@ final class HeadersMatcher implements BindingMatcher {
           .getArgumentsMap()
           .forEach((name, value) -> headers.add(new Header(name, value.getBytes(UTF_8))));
       binding.getPresentHeadersList().forEach(name -> headers.add(new Header(name, null)));
-      headers.removeIf(
-          header ->
-              mode.endsWith("-with-x")
-                  ? header.name().equals(BindingRules.MODE)
-                  : header.name().startsWith("x-"));
+      headers.removeIf(header ->
+          mode.endsWith("-with-x")
+              ? header.name().equals(BindingRules.MODE)
+              : header.name().startsWith("x-"));
       return new Condition(mode.startsWith("all"), headers, kinds);
     }
 
@@ -105,14 +104,13 @@ final class HeadersMatcher implements BindingMatcher {
     headers.forEach(header -> actual.put(header.name(), header));
     Header notes = actual.get(AmqpHeader.HEADER);
     AmqpHeader types = notes == null ? null : AmqpHeader.parse(notes.value());
-    conditions.forEach(
-        (binding, alternatives) -> {
-          for (Condition condition : alternatives) {
-            if (condition.matches(actual, types)) {
-              matched.accept(binding);
-              return;
-            }
-          }
-        });
+    conditions.forEach((binding, alternatives) -> {
+      for (Condition condition : alternatives) {
+        if (condition.matches(actual, types)) {
+          matched.accept(binding);
+          return;
+        }
+      }
+    });
   }
 }

@@ -76,12 +76,11 @@ public final class RoutingTable {
     long version = catalog.current().version();
     return catalog
         .sync()
-        .thenRun(
-            () -> {
-              indexedVersion.accumulateAndGet(version, Math::max);
-              syncedNanos = startNanos;
-              hasSynced = true;
-            });
+        .thenRun(() -> {
+          indexedVersion.accumulateAndGet(version, Math::max);
+          syncedNanos = startNanos;
+          hasSynced = true;
+        });
   }
 
   /** Like {@link #sync}, but complete at once unless this node is starting or applying a change. */
@@ -99,14 +98,13 @@ public final class RoutingTable {
   /** Looks something up, and again after a read barrier if it is missing. */
   public <T> CompletableFuture<Optional<T>> find(Supplier<@Nullable T> lookup) {
     return ready()
-        .thenCompose(
-            _ -> {
-              T known = lookup.get();
-              return known != null
-                  ? completedFuture(Optional.of(known))
-                  : BrokerCalls.retryIdempotent(this::sync)
-                      .thenApply(_ -> Optional.ofNullable(lookup.get()));
-            });
+        .thenCompose(_ -> {
+          T known = lookup.get();
+          return known != null
+              ? completedFuture(Optional.of(known))
+              : BrokerCalls.retryIdempotent(this::sync)
+                  .thenApply(_ -> Optional.ofNullable(lookup.get()));
+        });
   }
 
   public @Nullable Exchange exchangeOfTopic(String topic) {

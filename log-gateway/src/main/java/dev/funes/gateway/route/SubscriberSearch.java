@@ -73,13 +73,12 @@ public final class SubscriberSearch {
     return broker
         .holders()
         .findSubscribers(node, request.build())
-        .thenAccept(
-            response -> {
-              for (int i = 0; i < questions.size(); i++) {
-                if (response.getSubscribed(i)) {
-                  questions.get(i).subscribed.complete(true);
-                }
-              }
-            });
+        .thenAccept(response -> {
+          for (int i = 0; i < questions.size(); i++) {
+            if (response.getSubscribed(i)) {
+              questions.get(i).subscribed.complete(true);
+            }
+          }
+        });
   }
 }

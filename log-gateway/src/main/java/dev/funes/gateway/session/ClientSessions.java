@@ -36,22 +36,20 @@ public final class ClientSessions {
                   SessionSpec.SUBSCRIPTIONS_MAX);
               return opener.open(spec, sink, () -> abandoned);
             })
-        .whenComplete(
-            (session, failure) -> {
-              if (failure != null) {
-                count.decrementAndGet();
-                return;
-              }
-              sessions.add(session);
-              var _ =
-                  session
-                      .closed()
-                      .thenRun(
-                          () -> {
-                            sessions.remove(session);
-                            count.decrementAndGet();
-                          });
-            })
+        .whenComplete((session, failure) -> {
+          if (failure != null) {
+            count.decrementAndGet();
+            return;
+          }
+          sessions.add(session);
+          var _ =
+              session
+                  .closed()
+                  .thenRun(() -> {
+                    sessions.remove(session);
+                    count.decrementAndGet();
+                  });
+        })
         .thenApply(session -> session);
   }
 

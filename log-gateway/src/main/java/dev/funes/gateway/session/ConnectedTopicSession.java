@@ -95,23 +95,21 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
 
   /** Claims the session's rows, and continues from them. */
   CompletableFuture<Void> open(SessionAcquisition takeover) {
-    return inTurn(
-        () ->
-            takeover
-                .run()
-                .thenCompose(
-                    stored -> {
-                      writer =
-                          new SessionWriter(
-                              node.departures,
-                              takeover.name(),
-                              takeover.head(),
-                              takeover.will(),
-                              this::rows);
-                      isResumed = stored.isPresent();
-                      return stored.map(state::restore).orElse(DONE);
-                    })
-                .thenRun(() -> isOpen = true));
+    return inTurn(() ->
+        takeover
+            .run()
+            .thenCompose(stored -> {
+              writer =
+                  new SessionWriter(
+                      node.departures,
+                      takeover.name(),
+                      takeover.head(),
+                      takeover.will(),
+                      this::rows);
+              isResumed = stored.isPresent();
+              return stored.map(state::restore).orElse(DONE);
+            })
+            .thenRun(() -> isOpen = true));
   }
 
   /** True from when the session's rows name this connection, until it starts to close. */
@@ -145,27 +143,25 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
     CompletableFuture<Void> confirmed = new CompletableFuture<>();
     var _ =
         inTurn(() -> subscriber.subscribe(subscriptions).thenCompose(_ -> saveSubscriptions()))
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    confirmed.complete(null);
-                  } else {
-                    confirmed.completeExceptionally(failure);
-                  }
-                  // After the confirmation, so that retained messages usually follow it.
-                  subscriber.schedule();
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                confirmed.complete(null);
+              } else {
+                confirmed.completeExceptionally(failure);
+              }
+              // After the confirmation, so that retained messages usually follow it.
+              subscriber.schedule();
+            });
     return confirmed;
   }
 
   @Override
   public CompletableFuture<List<Boolean>> unsubscribe(List<String> patterns) {
-    return inTurn(
-        () -> {
-          List<Boolean> existed = subscriber.unsubscribe(patterns);
-          subscriber.schedule();
-          return saveSubscriptions().thenApply(_ -> existed);
-        });
+    return inTurn(() -> {
+      List<Boolean> existed = subscriber.unsubscribe(patterns);
+      subscriber.schedule();
+      return saveSubscriptions().thenApply(_ -> existed);
+    });
   }
 
   @Override
@@ -200,14 +196,12 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
         .thenCompose(_ -> writer == null ? node.createRows(this, caller) : DONE)
         .thenApply(_ -> Objects.requireNonNull(writer).asMember(label))
         .thenApply(member -> ShareAuthors.identified(member, caller, resource, bindingKey))
-        .thenCompose(
-            member ->
-                inTurn(
-                    () ->
-                        node.shares
-                            .join(resource, member)
-                            .thenCompose(_ -> open.apply(true))
-                            .thenCompose(_ -> node.shares.authors.add(member))));
+        .thenCompose(member ->
+            inTurn(() ->
+                node.shares
+                    .join(resource, member)
+                    .thenCompose(_ -> open.apply(true))
+                    .thenCompose(_ -> node.shares.authors.add(member))));
   }
 
   @Override
@@ -260,11 +254,10 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
 
   @Override
   public CompletableFuture<Void> storeNotes(Set<String> replacing) {
-    return whileOpen(
-        () -> {
-          state.setNotes(replacing);
-          return saveSubscriptions();
-        });
+    return whileOpen(() -> {
+      state.setNotes(replacing);
+      return saveSubscriptions();
+    });
   }
 
   @Override
@@ -294,12 +287,11 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
     }
     return current
         .save()
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                fail(GatewayException.from(failure));
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            fail(GatewayException.from(failure));
+          }
+        });
   }
 
   @Override

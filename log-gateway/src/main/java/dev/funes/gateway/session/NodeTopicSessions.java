@@ -113,12 +113,11 @@ public final class NodeTopicSessions implements AutoCloseable {
         workers.repeat("assign retained messages", new RetainedWriters(feeds, workers));
     broker
         .catalog()
-        .addListener(
-            update -> {
-              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
-                retain.run();
-              }
-            });
+        .addListener(update -> {
+          if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.EXCHANGE)) {
+            retain.run();
+          }
+        });
   }
 
   static long millis(Duration time) {
@@ -215,12 +214,11 @@ public final class NodeTopicSessions implements AutoCloseable {
   /** Gives rows to a session that has needed none so far. If that fails, so does the session. */
   CompletableFuture<Void> createRows(ConnectedTopicSession session, GatewayCaller caller) {
     return hold(session, takeover(caller, SessionSpec.unnamed(1), () -> false))
-        .whenComplete(
-            (_, failure) -> {
-              if (failure != null) {
-                session.fail(GatewayException.from(failure));
-              }
-            });
+        .whenComplete((_, failure) -> {
+          if (failure != null) {
+            session.fail(GatewayException.from(failure));
+          }
+        });
   }
 
   private CompletableFuture<Void> hold(ConnectedTopicSession session, SessionAcquisition takeover) {

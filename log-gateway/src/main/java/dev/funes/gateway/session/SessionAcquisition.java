@@ -56,17 +56,16 @@ record SessionAcquisition(
     takeovers.increment();
     return Futures.ended(holders.recall(new NodeId(previous.getNodeId()), previous.getHolder()))
         .thenCompose(_ -> readOwn())
-        .thenApply(
-            now -> {
-              if (now.filter(
-                      each ->
-                          each.head().hasNodeId()
-                              && !each.head().getHolder().equals(previous.getHolder()))
-                  .isPresent()) {
-                throw contended();
-              }
-              return now;
-            });
+        .thenApply(now -> {
+          if (now.filter(
+                  each ->
+                      each.head().hasNodeId()
+                          && !each.head().getHolder().equals(previous.getHolder()))
+              .isPresent()) {
+            throw contended();
+          }
+          return now;
+        });
   }
 
   private CompletableFuture<Optional<Stored>> claim(Optional<Stored> found) {
@@ -94,23 +93,21 @@ record SessionAcquisition(
     Optional<Stored> resumed = resumes ? found : Optional.empty();
     return published
         .thenCompose(_ -> node.rows().change(name, stored, head, rows))
-        .thenApply(
-            applied -> {
-              if (!applied) {
-                throw contended();
-              }
-              return resumed;
-            });
+        .thenApply(applied -> {
+          if (!applied) {
+            throw contended();
+          }
+          return resumed;
+        });
   }
 
   private CompletableFuture<Optional<Stored>> readOwn() {
     return node.rows()
         .read(name)
-        .thenCompose(
-            found ->
-                found.isEmpty()
-                    ? completedFuture(found)
-                    : ownership.require(found.get()).thenApply(_ -> found));
+        .thenCompose(found ->
+            found.isEmpty()
+                ? completedFuture(found)
+                : ownership.require(found.get()).thenApply(_ -> found));
   }
 
   private void requireWanted() {

@@ -52,29 +52,26 @@ record SessionDepartures(SessionRows rows, WillMessages wills, ClusterTime time,
         publishes ? wills.publish(head.getHolder(), will) : completedFuture(null);
     return published
         .thenCompose(_ -> rows.change(name, stored, ends ? null : next.build(), changed))
-        .thenAccept(
-            applied -> {
-              if (applied && ends && head.getExpiryMillis() > 0) {
-                expired.increment();
-              }
-            });
+        .thenAccept(applied -> {
+          if (applied && ends && head.getExpiryMillis() > 0) {
+            expired.increment();
+          }
+        });
   }
 
   /** Settles a session whose connection is known to have ended, unless it has a newer one. */
   CompletableFuture<Void> settle(SessionRows.Indexed session) {
     return rows.read(session.name())
-        .thenCompose(
-            found ->
-                found
-                    .filter(stored -> stored.head().getHolder().equals(session.holder()))
-                    .map(
-                        stored ->
-                            settle(
-                                stored.name(),
-                                stored.head(),
-                                disconnected(stored.head()),
-                                stored.will(),
-                                List.of()))
-                    .orElseGet(() -> completedFuture(null)));
+        .thenCompose(found ->
+            found
+                .filter(stored -> stored.head().getHolder().equals(session.holder()))
+                .map(stored ->
+                    settle(
+                        stored.name(),
+                        stored.head(),
+                        disconnected(stored.head()),
+                        stored.will(),
+                        List.of()))
+                .orElseGet(() -> completedFuture(null)));
   }
 }

@@ -41,15 +41,14 @@ record SessionOwnership(GatewayCaller caller) {
         .broker()
         .catalog()
         .sync()
-        .thenRun(
-            () -> {
-              if (canConnect(stored.head())) {
-                throw new GatewayException(
-                    GatewayException.Kind.ACCESS_DENIED,
-                    "session '%s' belongs to another user"
-                        .formatted(GatewayException.shown(SessionKeys.clientId(stored.name()))));
-              }
-            });
+        .thenRun(() -> {
+          if (canConnect(stored.head())) {
+            throw new GatewayException(
+                GatewayException.Kind.ACCESS_DENIED,
+                "session '%s' belongs to another user"
+                    .formatted(GatewayException.shown(SessionKeys.clientId(stored.name()))));
+          }
+        });
   }
 
   private boolean canConnect(StoredSession head) {

@@ -135,15 +135,14 @@ final class SessionPublisher {
             : message;
     var _ =
         publishAfter(session.save(), once)
-            .whenComplete(
-                (_, failure) -> {
-                  published(id, failure);
-                  if (failure == null) {
-                    result.complete(null);
-                  } else {
-                    result.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              published(id, failure);
+              if (failure == null) {
+                result.complete(null);
+              } else {
+                result.completeExceptionally(failure);
+              }
+            });
     return result;
   }
 
@@ -206,12 +205,11 @@ final class SessionPublisher {
             started.isDone() ? Runnable::run : started.defaultExecutor());
     return started
         .thenCompose(Started::routed)
-        .thenAccept(
-            routed -> {
-              if (!routed && message.exchange().isEmpty()) {
-                throw caller.noQueue(message.routingKey());
-              }
-            })
+        .thenAccept(routed -> {
+          if (!routed && message.exchange().isEmpty()) {
+            throw caller.noQueue(message.routingKey());
+          }
+        })
         .whenComplete((_, _) -> finish());
   }
 

@@ -91,17 +91,16 @@ final class SessionRows {
     List<ByteString> keys =
         Stream.of(HEAD, SUBSCRIPTIONS, PROGRESS, WILL).map(kind -> key(kind, name)).toList();
     return rows.get(rows.api().shardOf(name), keys)
-        .thenApply(
-            found ->
-                found.getRows(0).hasValue()
-                    ? Optional.of(
-                        new Stored(
-                            name,
-                            RowTableClient.parse(StoredSession.parser(), found.getRows(0)),
-                            RowTableClient.parse(StoredSubscriptions.parser(), found.getRows(1)),
-                            RowTableClient.parse(StoredProgress.parser(), found.getRows(2)),
-                            RowTableClient.parse(StoredWill.parser(), found.getRows(3))))
-                    : Optional.empty());
+        .thenApply(found ->
+            found.getRows(0).hasValue()
+                ? Optional.of(
+                    new Stored(
+                        name,
+                        RowTableClient.parse(StoredSession.parser(), found.getRows(0)),
+                        RowTableClient.parse(StoredSubscriptions.parser(), found.getRows(1)),
+                        RowTableClient.parse(StoredProgress.parser(), found.getRows(2)),
+                        RowTableClient.parse(StoredWill.parser(), found.getRows(3))))
+                : Optional.empty());
   }
 
   /**
@@ -125,13 +124,12 @@ final class SessionRows {
             SessionKeys.change(name, before, after, more)
                 .setShardBytesMax(shardMax)
                 .setAccountBytesMax(userMax))
-        .thenApply(
-            result ->
-                switch (result) {
-                  case FULL -> throw full("a raft group", shardMax);
-                  case ACCOUNT_FULL -> throw full("a user in one raft group", userMax);
-                  default -> result == Result.DONE;
-                });
+        .thenApply(result ->
+            switch (result) {
+              case FULL -> throw full("a raft group", shardMax);
+              case ACCOUNT_FULL -> throw full("a user in one raft group", userMax);
+              default -> result == Result.DONE;
+            });
   }
 
   static GatewayException full(String owner, long bytesMax) {

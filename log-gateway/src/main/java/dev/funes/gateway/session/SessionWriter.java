@@ -84,18 +84,17 @@ final class SessionWriter {
     StoredSession written = next.build();
     return node.rows()
         .change(name, head, written, state.get())
-        .handle(
-            (applied, failure) -> {
-              if (failure != null || !applied) {
-                GatewayException lost =
-                    failure == null
-                        ? ConnectedTopicSession.takenOver()
-                        : GatewayException.from(failure);
-                stopped = lost;
-                throw lost;
-              }
-              head = written;
-              return null;
-            });
+        .handle((applied, failure) -> {
+          if (failure != null || !applied) {
+            GatewayException lost =
+                failure == null
+                    ? ConnectedTopicSession.takenOver()
+                    : GatewayException.from(failure);
+            stopped = lost;
+            throw lost;
+          }
+          head = written;
+          return null;
+        });
   }
 }

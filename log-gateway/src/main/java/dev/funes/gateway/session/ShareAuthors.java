@@ -69,17 +69,15 @@ record ShareAuthors(ForwardContext node, ShareMembers members) {
     if (!member.hasAuthor()) {
       return completedFuture(null);
     }
-    return BrokerCalls.retryIdempotent(
-        () -> {
-          CatalogEntry entry =
-              node.routes().catalog().get(CatalogKind.BINDING, member.getBinding());
-          if (entry == null) {
-            return completedFuture(null);
-          }
-          List<Author> authors = new ArrayList<>(ExchangeEntries.binding(entry).getMembersList());
-          authors.add(member.getAuthor());
-          return store(entry, authors);
-        });
+    return BrokerCalls.retryIdempotent(() -> {
+      CatalogEntry entry = node.routes().catalog().get(CatalogKind.BINDING, member.getBinding());
+      if (entry == null) {
+        return completedFuture(null);
+      }
+      List<Author> authors = new ArrayList<>(ExchangeEntries.binding(entry).getMembersList());
+      authors.add(member.getAuthor());
+      return store(entry, authors);
+    });
   }
 
   /** Fails if a member was added meanwhile, which the rows that were read may lack. */
@@ -90,18 +88,17 @@ record ShareAuthors(ForwardContext node, ShareMembers members) {
     Catalog before = node.routes().catalog();
     return members
         .list(queue)
-        .thenCompose(
-            all -> {
-              List<StoredShareMember> known =
-                  all.stream().filter(StoredShareMember::hasAuthor).toList();
-              CatalogEntry entry =
-                  known.isEmpty()
-                      ? null
-                      : before.get(CatalogKind.BINDING, known.getFirst().getBinding());
-              return entry == null
-                  ? completedFuture(null)
-                  : store(entry, known.stream().map(StoredShareMember::getAuthor).toList());
-            });
+        .thenCompose(all -> {
+          List<StoredShareMember> known =
+              all.stream().filter(StoredShareMember::hasAuthor).toList();
+          CatalogEntry entry =
+              known.isEmpty()
+                  ? null
+                  : before.get(CatalogKind.BINDING, known.getFirst().getBinding());
+          return entry == null
+              ? completedFuture(null)
+              : store(entry, known.stream().map(StoredShareMember::getAuthor).toList());
+        });
   }
 
   /** While no member may read, the list stays, so that restored rules apply at once. */

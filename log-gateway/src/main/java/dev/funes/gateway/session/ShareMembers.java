@@ -30,11 +30,10 @@ record ShareMembers(RowTableClient rows, SessionRows sessions) {
     int shard = rows.api().shardOf(queue);
     return rows.get(shard, List.of(row(queue, member).getKey()))
         .thenApply(found -> found.getRows(0))
-        .thenCompose(
-            row ->
-                parse(row).getHolder().equals(member.getHolder())
-                    ? Futures.all(List.of(delete(shard, row)))
-                    : completedFuture(null));
+        .thenCompose(row ->
+            parse(row).getHolder().equals(member.getHolder())
+                ? Futures.all(List.of(delete(shard, row)))
+                : completedFuture(null));
   }
 
   /** Returns the rows, of which some may belong to former members. */
@@ -45,11 +44,10 @@ record ShareMembers(RowTableClient rows, SessionRows sessions) {
   private CompletableFuture<List<StoredShareMember>> list(
       String queue, ByteString from, List<StoredShareMember> found) {
     return page(queue, from)
-        .thenCompose(
-            page -> {
-              page.getRowsList().forEach(row -> found.add(parse(row)));
-              return page.hasNext() ? list(queue, page.getNext(), found) : completedFuture(found);
-            });
+        .thenCompose(page -> {
+          page.getRowsList().forEach(row -> found.add(parse(row)));
+          return page.hasNext() ? list(queue, page.getNext(), found) : completedFuture(found);
+        });
   }
 
   private CompletableFuture<AccessRowsResponse> page(String queue, ByteString from) {
@@ -71,30 +69,26 @@ record ShareMembers(RowTableClient rows, SessionRows sessions) {
       String queue, ByteString from, boolean all, boolean foundBefore) {
     int shard = rows.api().shardOf(queue);
     return page(queue, from)
-        .thenCompose(
-            page -> {
-              List<CompletableFuture<Boolean>> kept =
-                  page.getRowsList().stream().map(row -> keep(shard, row)).toList();
-              return Futures.all(kept)
-                  .thenApply(_ -> foundBefore || kept.stream().anyMatch(CompletableFuture::join))
-                  .thenCompose(
-                      found ->
-                          page.hasNext() && (all || !found)
-                              ? prune(queue, page.getNext(), all, found)
-                              : completedFuture(found));
-            });
+        .thenCompose(page -> {
+          List<CompletableFuture<Boolean>> kept =
+              page.getRowsList().stream().map(row -> keep(shard, row)).toList();
+          return Futures.all(kept)
+              .thenApply(_ -> foundBefore || kept.stream().anyMatch(CompletableFuture::join))
+              .thenCompose(found ->
+                  page.hasNext() && (all || !found)
+                      ? prune(queue, page.getNext(), all, found)
+                      : completedFuture(found));
+        });
   }
 
   private CompletableFuture<Boolean> keep(int shard, TableRow row) {
     StoredShareMember member = parse(row);
     return sessions
         .read(member.getSession())
-        .thenCompose(
-            session ->
-                session.isPresent() && confirms(session.get(), member)
-                    ? completedFuture(true)
-                    : delete(shard, row)
-                        .thenApply(result -> result != AccessRowsResponse.Result.DONE));
+        .thenCompose(session ->
+            session.isPresent() && confirms(session.get(), member)
+                ? completedFuture(true)
+                : delete(shard, row).thenApply(result -> result != AccessRowsResponse.Result.DONE));
   }
 
   private CompletableFuture<AccessRowsResponse.Result> delete(int shard, TableRow row) {

@@ -58,17 +58,15 @@ final class SharedSubscriptions {
 
   /** Afterwards, this node's catalog does not have the queue of an ended subscription. */
   CompletableFuture<Void> join(String queue, StoredShareMember member) {
-    return BrokerCalls.retryIdempotent(
-        () ->
-            endIfUnused(queue, false)
-                .thenCompose(
-                    head ->
-                        change(
-                            queue,
-                            head,
-                            head.getState() == State.OPEN ? head : head(State.OPEN, 0),
-                            ShareMembers.row(queue, member)))
-                .thenCompose(_ -> node.routes().sync()));
+    return BrokerCalls.retryIdempotent(() ->
+        endIfUnused(queue, false)
+            .thenCompose(head ->
+                change(
+                    queue,
+                    head,
+                    head.getState() == State.OPEN ? head : head(State.OPEN, 0),
+                    ShareMembers.row(queue, member)))
+            .thenCompose(_ -> node.routes().sync()));
   }
 
   CompletableFuture<Void> leave(String queue, StoredShareMember member) {
@@ -108,12 +106,9 @@ final class SharedSubscriptions {
   /** Returns the head that remains, which is not an ended one. */
   private CompletableFuture<StoredShare> endIfUnused(String queue, boolean prunesAll) {
     return rows.get(rows.api().shardOf(queue), List.of(key(queue)))
-        .thenCompose(
-            found ->
-                advance(
-                    queue,
-                    RowTableClient.parse(StoredShare.parser(), found.getRows(0)),
-                    prunesAll));
+        .thenCompose(found ->
+            advance(
+                queue, RowTableClient.parse(StoredShare.parser(), found.getRows(0)), prunesAll));
   }
 
   private CompletableFuture<StoredShare> advance(
@@ -126,13 +121,12 @@ final class SharedSubscriptions {
     }
     return members
         .prune(queue, prunesAll)
-        .thenCompose(
-            hasMember ->
-                hasMember
-                    ? completedFuture(head)
-                    : successor(queue, head)
-                        .thenCompose(next -> change(queue, head, next))
-                        .thenCompose(next -> advance(queue, next, false)));
+        .thenCompose(hasMember ->
+            hasMember
+                ? completedFuture(head)
+                : successor(queue, head)
+                    .thenCompose(next -> change(queue, head, next))
+                    .thenCompose(next -> advance(queue, next, false)));
   }
 
   /** A queue with an expiry is from an earlier feature level, and may have members without rows. */
@@ -140,24 +134,22 @@ final class SharedSubscriptions {
     return head.getState() == State.OPEN
         ? completedFuture(head(State.CLOSING, 0))
         : find(queue)
-            .thenApply(
-                found ->
-                    head(
-                        State.ENDED,
-                        found
-                            .filter(each -> DeclaredQueue.of(each).expiresMillis().isEmpty())
-                            .map(Queue::getQueueId)
-                            .orElse(0L)));
+            .thenApply(found ->
+                head(
+                    State.ENDED,
+                    found
+                        .filter(each -> DeclaredQueue.of(each).expiresMillis().isEmpty())
+                        .map(Queue::getQueueId)
+                        .orElse(0L)));
   }
 
   private CompletableFuture<Void> deleteQueue(String queue, long id) {
     return find(queue)
-        .thenCompose(
-            found ->
-                found
-                    .filter(each -> each.getQueueId() == id)
-                    .map(node.removals()::deleteUnusedQueue)
-                    .orElse(DONE));
+        .thenCompose(found ->
+            found
+                .filter(each -> each.getQueueId() == id)
+                .map(node.removals()::deleteUnusedQueue)
+                .orElse(DONE));
   }
 
   private CompletableFuture<Optional<Queue>> find(String queue) {
@@ -178,16 +170,15 @@ final class SharedSubscriptions {
             before.equals(ABSENT) ? null : before.toByteString(),
             all,
             added.length == 0 ? Long.MAX_VALUE : SHARD_BYTES_MAX)
-        .thenApply(
-            result ->
-                switch (result) {
-                  case DONE -> after;
-                  case FULL -> throw SessionRows.full("a raft group", SHARD_BYTES_MAX);
-                  default ->
-                      throw new GatewayException(
-                          GatewayException.Kind.UNAVAILABLE,
-                          "other clients keep changing the same shared subscription");
-                });
+        .thenApply(result ->
+            switch (result) {
+              case DONE -> after;
+              case FULL -> throw SessionRows.full("a raft group", SHARD_BYTES_MAX);
+              default ->
+                  throw new GatewayException(
+                      GatewayException.Kind.UNAVAILABLE,
+                      "other clients keep changing the same shared subscription");
+            });
   }
 
   private static StoredShare head(State state, long queueId) {

@@ -84,21 +84,19 @@ final class WillMessages {
     String resource = caller.queueResource(key);
     return QueueTopics.requireWrite(caller, key)
         .thenCompose(_ -> routes.find(() -> routes.catalog().get(CatalogKind.QUEUE, resource)))
-        .thenCompose(
-            queue ->
-                caller
-                    .requireWriteToQueue(
-                        key,
-                        queue
-                            .map(entry -> caller.broker().view().topic(entry.topicId()))
-                            .map(Topic::name)
-                            .orElse(resource))
-                    .thenRun(
-                        () -> {
-                          if (queue.isEmpty()) {
-                            throw caller.noQueue(key);
-                          }
-                        }));
+        .thenCompose(queue ->
+            caller
+                .requireWriteToQueue(
+                    key,
+                    queue
+                        .map(entry -> caller.broker().view().topic(entry.topicId()))
+                        .map(Topic::name)
+                        .orElse(resource))
+                .thenRun(() -> {
+                  if (queue.isEmpty()) {
+                    throw caller.noQueue(key);
+                  }
+                }));
   }
 
   /**
@@ -106,16 +104,15 @@ final class WillMessages {
    */
   CompletableFuture<Boolean> isStillAllowed(GatewayCaller caller, Message message) {
     return Futures.call(() -> authorize(ignoringExpiry(caller), message))
-        .handle(
-            (_, failure) ->
-                failure == null
-                    || switch (GatewayException.from(failure).kind()) {
-                      case ACCESS_DENIED, UNAUTHENTICATED -> {
-                        dropped.increment();
-                        yield false;
-                      }
-                      default -> true;
-                    });
+        .handle((_, failure) ->
+            failure == null
+                || switch (GatewayException.from(failure).kind()) {
+                  case ACCESS_DENIED, UNAUTHENTICATED -> {
+                    dropped.increment();
+                    yield false;
+                  }
+                  default -> true;
+                });
   }
 
   /**
@@ -159,21 +156,20 @@ final class WillMessages {
             ? ResourceNames.DEFAULT_VIRTUAL_HOST
             : will.getVirtualHost();
     return Futures.call(() -> publishers.apply(host).publishToEach(timed, will.getAuthor()))
-        .handle(
-            (_, failure) -> {
-              GatewayException cause = failure == null ? null : GatewayException.from(failure);
-              if (cause == null) {
-                published.increment();
-              } else if (cause.kind() == GatewayException.Kind.UNAVAILABLE) {
-                throw cause;
-              } else {
-                dropped.increment();
-                LOG.warn(
-                    "dropped the will for '{}': {}",
-                    GatewayException.shown(timed.routingKey()),
-                    cause.getMessage());
-              }
-              return null;
-            });
+        .handle((_, failure) -> {
+          GatewayException cause = failure == null ? null : GatewayException.from(failure);
+          if (cause == null) {
+            published.increment();
+          } else if (cause.kind() == GatewayException.Kind.UNAVAILABLE) {
+            throw cause;
+          } else {
+            dropped.increment();
+            LOG.warn(
+                "dropped the will for '{}': {}",
+                GatewayException.shown(timed.routingKey()),
+                cause.getMessage());
+          }
+          return null;
+        });
   }
 }

@@ -68,19 +68,18 @@ public final class ClientStreams {
     }
     return queues
         .open(name)
-        .thenCompose(
-            queue -> {
-              if (queue.stored().filter(DeclaredQueue::isStream).isPresent()) {
-                return source(queue, stream).thenCompose(source -> read(source, options, sink));
-              }
-              if (stream.selector() != null && options.selector().isEmpty()) {
-                throw new GatewayException(
-                    Kind.INVALID,
-                    "%s is no stream, so a filter such as '%s' needs an offset"
-                        .formatted(caller.queue(name), StreamOptions.FILTER));
-              }
-              return competing.apply(queue);
-            });
+        .thenCompose(queue -> {
+          if (queue.stored().filter(DeclaredQueue::isStream).isPresent()) {
+            return source(queue, stream).thenCompose(source -> read(source, options, sink));
+          }
+          if (stream.selector() != null && options.selector().isEmpty()) {
+            throw new GatewayException(
+                Kind.INVALID,
+                "%s is no stream, so a filter such as '%s' needs an offset"
+                    .formatted(caller.queue(name), StreamOptions.FILTER));
+          }
+          return competing.apply(queue);
+        });
   }
 
   /**
@@ -99,16 +98,14 @@ public final class ClientStreams {
             StreamOffset.Named.FIRST, options.stream().partition(), options.stream().selector());
     return queues
         .open(name)
-        .thenCompose(
-            queue ->
-                queue.stored().isEmpty()
-                    ? ofTransient.apply(queue, options.withStream(all))
-                    : source(queue, all)
-                        .thenCompose(
-                            source ->
-                                source.isDeclaredStream()
-                                    ? read(source, options.withStream(all), sink)
-                                    : completedFuture(addBrowser(source, options, sink))));
+        .thenCompose(queue ->
+            queue.stored().isEmpty()
+                ? ofTransient.apply(queue, options.withStream(all))
+                : source(queue, all)
+                    .thenCompose(source ->
+                        source.isDeclaredStream()
+                            ? read(source, options.withStream(all), sink)
+                            : completedFuture(addBrowser(source, options, sink))));
   }
 
   /** Never fails. */
@@ -144,24 +141,22 @@ public final class ClientStreams {
     DeclaredQueue stored =
         queue
             .stored()
-            .orElseThrow(
-                () ->
-                    new GatewayException(
-                        Kind.INVALID,
-                        "invalid arg '%s' for %s: an exclusive queue without arguments has no topic"
-                            .formatted(StreamOptions.OFFSET, caller.queue(name))));
+            .orElseThrow(() ->
+                new GatewayException(
+                    Kind.INVALID,
+                    "invalid arg '%s' for %s: an exclusive queue without arguments has no topic"
+                        .formatted(StreamOptions.OFFSET, caller.queue(name))));
     return queue
         .requireRead()
         .thenCompose(_ -> routes.find(() -> broker.view().topic(stored.queue().getTopicId())))
-        .thenApply(
-            topic ->
-                new StreamSource(
-                    broker,
-                    caller.context(),
-                    name,
-                    topic.orElseThrow(() -> caller.noQueue(name)),
-                    queue,
-                    stream.partition()));
+        .thenApply(topic ->
+            new StreamSource(
+                broker,
+                caller.context(),
+                name,
+                topic.orElseThrow(() -> caller.noQueue(name)),
+                queue,
+                stream.partition()));
   }
 
   private CompletableFuture<ConsumerSubscription> read(

@@ -81,22 +81,20 @@ final class QueueBrowser implements ConsumerSubscription {
   @Override
   public CompletableFuture<Integer> withdraw() {
     CompletableFuture<Integer> unused = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          unused.complete(credit);
-          credit = 0;
-        });
+    executor.execute(() -> {
+      unused.complete(credit);
+      credit = 0;
+    });
     return unused;
   }
 
   @Override
   public CompletableFuture<Integer> poll(int messagesMax) {
     CompletableFuture<Integer> delivered = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          poll = delivered;
-          addCredit(messagesMax);
-        });
+    executor.execute(() -> {
+      poll = delivered;
+      addCredit(messagesMax);
+    });
     return delivered;
   }
 
@@ -107,22 +105,20 @@ final class QueueBrowser implements ConsumerSubscription {
 
   @Override
   public CompletableFuture<Void> cancel() {
-    executor.execute(
-        () -> {
-          ended.complete(null);
-          poll.complete(0);
-        });
+    executor.execute(() -> {
+      ended.complete(null);
+      poll.complete(0);
+    });
     return ended.copy();
   }
 
   private void fail(Throwable failure) {
-    executor.execute(
-        () -> {
-          if (ended.complete(null)) {
-            sink.fail(GatewayException.from(failure));
-          }
-          poll.complete(0);
-        });
+    executor.execute(() -> {
+      if (ended.complete(null)) {
+        sink.fail(GatewayException.from(failure));
+      }
+      poll.complete(0);
+    });
   }
 
   private void addCredit(int messages) {
@@ -147,11 +143,10 @@ final class QueueBrowser implements ConsumerSubscription {
           BrokerCalls.retryIdempotent(
                   () -> source.broker().queues().peek(source.context(), request))
               .thenAcceptAsync(this::deliver, executor)
-              .exceptionally(
-                  failure -> {
-                    fail(failure);
-                    return null;
-                  });
+              .exceptionally(failure -> {
+                fail(failure);
+                return null;
+              });
     }
   }
 

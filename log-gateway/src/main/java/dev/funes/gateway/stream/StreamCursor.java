@@ -191,11 +191,10 @@ final class StreamCursor {
         "resume a stream consumer",
         RETRY_MILLIS,
         () ->
-            executor.execute(
-                () -> {
-                  awaitsRetry = false;
-                  onProgress.run();
-                }));
+            executor.execute(() -> {
+              awaitsRetry = false;
+              onProgress.run();
+            }));
   }
 
   private static int bytes(List<LogRecord> records, int overheadBytes) {
@@ -256,14 +255,13 @@ final class StreamCursor {
     }
 
     private void pass(Runnable event) {
-      executor.execute(
-          () -> {
-            if (this.equals(fetch)) {
-              requested = false;
-              event.run();
-              onProgress.run();
-            }
-          });
+      executor.execute(() -> {
+        if (this.equals(fetch)) {
+          requested = false;
+          event.run();
+          onProgress.run();
+        }
+      });
     }
   }
 }

@@ -69,21 +69,19 @@ final class StreamRetention implements QueueLookup.Listener {
             .thenComposeAsync(
                 _ -> Futures.all(streams.stream().map(this::alter).toList()),
                 timer.executor("alter the topics of streams"))
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure != null) {
-                    LOG.debug("cannot apply the retention of streams yet", failure);
-                  }
-                  schedule(failure == null ? List.of() : streams);
-                });
+            .whenComplete((_, failure) -> {
+              if (failure != null) {
+                LOG.debug("cannot apply the retention of streams yet", failure);
+              }
+              schedule(failure == null ? List.of() : streams);
+            });
   }
 
   private CompletableFuture<Void> alter(long id) {
     return Optional.ofNullable(broker.queueLookup().byId(id))
-        .flatMap(
-            stream ->
-                Optional.ofNullable(broker.view().topic(stream.getTopicId()))
-                    .flatMap(topic -> StreamTopics.alteration(stream, topic)))
+        .flatMap(stream ->
+            Optional.ofNullable(broker.view().topic(stream.getTopicId()))
+                .flatMap(topic -> StreamTopics.alteration(stream, topic)))
         .map(request -> Futures.call(() -> broker.topics().alter(own, request)).thenRun(() -> {}))
         .orElse(completedFuture(null));
   }

@@ -61,9 +61,8 @@ record StreamSource(
           case StreamOffset.Named.NEXT -> ends();
           case StreamOffset.Named.LAST ->
               ends()
-                  .thenCompose(
-                      ends ->
-                          offsets(each -> new OffsetQuery.Shift(ends.getOrDefault(each, 0L), -1)));
+                  .thenCompose(ends ->
+                      offsets(each -> new OffsetQuery.Shift(ends.getOrDefault(each, 0L), -1)));
           case StreamOffset.At(long at) -> offsets(_ -> new OffsetQuery.AtOffset(at));
           case StreamOffset.Since(long millis) -> offsets(_ -> new OffsetQuery.AtTime(millis));
           case StreamOffset.Ago(long millis) ->
@@ -80,14 +79,13 @@ record StreamSource(
   FetchSession fetch(Map<Integer, Long> positions, FetchSink sink) {
     List<FetchRange> ranges =
         positions.entrySet().stream()
-            .map(
-                each ->
-                    new FetchRange(
-                        topic.name(),
-                        each.getKey(),
-                        each.getValue(),
-                        FetchRange.NO_END,
-                        topic.topicId()))
+            .map(each ->
+                new FetchRange(
+                    topic.name(),
+                    each.getKey(),
+                    each.getValue(),
+                    FetchRange.NO_END,
+                    topic.topicId()))
             .toList();
     String filter = stored().map(each -> each.queue().getSettings().getFilter().strip()).orElse("");
     return broker
@@ -140,23 +138,19 @@ record StreamSource(
       IntFunction<OffsetQuery.Position> position) {
     List<OffsetQuery> queries =
         partitions()
-            .mapToObj(
-                each ->
-                    new OffsetQuery(
-                        topic.name(), each, position.apply(each), Isolation.READ_COMMITTED))
+            .mapToObj(each ->
+                new OffsetQuery(topic.name(), each, position.apply(each), Isolation.READ_COMMITTED))
             .toList();
-    return BrokerCalls.retryIdempotent(
-        () ->
-            broker
-                .log()
-                .listOffsets(context, queries)
-                .thenApply(
-                    results -> {
-                      Map<Integer, Long> offsets = new LinkedHashMap<>();
-                      for (int i = 0; i < queries.size(); i++) {
-                        offsets.put(queries.get(i).partition(), results.get(i).offset());
-                      }
-                      return offsets;
-                    }));
+    return BrokerCalls.retryIdempotent(() ->
+        broker
+            .log()
+            .listOffsets(context, queries)
+            .thenApply(results -> {
+              Map<Integer, Long> offsets = new LinkedHashMap<>();
+              for (int i = 0; i < queries.size(); i++) {
+                offsets.put(queries.get(i).partition(), results.get(i).offset());
+              }
+              return offsets;
+            }));
   }
 }

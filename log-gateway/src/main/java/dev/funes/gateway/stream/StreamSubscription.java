@@ -95,15 +95,14 @@ final class StreamSubscription implements ConsumerSubscription {
 
   /** Finds added partitions, and frees the memory of a consumer that takes nothing. */
   void tick() {
-    executor.execute(
-        () -> {
-          if (!wasActive && !hasDemand()) {
-            cursor.pause();
-          }
-          wasActive = false;
-          cursor.addPartitions();
-          pump();
-        });
+    executor.execute(() -> {
+      if (!wasActive && !hasDemand()) {
+        cursor.pause();
+      }
+      wasActive = false;
+      cursor.addPartitions();
+      pump();
+    });
   }
 
   @Override
@@ -118,22 +117,20 @@ final class StreamSubscription implements ConsumerSubscription {
 
   @Override
   public void grant(int messages) {
-    executor.execute(
-        () -> {
-          credit += messages;
-          pump();
-        });
+    executor.execute(() -> {
+      credit += messages;
+      pump();
+    });
   }
 
   @Override
   public CompletableFuture<Integer> withdraw() {
     CompletableFuture<Integer> unused = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          unused.complete(credit);
-          credit = 0;
-          pump();
-        });
+    executor.execute(() -> {
+      unused.complete(credit);
+      credit = 0;
+      pump();
+    });
     return unused;
   }
 
@@ -155,31 +152,29 @@ final class StreamSubscription implements ConsumerSubscription {
 
   @Override
   public void rewind(List<ReceivedMessage> messages) {
-    executor.execute(
-        () -> {
-          var positions = messages.stream().map(ReceivedMessage::position).toList();
-          positions.forEach(cursor::rewind);
-          for (ReceivedMessage.Position poison : rollbacks.rolledBack(positions)) {
-            node.abandoned.increment();
-            LOG.warn(
-                "a consumer of {} skips offset {} of partition {}, which it has rolled back {} times",
-                queue(),
-                poison.offset(),
-                poison.partition(),
-                node.attempts.deliveriesMax());
-          }
-          pump();
-        });
+    executor.execute(() -> {
+      var positions = messages.stream().map(ReceivedMessage::position).toList();
+      positions.forEach(cursor::rewind);
+      for (ReceivedMessage.Position poison : rollbacks.rolledBack(positions)) {
+        node.abandoned.increment();
+        LOG.warn(
+            "a consumer of {} skips offset {} of partition {}, which it has rolled back {} times",
+            queue(),
+            poison.offset(),
+            poison.partition(),
+            node.attempts.deliveriesMax());
+      }
+      pump();
+    });
   }
 
   @Override
   public void settled(ReceivedMessage message) {
     if (message.deliveryCount() > 1) {
-      executor.execute(
-          () -> {
-            rollbacks.settled(message.position());
-            pump();
-          });
+      executor.execute(() -> {
+        rollbacks.settled(message.position());
+        pump();
+      });
     }
   }
 

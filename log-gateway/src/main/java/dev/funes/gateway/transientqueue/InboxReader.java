@@ -158,14 +158,13 @@ final class InboxReader implements PartitionFollower.Reader {
     return broker
         .catalog()
         .change(CatalogChange.NONE.createTopic(topic, 1, SETTINGS, leader))
-        .handle(
-            (_, failure) -> {
-              BrokerError error = failure == null ? null : BrokerErrors.from(failure);
-              if (error != null && error.code() != ErrorCode.TOPIC_EXISTS) {
-                throw new BrokerException(error);
-              }
-              return error == null;
-            });
+        .handle((_, failure) -> {
+          BrokerError error = failure == null ? null : BrokerErrors.from(failure);
+          if (error != null && error.code() != ErrorCode.TOPIC_EXISTS) {
+            throw new BrokerException(error);
+          }
+          return error == null;
+        });
   }
 
   private CompletableFuture<Long> endOffset() {

@@ -216,15 +216,14 @@ public final class PartitionFollower {
 
     private void pass(FetchResult.Content content, int places) {
       queued.addAndGet(places);
-      thread.execute(
-          () -> {
-            if (this.equals(fetch)) {
-              handle(content);
-            }
-            if (queued.getAndAdd(-places) >= QUEUED_RESULTS_MAX && session != null) {
-              session.onReady();
-            }
-          });
+      thread.execute(() -> {
+        if (this.equals(fetch)) {
+          handle(content);
+        }
+        if (queued.getAndAdd(-places) >= QUEUED_RESULTS_MAX && session != null) {
+          session.onReady();
+        }
+      });
     }
   }
 }

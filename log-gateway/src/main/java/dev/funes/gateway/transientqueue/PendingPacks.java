@@ -49,15 +49,14 @@ final class PendingPacks {
   void flush(long from, long until) {
     List<LogRecord> rest = new ArrayList<>();
     Set<SavedBacklog> others = new HashSet<>();
-    groups.forEach(
-        (queues, group) -> {
-          if (group.bytes >= OWN_PACK_BYTES_MIN) {
-            pack(from, until, group.records, queues);
-          } else {
-            rest.addAll(group.records);
-            others.addAll(queues);
-          }
-        });
+    groups.forEach((queues, group) -> {
+      if (group.bytes >= OWN_PACK_BYTES_MIN) {
+        pack(from, until, group.records, queues);
+      } else {
+        rest.addAll(group.records);
+        others.addAll(queues);
+      }
+    });
     rest.sort(Comparator.comparingLong(LogRecord::offset));
     pack(from, until, rest, others);
     groups.clear();

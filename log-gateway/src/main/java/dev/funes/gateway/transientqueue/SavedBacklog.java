@@ -91,14 +91,13 @@ final class SavedBacklog {
 
   /** Releases every pack in whose range the queue has no message left. */
   void releaseAll() {
-    packs.removeIf(
-        pack -> {
-          boolean isUnused = !needs(pack.from, pack.until);
-          if (isUnused) {
-            free(pack);
-          }
-          return isUnused;
-        });
+    packs.removeIf(pack -> {
+      boolean isUnused = !needs(pack.from, pack.until);
+      if (isUnused) {
+        free(pack);
+      }
+      return isUnused;
+    });
   }
 
   private void free(SavedPack pack) {

@@ -52,44 +52,40 @@ public final class TransientQueue {
   /** Like the other method, with a JMS selector unless that is empty. */
   public CompletableFuture<QueueSession> consume(
       QueueSink sink, boolean exclusive, int priority, String selector) {
-    return call(
-        () -> {
-          TransientQueueSession session =
-              new TransientQueueSession(node, live, sink, exclusive, priority);
-          live.subscribe(session, selector);
-          return session;
-        });
+    return call(() -> {
+      TransientQueueSession session =
+          new TransientQueueSession(node, live, sink, exclusive, priority);
+      live.subscribe(session, selector);
+      return session;
+    });
   }
 
   /** Adds a consumer of copies of the waiting messages. */
   public CompletableFuture<QueueSession> browse(QueueSink sink, Predicate<Message> selector) {
-    return call(
-        () -> {
-          var session = new TransientQueueSession(node, live, sink, false, Integer.MIN_VALUE);
-          live.browse(session, selector);
-          return session;
-        });
+    return call(() -> {
+      var session = new TransientQueueSession(node, live, sink, false, Integer.MIN_VALUE);
+      live.browse(session, selector);
+      return session;
+    });
   }
 
   /** Adds a holder that takes messages only with {@link QueueSession#receive}. */
   public CompletableFuture<QueueSession> hold(QueueSink sink) {
-    return call(
-        () -> {
-          TransientQueueSession session = new TransientQueueSession(node, live, sink, false, 0);
-          live.join(session);
-          return session;
-        });
+    return call(() -> {
+      TransientQueueSession session = new TransientQueueSession(node, live, sink, false, 0);
+      live.join(session);
+      return session;
+    });
   }
 
   /** Never fails: the leases of a queue that has ended are lost. */
   public CompletableFuture<SettleResponse> settle(List<Settlement> settlements) {
-    return call(
-        () -> {
-          var response = SettleResponse.newBuilder();
-          settlements.forEach(settlement -> response.addResults(live.settle(settlement)));
-          live.dispatch();
-          return response.build();
-        });
+    return call(() -> {
+      var response = SettleResponse.newBuilder();
+      settlements.forEach(settlement -> response.addResults(live.settle(settlement)));
+      live.dispatch();
+      return response.build();
+    });
   }
 
   /** Counts every message that was confirmed before the call. */

@@ -49,11 +49,10 @@ final class TransientQueueSession implements QueueSession {
   @Override
   public void grant(int records) {
     node.thread()
-        .execute(
-            () -> {
-              credit = Math.clamp((long) credit + records, 0, Integer.MAX_VALUE);
-              queue.dispatch();
-            });
+        .execute(() -> {
+          credit = Math.clamp((long) credit + records, 0, Integer.MAX_VALUE);
+          queue.dispatch();
+        });
   }
 
   @Override

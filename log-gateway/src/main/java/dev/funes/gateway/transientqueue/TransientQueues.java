@@ -119,24 +119,22 @@ public final class TransientQueues implements AutoCloseable {
 
   /** Ends a queue, if it is open, and fails its consumers with this cause. */
   public void lose(String id, BrokerError cause) {
-    thread.execute(
-        () -> {
-          LiveTransientQueue queue = queues.get(id);
-          if (queue != null) {
-            queue.lose(cause);
-          }
-        });
+    thread.execute(() -> {
+      LiveTransientQueue queue = queues.get(id);
+      if (queue != null) {
+        queue.lose(cause);
+      }
+    });
   }
 
   @Override
   public void close() {
     if (thread.getPoolSize() > 0) {
       BrokerError stopping = BrokerErrors.unavailable("this node is shutting down");
-      thread.execute(
-          () -> {
-            List.copyOf(queues.values()).forEach(queue -> queue.end(stopping));
-            node.inbox().lost(stopping);
-          });
+      thread.execute(() -> {
+        List.copyOf(queues.values()).forEach(queue -> queue.end(stopping));
+        node.inbox().lost(stopping);
+      });
     }
     thread.shutdown();
   }

@@ -62,14 +62,13 @@ public final class Webhooks implements AutoCloseable {
             new LeaderTasks(node, workers, CatalogKind.BINDING, entry -> job(shared, entry.id())));
     node.broker()
         .catalog()
-        .addListener(
-            update -> {
-              if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.BINDING)
-                  && !node.routes().urls().isEmpty()) {
-                shared.nextChange().getAndSet(new CountDownLatch(1)).countDown();
-                assign.run();
-              }
-            });
+        .addListener(update -> {
+          if (update.keys().stream().anyMatch(key -> key.kind() == CatalogKind.BINDING)
+              && !node.routes().urls().isEmpty()) {
+            shared.nextChange().getAndSet(new CountDownLatch(1)).countDown();
+            assign.run();
+          }
+        });
   }
 
   @Override
@@ -80,9 +79,7 @@ public final class Webhooks implements AutoCloseable {
 
   private static Optional<LeaderTasks.Job> job(Shared shared, long entryId) {
     return Optional.ofNullable(shared.node().routes().urls().get(entryId))
-        .map(
-            url ->
-                new LeaderTasks.Job(
-                    url.stored().getSourceTopic(), () -> new Webhook(shared, entryId)));
+        .map(url ->
+            new LeaderTasks.Job(url.stored().getSourceTopic(), () -> new Webhook(shared, entryId)));
   }
 }

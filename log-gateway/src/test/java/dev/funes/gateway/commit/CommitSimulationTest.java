@@ -97,10 +97,9 @@ final class CommitSimulationTest {
       Set<String> committed = committedValues();
       clients.attempts.forEach(attempt -> check(attempt, committed));
       Map<String, Integer> reports = new TreeMap<>();
-      clients.attempts.forEach(
-          each ->
-              reports.merge(
-                  (each.node == null ? "producer " : "node ") + each.report, 1, Integer::sum));
+      clients.attempts.forEach(each ->
+          reports.merge(
+              (each.node == null ? "producer " : "node ") + each.report, 1, Integer::sum));
       System.out.println(reports);
       return clients.attempts.stream().map(Attempt::toString).toList();
     }
@@ -149,14 +148,13 @@ final class CommitSimulationTest {
 
   private void produceWith(String id, CompletableFuture<TransactionalProducer> next) {
     var _ =
-        next.whenComplete(
-            (producer, failure) -> {
-              if (failure == null) {
-                later(() -> produceWith(id, clients.produce(producer, partitions())));
-              } else {
-                cluster.afterMillis(2_000, () -> later(() -> restart(id)));
-              }
-            });
+        next.whenComplete((producer, failure) -> {
+          if (failure == null) {
+            later(() -> produceWith(id, clients.produce(producer, partitions())));
+          } else {
+            cluster.afterMillis(2_000, () -> later(() -> restart(id)));
+          }
+        });
   }
 
   private void abortAsOperator() {

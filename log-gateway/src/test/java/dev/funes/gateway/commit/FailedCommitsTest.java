@@ -120,12 +120,11 @@ class FailedCommitsTest {
     var message = new Message("", queue, null, "m".getBytes(UTF_8), List.of());
     AtomicCommit commit = client.newCommit();
     CompletableFuture<Void> done =
-        commit.run(
-            operations ->
-                CompletableFuture.allOf(
-                    IntStream.range(0, messages)
-                        .mapToObj(_ -> operations.publish(message, List.of()))
-                        .toArray(CompletableFuture[]::new)));
+        commit.run(operations ->
+            CompletableFuture.allOf(
+                IntStream.range(0, messages)
+                    .mapToObj(_ -> operations.publish(message, List.of()))
+                    .toArray(CompletableFuture[]::new)));
     assertThatThrownBy(done::join).hasMessageContaining("injected");
     assertThat(counter.count()).isEqualTo(before + 1);
     return commit;
@@ -161,10 +160,9 @@ class FailedCommitsTest {
   }
 
   private static CompletableFuture<?> lose(CompletableFuture<?> response) {
-    return response.thenRun(
-        () -> {
-          throw new IllegalStateException("injected");
-        });
+    return response.thenRun(() -> {
+      throw new IllegalStateException("injected");
+    });
   }
 
   /** Returns the target with another result for one method. */
@@ -201,12 +199,10 @@ class FailedCommitsTest {
             new AppendResult.Failed(BrokerErrors.invalid("batch", "injected")));
       }
       return real.append(context, request, queued)
-          .thenApply(
-              result ->
-                  result instanceof AppendResult.Appended
-                          && appendFaults.remove(Fault.RESPONSE_LOST)
-                      ? new AppendResult.Failed(BrokerErrors.unknownOutcome("injected"))
-                      : result);
+          .thenApply(result ->
+              result instanceof AppendResult.Appended && appendFaults.remove(Fault.RESPONSE_LOST)
+                  ? new AppendResult.Failed(BrokerErrors.unknownOutcome("injected"))
+                  : result);
     }
 
     @Override

@@ -72,10 +72,9 @@ class LargeCommitsTest {
     greedy.close().join();
     Awaitility.await()
         .atMost(Duration.ofMinutes(2))
-        .until(
-            () ->
-                broker.view().topics().stream()
-                    .noneMatch(topic -> topic.name().startsWith(StagingTopic.PREFIX)));
+        .until(() ->
+            broker.view().topics().stream()
+                .noneMatch(topic -> topic.name().startsWith(StagingTopic.PREFIX)));
   }
 
   @Test
@@ -134,11 +133,10 @@ class LargeCommitsTest {
       CompletableFuture<Void> commit =
           begin(
               IntStream.rangeClosed(0, VALUES.size())
-                  .mapToObj(
-                      i ->
-                          i == 0
-                              ? TestSession.message("few", "committed", 1, false)
-                              : to("stored", VALUES.get(i - 1)))
+                  .mapToObj(i ->
+                      i == 0
+                          ? TestSession.message("few", "committed", 1, false)
+                          : to("stored", VALUES.get(i - 1)))
                   .toList());
       modest.publish("few", "meanwhile");
       assertThat(modest.until("meanwhile")).containsExactly("meanwhile");
@@ -205,15 +203,14 @@ class LargeCommitsTest {
     CompletableFuture<Void> commit =
         greedy
             .newCommit()
-            .run(
-                operations -> {
-                  accepted.complete(
-                      CompletableFuture.allOf(
-                          messages.stream()
-                              .map(each -> operations.publish(each, List.of()))
-                              .toArray(CompletableFuture[]::new)));
-                  return work;
-                });
+            .run(operations -> {
+              accepted.complete(
+                  CompletableFuture.allOf(
+                      messages.stream()
+                          .map(each -> operations.publish(each, List.of()))
+                          .toArray(CompletableFuture[]::new)));
+              return work;
+            });
     accepted.join().join();
     return commit;
   }

@@ -125,25 +125,21 @@ final class SimulatedClients {
       node.schedule(node.jitter(150_000_000), () -> prepared.completeExceptionally(closing));
     }
     return prepared
-        .thenCompose(
-            _ -> {
-              attempt.wantsCommit = true;
-              return transaction.commit();
-            })
+        .thenCompose(_ -> {
+          attempt.wantsCommit = true;
+          return transaction.commit();
+        })
         .thenApply(_ -> Report.COMMITTED)
-        .exceptionallyCompose(
-            failure -> {
-              attempt.failure = cluster.checked(failure);
-              return transaction
-                  .abort()
-                  .thenApply(
-                      _ -> transaction.mayBeCommitted() ? Report.IN_DOUBT : Report.ROLLED_BACK);
-            })
-        .thenApply(
-            report -> {
-              attempt.report = report;
-              return attempt;
-            });
+        .exceptionallyCompose(failure -> {
+          attempt.failure = cluster.checked(failure);
+          return transaction
+              .abort()
+              .thenApply(_ -> transaction.mayBeCommitted() ? Report.IN_DOUBT : Report.ROLLED_BACK);
+        })
+        .thenApply(report -> {
+          attempt.report = report;
+          return attempt;
+        });
   }
 
   /** Starts an instance of a producer, which fences the previous one. */
@@ -164,38 +160,34 @@ final class SimulatedClients {
     attempt.commitsOffset = true;
     String id = producer.transactionalId();
     return send(node -> node.participants.stageOffset(producer, attempt.number))
-        .thenCompose(
-            _ ->
-                Futures.all(
-                    partitions.stream().map(each -> append(attempt, producer, each)).toList()))
+        .thenCompose(_ ->
+            Futures.all(partitions.stream().map(each -> append(attempt, producer, each)).toList()))
         .thenCompose(_ -> pause(cluster.clock))
         .handle((_, failure) -> cluster.checked(failure) == null && !cluster.fails(0.1))
-        .thenCompose(
-            commit -> {
-              attempt.wantsCommit = commit;
-              var request =
-                  EndTransactionRequest.newBuilder()
-                      .setTransactionalId(id)
-                      .setProducer(
-                          ProducerEpoch.newBuilder()
-                              .setProducerId(producer.producerId())
-                              .setEpoch(producer.epoch()))
-                      .setCommit(commit)
-                      .build();
-              return send(node -> node.coordinator.operations().end(CLIENT, request));
-            })
-        .whenComplete(
-            (_, failure) -> {
-              attempt.failure = cluster.checked(failure);
-              if (failure == null) {
-                attempt.report = attempt.wantsCommit ? Report.COMMITTED : Report.ROLLED_BACK;
-              } else {
-                attempt.report =
-                    BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_OUTCOME)
-                        ? Report.IN_DOUBT
-                        : Report.ROLLED_BACK;
-              }
-            })
+        .thenCompose(commit -> {
+          attempt.wantsCommit = commit;
+          var request =
+              EndTransactionRequest.newBuilder()
+                  .setTransactionalId(id)
+                  .setProducer(
+                      ProducerEpoch.newBuilder()
+                          .setProducerId(producer.producerId())
+                          .setEpoch(producer.epoch()))
+                  .setCommit(commit)
+                  .build();
+          return send(node -> node.coordinator.operations().end(CLIENT, request));
+        })
+        .whenComplete((_, failure) -> {
+          attempt.failure = cluster.checked(failure);
+          if (failure == null) {
+            attempt.report = attempt.wantsCommit ? Report.COMMITTED : Report.ROLLED_BACK;
+          } else {
+            attempt.report =
+                BrokerCalls.failedWith(failure, ErrorCode.UNKNOWN_OUTCOME)
+                    ? Report.IN_DOUBT
+                    : Report.ROLLED_BACK;
+          }
+        })
         .thenApply(response -> producer(id, response.getProducer()));
   }
 
@@ -235,14 +227,13 @@ final class SimulatedClients {
   }
 
   private <R> CompletableFuture<R> send(Function<SimulatedNode, CompletableFuture<R>> operation) {
-    return retry.idempotent(
-        () ->
-            cluster.call(
-                cluster.clock,
-                cluster.anyNode().self(),
-                2_000,
-                BrokerErrors::unknownOutcome,
-                operation));
+    return retry.idempotent(() ->
+        cluster.call(
+            cluster.clock,
+            cluster.anyNode().self(),
+            2_000,
+            BrokerErrors::unknownOutcome,
+            operation));
   }
 
   private static TransactionalProducer producer(String id, ProducerEpoch epoch) {

@@ -144,15 +144,14 @@ final class SimulatedCluster implements AutoCloseable {
         () -> {
           var _ =
               Futures.call(() -> operation.apply(callee))
-                  .whenComplete(
-                      (response, failure) ->
-                          transmit(
-                              callee,
-                              caller,
-                              () -> {
-                                timeout.cancel();
-                                Futures.into(result).accept(response, checked(failure));
-                              }));
+                  .whenComplete((response, failure) ->
+                      transmit(
+                          callee,
+                          caller,
+                          () -> {
+                            timeout.cancel();
+                            Futures.into(result).accept(response, checked(failure));
+                          }));
         });
     return result;
   }

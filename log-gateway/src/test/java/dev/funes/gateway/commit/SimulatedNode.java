@@ -268,14 +268,13 @@ final class SimulatedNode implements CoordinatorNode, CommitNode, TaskClock, Exe
     return coordinator
         .operations()
         .end(CLIENT, request)
-        .whenComplete(
-            (_, failure) -> {
-              ErrorCode code = failure == null ? null : BrokerErrors.from(failure).code();
-              if (code == ErrorCode.UNKNOWN_OUTCOME) {
-                unanswered.add(request.getProducer());
-              } else if (code == null || code == ErrorCode.TRANSACTION_ABORTED) {
-                unanswered.remove(request.getProducer());
-              }
-            });
+        .whenComplete((_, failure) -> {
+          ErrorCode code = failure == null ? null : BrokerErrors.from(failure).code();
+          if (code == ErrorCode.UNKNOWN_OUTCOME) {
+            unanswered.add(request.getProducer());
+          } else if (code == null || code == ErrorCode.TRANSACTION_ABORTED) {
+            unanswered.remove(request.getProducer());
+          }
+        });
   }
 }

@@ -66,13 +66,12 @@ final class SimulatedParticipants {
             : opener.open(partition, producer, true, group::propose);
     return ready
         .thenCompose(_ -> group.propose(new Command.Append(partition, request.batch().get())))
-        .thenApply(
-            outcome -> {
-              if (outcome instanceof Outcome.Appended appended) {
-                return appended.baseOffset();
-              }
-              throw rejection(outcome);
-            });
+        .thenApply(outcome -> {
+          if (outcome instanceof Outcome.Appended appended) {
+            return appended.baseOffset();
+          }
+          throw rejection(outcome);
+        });
   }
 
   /** Stages an offset for a partition that no other transaction uses. */
@@ -85,11 +84,10 @@ final class SimulatedParticipants {
             leader
                 .enlister()
                 .enlist(producer, CONSUMER_GROUP, true)
-                .thenCompose(
-                    number ->
-                        group.propose(
-                            new GroupCommand.StageOffsets(
-                                commit, producer.producerId(), producer.epoch(), number, false)))
+                .thenCompose(number ->
+                    group.propose(
+                        new GroupCommand.StageOffsets(
+                            commit, producer.producerId(), producer.epoch(), number, false)))
                 .thenAccept(this::requireDone));
   }
 
@@ -102,23 +100,19 @@ final class SimulatedParticipants {
             request.getTransactionalId(), producerId, (short) request.getProducer().getEpoch());
     return enlister()
         .enlistQueue(producer, SimulatedQueue.ID, partition)
-        .thenCompose(
-            number ->
-                onLeader(
-                    cluster.groupOf(partition).id,
-                    (_, group) ->
-                        group.change(
-                            () ->
-                                cluster.queue.stage(
-                                    partition, producerId, number, receipt.getOffset()))))
-        .thenApply(
-            outcome -> {
-              if (outcome instanceof Outcome.NoOpenSlot) {
-                return SettleResponse.Result.LEASE_LOST;
-              }
-              requireDone(outcome);
-              return SettleResponse.Result.SETTLED;
-            })
+        .thenCompose(number ->
+            onLeader(
+                cluster.groupOf(partition).id,
+                (_, group) ->
+                    group.change(() ->
+                        cluster.queue.stage(partition, producerId, number, receipt.getOffset()))))
+        .thenApply(outcome -> {
+          if (outcome instanceof Outcome.NoOpenSlot) {
+            return SettleResponse.Result.LEASE_LOST;
+          }
+          requireDone(outcome);
+          return SettleResponse.Result.SETTLED;
+        })
         .thenApply(result -> SettleResponse.newBuilder().addResults(result).build());
   }
 
@@ -139,13 +133,12 @@ final class SimulatedParticipants {
     Function<SimulatedNode, CompletableFuture<T>> here =
         leader ->
             leader.route(id, true, () -> write.apply(leader.participants, leader.group(id)), null);
-    return Futures.call(
-        () ->
-            node.route(
-                id,
-                false,
-                () -> here.apply(node),
-                leader -> cluster.call(node, leader, 5_000, BrokerErrors::unknownOutcome, here)));
+    return Futures.call(() ->
+        node.route(
+            id,
+            false,
+            () -> here.apply(node),
+            leader -> cluster.call(node, leader, 5_000, BrokerErrors::unknownOutcome, here)));
   }
 
   private void requireDone(Outcome outcome) {

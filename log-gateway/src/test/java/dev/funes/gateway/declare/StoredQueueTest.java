@@ -51,10 +51,9 @@ class StoredQueueTest {
                     ? response
                     : ((CompletableFuture<?>) response)
                         .thenCompose(_ -> client.publish(later, List.of()))
-                        .thenRun(
-                            () -> {
-                              throw new BrokerException(BrokerErrors.unknownOutcome("no response"));
-                            }));
+                        .thenRun(() -> {
+                          throw new BrokerException(BrokerErrors.unknownOutcome("no response"));
+                        }));
     GatewayCaller caller =
         new GatewayCaller(intercept(Broker.class, broker, "queues", _ -> lossy), context, "/");
 

@@ -23,12 +23,11 @@ class ExchangeCapacityTest {
     client.api.subscribers().subscribe("large", filtered).join();
 
     var registry = client.broker.metrics().registry();
-    TestClient.await(
-        () -> {
-          assertThat(Capacity.EXCHANGE_BINDINGS.usage(registry)).contains(new Usage(3, 10_000));
-          assertThat(Capacity.EXCHANGE_POLICIES.usage(registry)).contains(new Usage(1, 200));
-          assertThat(Capacity.EXCHANGE_URLS.usage(registry)).contains(new Usage(0, 100));
-        });
+    TestClient.await(() -> {
+      assertThat(Capacity.EXCHANGE_BINDINGS.usage(registry)).contains(new Usage(3, 10_000));
+      assertThat(Capacity.EXCHANGE_POLICIES.usage(registry)).contains(new Usage(1, 200));
+      assertThat(Capacity.EXCHANGE_URLS.usage(registry)).contains(new Usage(0, 100));
+    });
     client.api.close().join();
   }
 }

@@ -113,10 +113,9 @@ class ForwardingTest {
     client.api.deleteQueue("ring.watch", false, false).join();
     client.publish("", "ring.self", "dropped");
     await(() -> assertThat(client.count("gateway.dead.letters", "result", "cycle")).isPositive());
-    await(
-        () ->
-            assertThat(figures("ring.self").getDroppedTotalMap())
-                .isEqualTo(Map.of("dead-letter-cycle", 1L)));
+    await(() ->
+        assertThat(figures("ring.self").getDroppedTotalMap())
+            .isEqualTo(Map.of("dead-letter-cycle", 1L)));
   }
 
   @Test
@@ -144,12 +143,11 @@ class ForwardingTest {
 
     client.publish("", "shared", "once");
 
-    await(
-        () ->
-            assertThat(
-                    client.count("gateway.dead.letters", "result", "cycle") > cycles
-                        || figures("shared").getDeadTotal() > 1)
-                .isTrue());
+    await(() ->
+        assertThat(
+                client.count("gateway.dead.letters", "result", "cycle") > cycles
+                    || figures("shared").getDeadTotal() > 1)
+            .isTrue());
     assertThat(figures("shared").getDeadTotal()).isEqualTo(1);
   }
 
@@ -171,17 +169,16 @@ class ForwardingTest {
 
   private void awaitProblem(String queue, String text) {
     var request = DescribeQueueRequest.newBuilder().setName(queue).build();
-    await(
-        () ->
-            assertThat(
-                    client
-                        .broker
-                        .queues()
-                        .describe(client.context, request)
-                        .join()
-                        .getPartitions(0)
-                        .toString())
-                .contains(text));
+    await(() ->
+        assertThat(
+                client
+                    .broker
+                    .queues()
+                    .describe(client.context, request)
+                    .join()
+                    .getPartitions(0)
+                    .toString())
+            .contains(text));
   }
 
   @Test
@@ -295,19 +292,16 @@ class ForwardingTest {
     client.broker.queues().delete(client.context, delete).join();
 
     var queues = client.broker.queueLookup();
-    await(
-        () -> {
-          ForwardingWorkers.attempt("sweep", sweeper);
-          assertThat(queues.byName("auto.used").getAttributesMap())
-              .containsKey(UnusedQueues.CONSUMED);
-        });
+    await(() -> {
+      ForwardingWorkers.attempt("sweep", sweeper);
+      assertThat(queues.byName("auto.used").getAttributesMap()).containsKey(UnusedQueues.CONSUMED);
+    });
     session.leave().join();
-    await(
-        () -> {
-          ForwardingWorkers.attempt("sweep", sweeper);
-          assertThat(queues.all()).doesNotContainKeys("expires", "auto.used");
-          assertThat(client.broker.view().topic("exchange.auto")).isNull();
-        });
+    await(() -> {
+      ForwardingWorkers.attempt("sweep", sweeper);
+      assertThat(queues.all()).doesNotContainKeys("expires", "auto.used");
+      assertThat(client.broker.view().topic("exchange.auto")).isNull();
+    });
     assertThat(queues.all()).containsKeys("stays", "auto.new");
     client.api.checkExchange("auto.unbound").join();
   }

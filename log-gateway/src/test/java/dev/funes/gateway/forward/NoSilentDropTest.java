@@ -95,16 +95,14 @@ class NoSilentDropTest {
     client.api.purge("doctor.transient").join();
     client.broker.metrics().registry().get("funes.sessions.wills.dropped").counter().increment();
 
-    await(
-        () ->
-            assertThat(admin.diagnostics().checkNodes().getFirst().checks())
-                .filteredOn(check -> check.code().equals("dropped"))
-                .map(check -> check.severity() + " " + check.text())
-                .anyMatch(line -> line.matches("OK Messages that the queues .* 1 purged.*"))
-                .anyMatch(line -> line.matches("OK Messages that the exchanges .* unroutable.*"))
-                .anyMatch(
-                    line -> line.matches("OK Messages that left exclusive queues .* 1 purged.*"))
-                .contains("WARNING Wills that were rejected when they were due: 1 total."));
+    await(() ->
+        assertThat(admin.diagnostics().checkNodes().getFirst().checks())
+            .filteredOn(check -> check.code().equals("dropped"))
+            .map(check -> check.severity() + " " + check.text())
+            .anyMatch(line -> line.matches("OK Messages that the queues .* 1 purged.*"))
+            .anyMatch(line -> line.matches("OK Messages that the exchanges .* unroutable.*"))
+            .anyMatch(line -> line.matches("OK Messages that left exclusive queues .* 1 purged.*"))
+            .contains("WARNING Wills that were rejected when they were due: 1 total."));
   }
 
   @Test
@@ -120,10 +118,9 @@ class NoSilentDropTest {
         .deleteUnusedQueue(client.broker.queueLookup().byName("unused.left"))
         .join();
     admin.policies().set(Policy.of("unused", "^unused", Map.of("expires", "1")));
-    await(
-        () ->
-            assertThat(client.count("gateway.unused.dropped", "reason", "deleted"))
-                .isEqualTo(deleted + 2));
+    await(() ->
+        assertThat(client.count("gateway.unused.dropped", "reason", "deleted"))
+            .isEqualTo(deleted + 2));
 
     assertThat(client.publish("", "unused.left", "b")).isFalse();
     assertThat(client.count("gateway.default.exchange.dropped", "reason", "unroutable"))
@@ -205,17 +202,16 @@ class NoSilentDropTest {
     produce("exchange.unbound");
     produce("exchange.inner");
 
-    await(
-        () -> {
-          assertThat(admin.exchanges().describe("/", "unbound").droppedTotal())
-              .isEqualTo(Map.of("unroutable", 2L));
-          assertThat(admin.exchanges().describe("/", "inner").droppedTotal())
-              .isEqualTo(Map.of("unroutable", 1L));
-          assertThat(client.broker.metrics().scrape(client.context).join())
-              .asString(UTF_8)
-              .contains(
-                  "funes_exchange_dropped_records_total{reason=\"unroutable\",topic=\"exchange.unbound\"} 2");
-        });
+    await(() -> {
+      assertThat(admin.exchanges().describe("/", "unbound").droppedTotal())
+          .isEqualTo(Map.of("unroutable", 2L));
+      assertThat(admin.exchanges().describe("/", "inner").droppedTotal())
+          .isEqualTo(Map.of("unroutable", 1L));
+      assertThat(client.broker.metrics().scrape(client.context).join())
+          .asString(UTF_8)
+          .contains(
+              "funes_exchange_dropped_records_total{reason=\"unroutable\",topic=\"exchange.unbound\"} 2");
+    });
   }
 
   @Test
@@ -237,10 +233,9 @@ class NoSilentDropTest {
     expireInto("narrow");
 
     client.awaitReady("narrow.q", 1);
-    await(
-        () ->
-            assertThat(admin.exchanges().describe("/", "narrow").droppedTotal())
-                .isEqualTo(Map.of("too-large", 1L)));
+    await(() ->
+        assertThat(admin.exchanges().describe("/", "narrow").droppedTotal())
+            .isEqualTo(Map.of("too-large", 1L)));
   }
 
   @Test

@@ -81,16 +81,15 @@ class NodeFailureTest {
 
     for (int node = 1; node <= 3; node++) {
       TestClient client = new TestClient(CLUSTER, node);
-      await(
-          () -> {
-            FirstResult sink = new FirstResult();
-            FetchSession session = client.broker.log().openFetch(client.context, spec, sink);
-            session.start();
-            FetchResult result = sink.result.join();
-            session.cancel();
-            assertThat(result.content()).isInstanceOf(FetchResult.Records.class);
-            assertThat(result.source().follower()).isFalse();
-          });
+      await(() -> {
+        FirstResult sink = new FirstResult();
+        FetchSession session = client.broker.log().openFetch(client.context, spec, sink);
+        session.start();
+        FetchResult result = sink.result.join();
+        session.cancel();
+        assertThat(result.content()).isInstanceOf(FetchResult.Records.class);
+        assertThat(result.source().follower()).isFalse();
+      });
     }
   }
 
@@ -143,11 +142,10 @@ class NodeFailureTest {
       assertThat(text(consumer.next())).isEqualTo("native");
 
       DefinitionSweeper sweeper = first.impatientSweeper();
-      await(
-          () -> {
-            ForwardingWorkers.attempt("sweep", sweeper);
-            assertThat(routes.bindingCount("exchange.fan")).isEqualTo(1);
-          });
+      await(() -> {
+        ForwardingWorkers.attempt("sweep", sweeper);
+        assertThat(routes.bindingCount("exchange.fan")).isEqualTo(1);
+      });
       assertThat(routes.transientQueues()).map(StoredTap::getName).containsExactly("survives");
       assertThat(first.broker.queueLookup().byName("stored")).isNull();
       assertThat(first.count("gateway.swept.queues", "reason", "abandoned")).isPositive();

@@ -187,10 +187,9 @@ class OverflowTest {
     }
     assertThat(publish(client, "", source, "a b c")).isEqualTo("a b c");
     client.awaitReady(target, 1);
-    await(
-        () ->
-            assertThat(client.figures(source))
-                .matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
+    await(() ->
+        assertThat(client.figures(source))
+            .matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
 
     if (!way.equals("exclusive")) {
       owner.api.deleteQueue(source, false, false).join();
@@ -236,10 +235,9 @@ class OverflowTest {
                 .withLengthMax(0)
                 .withDeadLetters(DeadLetterPolicy.toQueue("crowded")));
     assertThat(publish(client, "", "removed", "a b c")).isEqualTo("a b c");
-    await(
-        () ->
-            assertThat(client.figures("removed"))
-                .matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
+    await(() ->
+        assertThat(client.figures("removed"))
+            .matches(figures -> figures.getDeadTotal() == 3 && figures.getDead() == 2));
 
     assertThat(admin.assess(List.of(ProposedChange.deleteQueue("removed"))).losses())
         .map(loss -> loss.description())
@@ -277,13 +275,12 @@ class OverflowTest {
     return client
         .api
         .publish(message(exchange, key, value), List.of())
-        .exceptionally(
-            failure -> {
-              assertThat(GatewayException.from(failure).kind())
-                  .as("%s", failure)
-                  .isEqualTo(GatewayException.Kind.FULL);
-              return false;
-            });
+        .exceptionally(failure -> {
+          assertThat(GatewayException.from(failure).kind())
+              .as("%s", failure)
+              .isEqualTo(GatewayException.Kind.FULL);
+          return false;
+        });
   }
 
   private static Message message(String exchange, String key, String value) {
@@ -292,22 +289,18 @@ class OverflowTest {
 
   private String lease(String queue, int count) {
     List<String> values = new ArrayList<>();
-    await(
-        () -> {
-          var request =
-              ReceiveRequest.newBuilder()
-                  .setQueue(queue)
-                  .setRecordsMax(count - values.size())
-                  .build();
-          client
-              .broker
-              .queues()
-              .receive(client.context, request)
-              .join()
-              .getDeliveriesList()
-              .forEach(each -> values.add(each.getRecord().getValue().toStringUtf8()));
-          assertThat(values).hasSize(count);
-        });
+    await(() -> {
+      var request =
+          ReceiveRequest.newBuilder().setQueue(queue).setRecordsMax(count - values.size()).build();
+      client
+          .broker
+          .queues()
+          .receive(client.context, request)
+          .join()
+          .getDeliveriesList()
+          .forEach(each -> values.add(each.getRecord().getValue().toStringUtf8()));
+      assertThat(values).hasSize(count);
+    });
     return String.join(" ", values);
   }
 }

@@ -148,11 +148,10 @@ final class TestClient {
   /** Waits until the explanation of the queue has advice with the text. */
   void awaitAdvice(String queue, String text) {
     var request = ExplainRequest.newBuilder().setQueue(queue).build();
-    await(
-        () ->
-            assertThat(broker.diagnostics().explain(context, request).join().getFindingsList())
-                .map(Finding::getAdvice)
-                .anyMatch(advice -> advice.contains(text)));
+    await(() ->
+        assertThat(broker.diagnostics().explain(context, request).join().getFindingsList())
+            .map(Finding::getAdvice)
+            .anyMatch(advice -> advice.contains(text)));
   }
 
   Consumer consume(String queue) {

@@ -133,11 +133,10 @@ class TopicSubscribersTest {
     Message got = client.consume(key).next();
     assertThat(List.of(text(got), got.exchange())).containsExactly("soon", key);
     assertThat(client.figures(key).getDelayed()).isZero();
-    await(
-        () ->
-            assertThat(client.broker.metrics().scrape(client.context).join())
-                .asString(UTF_8)
-                .contains("funes_exchange_scheduled_records{topic=\"exchange." + key + "\"} 1"));
+    await(() ->
+        assertThat(client.broker.metrics().scrape(client.context).join())
+            .asString(UTF_8)
+            .contains("funes_exchange_scheduled_records{topic=\"exchange." + key + "\"} 1"));
   }
 
   @Test

@@ -11,11 +11,10 @@ import org.junit.jupiter.api.Test;
 class RetainedBacklogTest {
   private final List<CompletableFuture<Void>> checks = new ArrayList<>();
   private final RetainedBacklog backlog =
-      new RetainedBacklog(
-          () -> {
-            checks.add(new CompletableFuture<>());
-            return checks.getLast();
-          });
+      new RetainedBacklog(() -> {
+        checks.add(new CompletableFuture<>());
+        return checks.getLast();
+      });
 
   @Test
   void publishersGetAtMostTwoWindowsAheadOfTheWriter() {

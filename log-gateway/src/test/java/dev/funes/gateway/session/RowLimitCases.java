@@ -103,18 +103,16 @@ abstract class RowLimitCases {
 
         var greedy = new AtomicLong(GIB);
         pretendedBytes = GIB + 1;
-        eventually(
-            () ->
-                feeds
-                    .retained("/")
-                    .admit(message("full.c", "new", 1, true), greedy)
-                    .handle(
-                        (_, failure) ->
-                            failure != null
-                                && GatewayException.from(failure)
-                                    .getMessage()
-                                    .contains("all retained messages"))
-                    .join());
+        eventually(() ->
+            feeds
+                .retained("/")
+                .admit(message("full.c", "new", 1, true), greedy)
+                .handle((_, failure) ->
+                    failure != null
+                        && GatewayException.from(failure)
+                            .getMessage()
+                            .contains("all retained messages"))
+                .join());
         feeds.retained("/").admit(message("full.a", "replaces", 1, true), greedy).join();
         feeds.retained("/").admit(message("full.c", "", 1, true), greedy).join();
         feeds.retained("/").admit(message("full.c", "not retained", 1, false), greedy).join();
@@ -186,11 +184,8 @@ abstract class RowLimitCases {
           .setShardBytesMax(request.getChange().getShardBytesMax() - pretendedBytes);
     }
     return BrokerCalls.retryIdempotent(() -> broker.rows().access(moved.build()))
-        .thenApply(
-            response ->
-                response.toBuilder()
-                    .setShardBytes(response.getShardBytes() + pretendedBytes)
-                    .build());
+        .thenApply(response ->
+            response.toBuilder().setShardBytes(response.getShardBytes() + pretendedBytes).build());
   }
 
   /** Connected to a node that does not exist, so that no sweeper changes it during the test. */

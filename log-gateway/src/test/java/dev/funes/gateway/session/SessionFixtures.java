@@ -30,12 +30,10 @@ final class SessionFixtures {
 
   /** Changes a session's head without telling its connection. */
   static void fence(SessionRows rows, String name) {
-    eventually(
-        () -> {
-          StoredSession head = rows.read(name).join().orElseThrow().head();
-          return rows.change(name, head, head.toBuilder().setSequence(-1).build(), List.of())
-              .join();
-        });
+    eventually(() -> {
+      StoredSession head = rows.read(name).join().orElseThrow().head();
+      return rows.change(name, head, head.toBuilder().setSequence(-1).build(), List.of()).join();
+    });
   }
 
   /** A sweeper for which a node is gone as soon as it does not respond. */

@@ -232,11 +232,10 @@ class TopicSessionsTest {
 
     SessionSweeper sweeper =
         sweeper(CLUSTER, 1, Map.of(head.getHolder(), (ConnectedTopicSession) lost.api));
-    eventually(
-        () -> {
-          sweeper.checkOwn();
-          return lost.failure.isDone();
-        });
+    eventually(() -> {
+      sweeper.checkOwn();
+      return lost.failure.isDone();
+    });
     lost.close();
 
     watcher.publish("will.lost", "end");
@@ -315,13 +314,12 @@ class TopicSessionsTest {
     rows.change("dead", null, dead.build(), List.of(SessionRows.will("dead", will))).join();
     List<SessionSweeper> impatient =
         List.of(sweeper(CLUSTER, other, Map.of()), sweeper(CLUSTER, other % 3 + 1, Map.of()));
-    eventually(
-        () -> {
-          for (SessionSweeper sweeper : impatient) {
-            sweeper.sweepLedShards();
-          }
-          return watcher.values().contains("died");
-        });
+    eventually(() -> {
+      for (SessionSweeper sweeper : impatient) {
+        sweeper.sweepLedShards();
+      }
+      return watcher.values().contains("died");
+    });
     watcher.publish("will.crash", "end");
     assertThat(watcher.until("end")).containsExactly("died", "end");
   }

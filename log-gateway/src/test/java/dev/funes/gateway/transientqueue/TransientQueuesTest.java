@@ -327,11 +327,10 @@ class TransientQueuesTest {
     cutOff.counts().join();
     queues.lose(cutOff.address().id(), BrokerErrors.unavailable("cut off"));
 
-    await(
-        () ->
-            assertThat(reasons)
-                .map(reason -> dropped(reason) - before.get(reasons.indexOf(reason)))
-                .containsExactly(1L, 2L, 3L, 4L, 6L));
+    await(() ->
+        assertThat(reasons)
+            .map(reason -> dropped(reason) - before.get(reasons.indexOf(reason)))
+            .containsExactly(1L, 2L, 3L, 4L, 6L));
   }
 
   private static long dropped(String reason) {

@@ -74,12 +74,11 @@ final class FollowerCall
         if (message == null) {
           break;
         }
-        notifyListener(
-            () -> {
-              if (listener != null) {
-                listener.onMessage(message);
-              }
-            });
+        notifyListener(() -> {
+          if (listener != null) {
+            listener.onMessage(message);
+          }
+        });
       }
     } catch (IOException e) {
       status = status.withCause(e).withDescription("the replication stream failed: " + e);

@@ -128,11 +128,10 @@ public final class HealthRule {
     Set<NodeId> peers = seen.paths().peers();
     long better =
         peers.stream()
-            .filter(
-                peer -> {
-                  NodeDelays theirs = seen.peerDelays().get(peer);
-                  return theirs == null ? withoutResponse : isBetter.test(theirs);
-                })
+            .filter(peer -> {
+              NodeDelays theirs = seen.peerDelays().get(peer);
+              return theirs == null ? withoutResponse : isBetter.test(theirs);
+            })
             .count();
     return better >= 2 && better > peers.size() / 2;
   }

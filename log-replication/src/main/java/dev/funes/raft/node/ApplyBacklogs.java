@@ -39,23 +39,21 @@ final class ApplyBacklogs {
       return CompletableFuture.completedFuture(null);
     }
     return ask(indexes, node, id)
-        .handle(
-            (applied, failure) -> {
-              if (failure != null) {
-                throw new CompletionException(
-                    new RaftUnavailableException(
-                        "raft group %s: node %s did not report its applied index"
-                            .formatted(id, node),
-                        SubmissionOutcomes.unwrapped(failure)));
-              }
-              if (committedIndex - applied > ENTRIES_MAX) {
-                throw new CompletionException(
-                    new ReplicaBehindException(
-                        "raft group %s: node %s has yet to apply %d entries"
-                            .formatted(id, node, committedIndex - applied)));
-              }
-              return null;
-            });
+        .handle((applied, failure) -> {
+          if (failure != null) {
+            throw new CompletionException(
+                new RaftUnavailableException(
+                    "raft group %s: node %s did not report its applied index".formatted(id, node),
+                    SubmissionOutcomes.unwrapped(failure)));
+          }
+          if (committedIndex - applied > ENTRIES_MAX) {
+            throw new CompletionException(
+                new ReplicaBehindException(
+                    "raft group %s: node %s has yet to apply %d entries"
+                        .formatted(id, node, committedIndex - applied)));
+          }
+          return null;
+        });
   }
 
   private static CompletableFuture<Long> ask(AppliedIndexes indexes, NodeId node, RaftGroupId id) {

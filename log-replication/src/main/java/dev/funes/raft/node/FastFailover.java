@@ -106,19 +106,18 @@ final class FastFailover {
     Thread.ofPlatform()
         .daemon()
         .name("raft-question-" + id)
-        .start(
-            () -> {
-              try {
-                RequestVoteReplyProto reply = server.getServerRpc().requestVote(preVote);
-                response.complete(
-                    reply.hasLastEntry()
-                        ? new PeerState(TermIndex.valueOf(reply.getLastEntry()), reply.getTerm())
-                        : null);
-              } catch (IOException | RuntimeException e) {
-                LOG.debug("raft group {}: node {} did not report its Raft log position", id, of, e);
-                response.complete(null);
-              }
-            });
+        .start(() -> {
+          try {
+            RequestVoteReplyProto reply = server.getServerRpc().requestVote(preVote);
+            response.complete(
+                reply.hasLastEntry()
+                    ? new PeerState(TermIndex.valueOf(reply.getLastEntry()), reply.getTerm())
+                    : null);
+          } catch (IOException | RuntimeException e) {
+            LOG.debug("raft group {}: node {} did not report its Raft log position", id, of, e);
+            response.complete(null);
+          }
+        });
     return response.completeOnTimeout(
         new PeerState(own, term), RESPONSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
   }
@@ -177,14 +176,13 @@ final class FastFailover {
     Thread.ofPlatform()
         .daemon()
         .name("raft-nomination-" + id)
-        .start(
-            () -> {
-              try {
-                server.getServerRpc().startLeaderElection(request);
-              } catch (IOException | RuntimeException e) {
-                LOG.debug("raft group {}: node {} did not confirm its nomination", id, follower, e);
-              }
-            });
+        .start(() -> {
+          try {
+            server.getServerRpc().startLeaderElection(request);
+          } catch (IOException | RuntimeException e) {
+            LOG.debug("raft group {}: node {} did not confirm its nomination", id, follower, e);
+          }
+        });
   }
 
   private RaftRpcRequestProto.Builder header(RaftPeerId from, RaftPeerId to) {

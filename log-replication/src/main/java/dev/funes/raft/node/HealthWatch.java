@@ -83,10 +83,8 @@ final class HealthWatch implements AutoCloseable {
     if (!paths.isIntact()) {
       links
           .barriers()
-          .failLate(
-              leader ->
-                  paths.isBroken(self, leader, PeerPort.RAFT_PORT)
-                      || !paths.replicates(leader, self));
+          .failLate(leader ->
+              paths.isBroken(self, leader, PeerPort.RAFT_PORT) || !paths.replicates(leader, self));
     }
     if (settings.balanceMillis() > 0) {
       decide(groups, paths, led, now);
@@ -107,16 +105,13 @@ final class HealthWatch implements AutoCloseable {
     health.update(delays, impairment);
     decision
         .transfers()
-        .forEach(
-            (id, to) -> {
-              LocalRaftGroup group = groups.get(id);
-              if (group != null) {
-                resign(
-                    group,
-                    to,
-                    impairment == null ? "its paths are better" : "this node is impaired");
-              }
-            });
+        .forEach((id, to) -> {
+          LocalRaftGroup group = groups.get(id);
+          if (group != null) {
+            resign(
+                group, to, impairment == null ? "its paths are better" : "this node is impaired");
+          }
+        });
   }
 
   /** With fewer than two peers, there is nothing to compare. */
@@ -134,9 +129,8 @@ final class HealthWatch implements AutoCloseable {
     Observation seen = last;
     return seen != null
         && seen.led().stream()
-            .anyMatch(
-                group ->
-                    group.status().group().equals(id) && Successors.wouldKeep(node, group, seen));
+            .anyMatch(group ->
+                group.status().group().equals(id) && Successors.wouldKeep(node, group, seen));
   }
 
   private static void logChange(@Nullable Impairment before, @Nullable Impairment after) {
@@ -157,14 +151,13 @@ final class HealthWatch implements AutoCloseable {
     var _ =
         group
             .resign(to)
-            .exceptionally(
-                failure -> {
-                  LOG.info(
-                      "raft group {}: leadership transfer failed: {}",
-                      id,
-                      SubmissionOutcomes.text(failure));
-                  return null;
-                });
+            .exceptionally(failure -> {
+              LOG.info(
+                  "raft group {}: leadership transfer failed: {}",
+                  id,
+                  SubmissionOutcomes.text(failure));
+              return null;
+            });
   }
 
   @Override

@@ -99,29 +99,25 @@ final class LeaderBalancer {
         NodeId to = preferred(status);
         moving =
             hasBadLink(to, status)
-                .thenCompose(
-                    bad -> {
-                      if (bad) {
-                        LOG.info(
-                            "raft group {}: preferred leader node {} has a slow or broken link",
-                            id,
-                            to);
-                        return CompletableFuture.<Void>completedFuture(null);
-                      }
-                      LOG.info(
-                          "raft group {}: transferring leadership to preferred leader node {}",
-                          id,
-                          to);
-                      return group.transferLeadership(to, TRANSFER_MILLIS_MAX);
-                    })
-                .exceptionally(
-                    failure -> {
-                      LOG.info(
-                          "raft group {}: leadership transfer failed or timed out: {}",
-                          id,
-                          SubmissionOutcomes.text(SubmissionOutcomes.unwrapped(failure)));
-                      return null;
-                    });
+                .thenCompose(bad -> {
+                  if (bad) {
+                    LOG.info(
+                        "raft group {}: preferred leader node {} has a slow or broken link",
+                        id,
+                        to);
+                    return CompletableFuture.<Void>completedFuture(null);
+                  }
+                  LOG.info(
+                      "raft group {}: transferring leadership to preferred leader node {}", id, to);
+                  return group.transferLeadership(to, TRANSFER_MILLIS_MAX);
+                })
+                .exceptionally(failure -> {
+                  LOG.info(
+                      "raft group {}: leadership transfer failed or timed out: {}",
+                      id,
+                      SubmissionOutcomes.text(SubmissionOutcomes.unwrapped(failure)));
+                  return null;
+                });
       }
     }
   }

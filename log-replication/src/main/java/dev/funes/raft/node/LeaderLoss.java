@@ -67,16 +67,15 @@ final class LeaderLoss implements AutoCloseable {
           Thread.ofPlatform()
               .daemon()
               .name("leader-loss-" + node)
-              .start(
-                  () -> {
-                    try {
-                      probe(node);
-                    } catch (InterruptedException e) {
-                      Thread.currentThread().interrupt();
-                    } finally {
-                      probing.remove(node);
-                    }
-                  });
+              .start(() -> {
+                try {
+                  probe(node);
+                } catch (InterruptedException e) {
+                  Thread.currentThread().interrupt();
+                } finally {
+                  probing.remove(node);
+                }
+              });
     }
   }
 

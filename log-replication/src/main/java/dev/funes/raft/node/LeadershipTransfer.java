@@ -110,11 +110,10 @@ final class LeadershipTransfer {
     return status.followers().stream()
         .filter(each -> !each.listener() && each.silentMillis() < SILENT_MILLIS_MAX)
         .map(RaftGroupStatus.Follower::node)
-        .filter(
-            node -> {
-              NodeEndpoint endpoint = placement.node(node);
-              return endpoint != null && !stopping.contains(node) && !isGone.test(endpoint);
-            })
+        .filter(node -> {
+          NodeEndpoint endpoint = placement.node(node);
+          return endpoint != null && !stopping.contains(node) && !isGone.test(endpoint);
+        })
         .toList();
   }
 

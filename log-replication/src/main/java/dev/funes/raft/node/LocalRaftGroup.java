@@ -136,13 +136,12 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
       var _ =
           requests
               .submitClientRequestAsync(request(proposal, RaftClientRequest.writeRequestType()))
-              .whenComplete(
-                  (reply, failure) -> {
-                    if (reply != null && reply.isSuccess()) {
-                      times.ended(StageTimes.Stage.REPLICATION, startNanos);
-                    }
-                    result.complete(SubmissionOutcomes.of(proposal, reply, failure, leader()));
-                  });
+              .whenComplete((reply, failure) -> {
+                if (reply != null && reply.isSuccess()) {
+                  times.ended(StageTimes.Stage.REPLICATION, startNanos);
+                }
+                result.complete(SubmissionOutcomes.of(proposal, reply, failure, leader()));
+              });
     } catch (IOException | RuntimeException e) {
       result.complete(SubmissionOutcomes.of(proposal, null, e, leader()));
     }
@@ -180,15 +179,14 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
   CompletableFuture<Void> resign(NodeId to) {
     long term = info().getCurrentTerm();
     return transferNow(to, RESIGN_MILLIS)
-        .exceptionallyCompose(
-            _ -> {
-              if (!isLeader() || info().getCurrentTerm() != term) {
-                return CompletableFuture.completedFuture(null);
-              }
-              failover.nominate(to, term);
-              // Without heartbeats, the followers elect a leader even if the nomination is lost.
-              return transferNow(null, proposalMillisMax);
-            });
+        .exceptionallyCompose(_ -> {
+          if (!isLeader() || info().getCurrentTerm() != term) {
+            return CompletableFuture.completedFuture(null);
+          }
+          failover.nominate(to, term);
+          // Without heartbeats, the followers elect a leader even if the nomination is lost.
+          return transferNow(null, proposalMillisMax);
+        });
   }
 
   /**
@@ -257,14 +255,13 @@ final class LocalRaftGroup implements LeaderBalancer.Movable {
                 calls.incrementAndGet(),
                 CHECKPOINT_MILLIS_MAX,
                 1))
-        .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                LOG.debug("raft group {}: checkpoint failed", id, failure);
-              }
-              adapter.findPurgeable();
-              return null;
-            });
+        .handle((_, failure) -> {
+          if (failure != null) {
+            LOG.debug("raft group {}: checkpoint failed", id, failure);
+          }
+          adapter.findPurgeable();
+          return null;
+        });
   }
 
   void fsyncAppliedIndex() {

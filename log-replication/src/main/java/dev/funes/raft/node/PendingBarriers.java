@@ -52,10 +52,9 @@ final class PendingBarriers {
   void failLate(Predicate<NodeId> isBroken) {
     late()
         .filter(barrier -> isBroken.test(barrier.leader))
-        .forEach(
-            barrier ->
-                barrier.result.completeExceptionally(
-                    new RaftUnavailableException("node " + barrier.leader + " is unreachable")));
+        .forEach(barrier ->
+            barrier.result.completeExceptionally(
+                new RaftUnavailableException("node " + barrier.leader + " is unreachable")));
   }
 
   private Stream<Barrier> late() {

@@ -32,12 +32,11 @@ final class RaftConfigurations {
   /** The configuration of a new Raft group. */
   static List<RaftPeer> initialPeers(List<NodeEndpoint> voters, List<NodeEndpoint> listeners) {
     List<RaftPeer> peers = new ArrayList<>(voters.stream().map(RatisIds::peer).toList());
-    listeners.forEach(
-        node ->
-            peers.add(
-                RaftPeer.newBuilder(RatisIds.peer(node))
-                    .setStartupRole(RaftPeerRole.LISTENER)
-                    .build()));
+    listeners.forEach(node ->
+        peers.add(
+            RaftPeer.newBuilder(RatisIds.peer(node))
+                .setStartupRole(RaftPeerRole.LISTENER)
+                .build()));
     return peers;
   }
 

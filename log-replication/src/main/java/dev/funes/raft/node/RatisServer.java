@@ -67,14 +67,13 @@ final class RatisServer {
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(RatisIds.peerId(self))
-            .setStateMachineRegistry(
-                id -> {
-                  StateMachineAdapter adapter = adapters.get(id);
-                  if (adapter == null) {
-                    throw new IllegalStateException("expected a raft group of ours, was " + id);
-                  }
-                  return adapter;
-                })
+            .setStateMachineRegistry(id -> {
+              StateMachineAdapter adapter = adapters.get(id);
+              if (adapter == null) {
+                throw new IllegalStateException("expected a raft group of ours, was " + id);
+              }
+              return adapter;
+            })
             .setProperties(properties)
             .setParameters(parameters)
             .build();

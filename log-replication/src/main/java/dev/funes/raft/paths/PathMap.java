@@ -92,11 +92,10 @@ public record PathMap(
     return Stream.concat(voters.stream(), everyone.stream())
         .distinct()
         .filter(other -> !other.equals(leader))
-        .mapToInt(
-            other ->
-                !canUse(other, leader, voters.contains(other)) || isUnverified(leader, other)
-                    ? 2
-                    : areLinked(leader, other) ? 0 : 1)
+        .mapToInt(other ->
+            !canUse(other, leader, voters.contains(other)) || isUnverified(leader, other)
+                ? 2
+                : areLinked(leader, other) ? 0 : 1)
         .sum();
   }
 

@@ -103,12 +103,11 @@ final class PeerStates {
       return new PathMap(self, peers, Set.of(), Map.of(), Set.of());
     }
     Map<NodeId, PathReport> reports = new HashMap<>(Map.of(self, report(now)));
-    states.forEach(
-        (node, state) -> {
-          if (state.report != null && !state.isOutdated(now)) {
-            reports.put(node, state.report);
-          }
-        });
+    states.forEach((node, state) -> {
+      if (state.report != null && !state.isOutdated(now)) {
+        reports.put(node, state.report);
+      }
+    });
     Set<NodeId> everyone = new HashSet<>();
     if (states.size() <= NEIGHBORS_MAX) {
       everyone.addAll(states.keySet());
@@ -121,20 +120,19 @@ final class PeerStates {
     Map<NodeId, Set<PeerPort>> broken = new HashMap<>();
     Set<NodeId> unverified = new HashSet<>();
     Set<NodeId> absent = new HashSet<>();
-    states.forEach(
-        (node, state) -> {
-          if (state.hasBrokenPath()) {
-            broken.put(node, state.brokenPorts());
-          }
-          if (state.isLate(now)
-              || state.isUnsteady(now)
-              || (isNeighbor(state) && state.isOutdated(now))) {
-            unverified.add(node);
-          }
-          if (state.isChecked() && !state.serves()) {
-            absent.add(node);
-          }
-        });
+    states.forEach((node, state) -> {
+      if (state.hasBrokenPath()) {
+        broken.put(node, state.brokenPorts());
+      }
+      if (state.isLate(now)
+          || state.isUnsteady(now)
+          || (isNeighbor(state) && state.isOutdated(now))) {
+        unverified.add(node);
+      }
+      if (state.isChecked() && !state.serves()) {
+        absent.add(node);
+      }
+    });
     return new PathReport(
         own.serves(), own.portsOpen(), own.entriesPort(), broken, unverified, absent);
   }
@@ -173,10 +171,9 @@ final class PeerStates {
     return states.values().stream()
         .filter(witness -> !witness.isOutdated(now))
         .map(witness -> witness.report)
-        .anyMatch(
-            report ->
-                report != null
-                    && !report.absent().contains(node)
-                    && !report.unverified().contains(node));
+        .anyMatch(report ->
+            report != null
+                && !report.absent().contains(node)
+                && !report.unverified().contains(node));
   }
 }

@@ -40,11 +40,10 @@ final class SocketChecks implements PeerChecks {
   @Override
   public CompletableFuture<Result> start(Request request, Consumer<PathReport> reported) {
     return completedFuture(request)
-        .thenCompose(
-            _ ->
-                request.entriesPort() == 0
-                    ? introduce(request, reported)
-                    : echo(request, request.entriesPort(), reported))
+        .thenCompose(_ ->
+            request.entriesPort() == 0
+                ? introduce(request, reported)
+                : echo(request, request.entriesPort(), reported))
         .exceptionally(_ -> new Result(Map.of(), 0, null)); // This node is shutting down.
   }
 
@@ -59,18 +58,16 @@ final class SocketChecks implements PeerChecks {
                 (first, second) ->
                     new Result(
                         Map.of(PeerPort.PORT, first, PeerPort.RAFT_PORT, second), 0, report));
-    return port.thenCompose(
-        outcome ->
-            outcome != ProbeOutcome.CONNECTED
-                ? handshakes.apply(null)
-                : remote
-                    .reaches(node.id(), request.doubted())
-                    .thenCompose(
-                        reach ->
-                            reach.entriesPort() == 0
-                                ? handshakes.apply(reportOfEarlierRelease(request, reach))
-                                : echo(request, reach.entriesPort(), reported))
-                    .exceptionallyCompose(_ -> handshakes.apply(null)));
+    return port.thenCompose(outcome ->
+        outcome != ProbeOutcome.CONNECTED
+            ? handshakes.apply(null)
+            : remote
+                .reaches(node.id(), request.doubted())
+                .thenCompose(reach ->
+                    reach.entriesPort() == 0
+                        ? handshakes.apply(reportOfEarlierRelease(request, reach))
+                        : echo(request, reach.entriesPort(), reported))
+                .exceptionallyCompose(_ -> handshakes.apply(null)));
   }
 
   private static PathReport reportOfEarlierRelease(Request request, RemoteLinks.Reach reach) {
@@ -85,18 +82,17 @@ final class SocketChecks implements PeerChecks {
   private CompletableFuture<Result> echo(
       Request request, int entriesPort, Consumer<PathReport> reported) {
     return echoOnce(request, entriesPort, reported)
-        .thenCompose(
-            first -> {
-              PathReport report = first.report();
-              boolean repeats =
-                  report != null
-                      && report.portsOpen()
-                      && (first.outcomes().containsValue(ProbeOutcome.REFUSED)
-                          || report.entriesPort() != entriesPort);
-              return report != null && repeats
-                  ? echoOnce(request, report.entriesPort(), reported)
-                  : completedFuture(first);
-            });
+        .thenCompose(first -> {
+          PathReport report = first.report();
+          boolean repeats =
+              report != null
+                  && report.portsOpen()
+                  && (first.outcomes().containsValue(ProbeOutcome.REFUSED)
+                      || report.entriesPort() != entriesPort);
+          return report != null && repeats
+              ? echoOnce(request, report.entriesPort(), reported)
+              : completedFuture(first);
+        });
   }
 
   private CompletableFuture<Result> echoOnce(
@@ -107,12 +103,11 @@ final class SocketChecks implements PeerChecks {
     Map<PeerPort, ProbeOutcome> outcomes = new ConcurrentHashMap<>();
     return CompletableFuture.allOf(
             Stream.of(PeerPort.values())
-                .map(
-                    port -> {
-                      int number = PeerState.number(node, port, entriesPort);
-                      return run(() -> probe.echo(node, number, request.alert(), received))
-                          .thenAccept(outcome -> outcomes.put(port, outcome));
-                    })
+                .map(port -> {
+                  int number = PeerState.number(node, port, entriesPort);
+                  return run(() -> probe.echo(node, number, request.alert(), received))
+                      .thenAccept(outcome -> outcomes.put(port, outcome));
+                })
                 .toArray(CompletableFuture<?>[]::new))
         .thenApply(_ -> new Result(outcomes, entriesPort, latest.get()));
   }

@@ -84,10 +84,8 @@ final class EntryIntake implements InvocationHandler {
         // Before the replica has started, Ratis would begin a copy that it can never finish.
         return adapter(division(request.getServerRequest()))
             .appendGate()
-            .admit(
-                () ->
-                    withAppendLock(
-                        request.getServerRequest(), () -> server.installSnapshot(request)));
+            .admit(() ->
+                withAppendLock(request.getServerRequest(), () -> server.installSnapshot(request)));
       }
     }
     try {
@@ -126,12 +124,10 @@ final class EntryIntake implements InvocationHandler {
       boolean wasReady = info.isLeaderReady();
       return server
           .readIndexAsync(request)
-          .thenCompose(
-              reply ->
-                  reply.getServerReply().getSuccess()
-                          && !(wasReady && info.getCurrentTerm() == term)
-                      ? readIndex(request)
-                      : CompletableFuture.completedFuture(reply));
+          .thenCompose(reply ->
+              reply.getServerReply().getSuccess() && !(wasReady && info.getCurrentTerm() == term)
+                  ? readIndex(request)
+                  : CompletableFuture.completedFuture(reply));
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }

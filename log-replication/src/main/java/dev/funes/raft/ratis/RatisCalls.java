@@ -39,13 +39,12 @@ public final class RatisCalls {
     }
     return result
         .orTimeout(millisMax, MILLISECONDS)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    failure instanceof TimeoutException
-                        ? new RaftUnavailableException(
-                            message(operation) + " timed out after " + millisMax + " ms")
-                        : failure));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                failure instanceof TimeoutException
+                    ? new RaftUnavailableException(
+                        message(operation) + " timed out after " + millisMax + " ms")
+                    : failure));
   }
 
   private void finish(

@@ -61,17 +61,16 @@ final class SnapshotInstall {
     Thread.ofPlatform()
         .daemon()
         .name("raft-changeover-" + group)
-        .start(
-            () -> {
-              try {
-                TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
-                while (fetched == fetch && notifySelf(server, ratisGroup, first)) {
-                  TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
-                }
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        .start(() -> {
+          try {
+            TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
+            while (fetched == fetch && notifySelf(server, ratisGroup, first)) {
+              TimeUnit.MILLISECONDS.sleep(WAIT_MILLIS);
+            }
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 
   /** Ratis is about to install the checkpoint: removes the Raft log that it replaces. */

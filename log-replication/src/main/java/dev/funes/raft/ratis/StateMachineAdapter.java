@@ -400,17 +400,16 @@ public final class StateMachineAdapter extends BaseStateMachine {
         RatisIds.node(role.getFollowerInfo().getLeaderInfo().getId().getId().toStringUtf8());
     return state
         .fetchCheckpoint(leader, first.getIndex())
-        .thenApply(
-            fetched -> {
-              if (fetched == null) {
-                // After a failure Ratis retries, and accepts entries in the meantime.
-                throw new CompletionException(
-                    new IOException("node " + leader + " has no usable checkpoint"));
-              }
-              snapshotInstall.ensureInstalled(
-                  getServer().join(), getGroupId(), first, termIndex(fetched));
-              return termIndex(fetched);
-            });
+        .thenApply(fetched -> {
+          if (fetched == null) {
+            // After a failure Ratis retries, and accepts entries in the meantime.
+            throw new CompletionException(
+                new IOException("node " + leader + " has no usable checkpoint"));
+          }
+          snapshotInstall.ensureInstalled(
+              getServer().join(), getGroupId(), first, termIndex(fetched));
+          return termIndex(fetched);
+        });
   }
 
   /** A follower responds with "unavailable" only if {@link #canCatchUpFrom} holds there. */

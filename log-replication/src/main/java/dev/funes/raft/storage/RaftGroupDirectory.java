@@ -156,19 +156,18 @@ public final class RaftGroupDirectory {
    */
   public TermIndexed replay(GroupStateMachine state, long lastIndex) throws IOException {
     TermIndexed[] last = {state.latestCheckpoint()};
-    read(
-        (at, command) -> {
-          if (at.index() == last[0].index() + 1
-              && at.term() >= last[0].term()
-              && at.index() <= lastIndex) {
-            if (command == null) {
-              state.advance(at.term(), at.index());
-            } else {
-              state.apply(at.term(), at.index(), command);
-            }
-            last[0] = at;
-          }
-        });
+    read((at, command) -> {
+      if (at.index() == last[0].index() + 1
+          && at.term() >= last[0].term()
+          && at.index() <= lastIndex) {
+        if (command == null) {
+          state.advance(at.term(), at.index());
+        } else {
+          state.apply(at.term(), at.index(), command);
+        }
+        last[0] = at;
+      }
+    });
     return last[0];
   }
 

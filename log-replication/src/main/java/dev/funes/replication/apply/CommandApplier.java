@@ -459,15 +459,14 @@ final class CommandApplier implements AutoCloseable {
 
   private Applied expire(long beforeMillis) throws IOException {
     changes.flush();
-    keyed.forEachProducer(
-        (topicId, partition, producerId, state) -> {
-          PartitionId id = new PartitionId(topicId, partition);
-          if (state.lastTimestampMillis() < beforeMillis
-              && !moveStates.isClosed(id)
-              && slots.slots().open(id, producerId) == null) {
-            changes.now().deleteProducer(topicId, partition, producerId);
-          }
-        });
+    keyed.forEachProducer((topicId, partition, producerId, state) -> {
+      PartitionId id = new PartitionId(topicId, partition);
+      if (state.lastTimestampMillis() < beforeMillis
+          && !moveStates.isClosed(id)
+          && slots.slots().open(id, producerId) == null) {
+        changes.now().deleteProducer(topicId, partition, producerId);
+      }
+    });
     changes.flush();
     return new Done();
   }

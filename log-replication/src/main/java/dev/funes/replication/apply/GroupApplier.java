@@ -123,12 +123,11 @@ final class GroupApplier {
     StoredGroup record = groups.get(group).record();
     boolean hasOwnOffset =
         offsets.stream()
-            .anyMatch(
-                each -> {
-                  CommittedOffset stored =
-                      changes.now().offset(group, each.topicId(), each.partition());
-                  return stored != null && stored.leaderEpoch() != CopyOffsets.EPOCH;
-                });
+            .anyMatch(each -> {
+              CommittedOffset stored =
+                  changes.now().offset(group, each.topicId(), each.partition());
+              return stored != null && stored.leaderEpoch() != CopyOffsets.EPOCH;
+            });
     if (hasOwnOffset || (record != null && record.memberCount() > 0) || slots.hasOpenSlot(group)) {
       return ClassicRejection.HAS_MEMBERS;
     }

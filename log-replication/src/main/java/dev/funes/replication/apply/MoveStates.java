@@ -38,10 +38,8 @@ public final class MoveStates {
     MoveStates stored = new MoveStates(rows);
     stored
         .all()
-        .forEach(
-            (id, state) ->
-                stored.put(
-                    changes, id, state.withInherited(state.epochShift(), namespaces.apply(id))));
+        .forEach((id, state) ->
+            stored.put(changes, id, state.withInherited(state.epochShift(), namespaces.apply(id))));
   }
 
   /** Returns null if the partition has not been part of a move here. */

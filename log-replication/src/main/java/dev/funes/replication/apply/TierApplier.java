@@ -36,13 +36,12 @@ final class TierApplier {
     this.keyed = keyed;
     this.changes = changes;
     TierRows.read(keyed.rows())
-        .forEach(
-            (id, tier) -> {
-              PartitionLog log = partitions.log(id);
-              if (log != null) {
-                log.tier(tier);
-              }
-            });
+        .forEach((id, tier) -> {
+          PartitionLog log = partitions.log(id);
+          if (log != null) {
+            log.tier(tier);
+          }
+        });
   }
 
   Applied apply(TierCommand command, long term) throws IOException {

@@ -158,11 +158,10 @@ public final class BackupPartition {
             AbortedRows.overlapping(part.state().rows(), id, segment.baseOffset, segment.nextOffset)
                 .stream(),
             undecided.stream())
-        .forEach(
-            each ->
-                dropped
-                    .computeIfAbsent(each.producerId(), _ -> new TreeMap<>())
-                    .put(each.firstOffset(), each.markerOffset()));
+        .forEach(each ->
+            dropped
+                .computeIfAbsent(each.producerId(), _ -> new TreeMap<>())
+                .put(each.firstOffset(), each.markerOffset()));
     return dropped;
   }
 

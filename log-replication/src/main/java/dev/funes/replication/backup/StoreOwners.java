@@ -84,12 +84,11 @@ public final class StoreOwners {
    */
   public List<StoreOwner> configured(Placement placement, List<String> dataIds) {
     StoreOwner wanted = StoreOwnership.of(placement, ClusterMembers.NONE);
-    return matching(
-        each ->
-            dataIds.isEmpty()
-                ? (each.name().equals(wanted.name())
-                    && !Collections.disjoint(each.addresses(), wanted.addresses()))
-                : !Collections.disjoint(each.dataIds(), dataIds));
+    return matching(each ->
+        dataIds.isEmpty()
+            ? (each.name().equals(wanted.name())
+                && !Collections.disjoint(each.addresses(), wanted.addresses()))
+            : !Collections.disjoint(each.dataIds(), dataIds));
   }
 
   /** Lists every object of the tier. */

@@ -56,10 +56,9 @@ final class TierFiles {
     }
     return remotes.stream()
         .sorted(Comparator.comparingLong(remote -> remote.segment.lastAppendMillis()))
-        .map(
-            remote ->
-                new GroupUpload.Item(
-                    remote.segment.sizeBytes(), writer -> upload(remote, store, writer)))
+        .map(remote ->
+            new GroupUpload.Item(
+                remote.segment.sizeBytes(), writer -> upload(remote, store, writer)))
         .toList();
   }
 

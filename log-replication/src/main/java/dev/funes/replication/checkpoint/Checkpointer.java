@@ -296,13 +296,12 @@ public final class Checkpointer {
   private synchronized void deleteObsolete() throws IOException {
     Job job = pendingCleanup;
     if (!closed && job != null) {
-      pins.deleteUnlessPinned(
-          () -> {
-            partitions.deleteRetired(job.partitions, job.at.index());
-            store.deleteOlderThan(job.at.index());
-            pendingCleanup = null;
-            keepsDropped = false;
-          });
+      pins.deleteUnlessPinned(() -> {
+        partitions.deleteRetired(job.partitions, job.at.index());
+        store.deleteOlderThan(job.at.index());
+        pendingCleanup = null;
+        keepsDropped = false;
+      });
     }
   }
 }

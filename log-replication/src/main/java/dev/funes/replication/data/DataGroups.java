@@ -166,12 +166,11 @@ public final class DataGroups {
             maintenance.executor("apply retention and expiry"));
     group
         .groupState()
-        .onLeadershipChanged(
-            () -> {
-              group.leadershipChanged();
-              leadershipListeners.forEach(each -> each.accept(group.id()));
-              maintenance.execute("reconcile partitions", reconciler::leadershipChanged);
-            });
+        .onLeadershipChanged(() -> {
+          group.leadershipChanged();
+          leadershipListeners.forEach(each -> each.accept(group.id()));
+          maintenance.execute("reconcile partitions", reconciler::leadershipChanged);
+        });
     List<Scheduler.Task> repeated =
         List.of(
             maintenance.every(

@@ -191,12 +191,11 @@ final class LeaderExpiry {
     AtomicBoolean due = new AtomicBoolean();
     group
         .state()
-        .forEachProducer(
-            (_, _, _, producer) -> {
-              if (producer.lastTimestampMillis() < beforeMillis) {
-                due.set(true);
-              }
-            });
+        .forEachProducer((_, _, _, producer) -> {
+          if (producer.lastTimestampMillis() < beforeMillis) {
+            due.set(true);
+          }
+        });
     if (due.get()) {
       propose(new ExpireProducers(beforeMillis));
     }

@@ -108,12 +108,11 @@ public final class PartitionAgenda {
 
   /** Ends the rest of a topic's partitions. */
   public void wake(Topic topic) {
-    led.forEach(
-        (group, each) ->
-            topic
-                .partitions()
-                .filter(id -> group.groupState().partitions().partition(id) != null)
-                .forEach(each::wake));
+    led.forEach((group, each) ->
+        topic
+            .partitions()
+            .filter(id -> group.groupState().partitions().partition(id) != null)
+            .forEach(each::wake));
   }
 
   /** Ends the rest of all partitions. */

@@ -106,12 +106,11 @@ final class PartitionReconciler {
     if (outcome != null) {
       inFlight.put(id, proposal);
       var _ =
-          outcome.whenComplete(
-              (_, _) -> {
-                inFlight.remove(id, proposal);
-                // Also after a success, because the topic may have changed back meanwhile.
-                partitionChanged(id);
-              });
+          outcome.whenComplete((_, _) -> {
+            inFlight.remove(id, proposal);
+            // Also after a success, because the topic may have changed back meanwhile.
+            partitionChanged(id);
+          });
     }
   }
 
@@ -123,19 +122,18 @@ final class PartitionReconciler {
     int leadership = group.leadership();
     var _ =
         raft.readBarrier(RaftGroupId.METADATA)
-            .whenComplete(
-                (_, failure) ->
-                    maintenance.execute(
-                        "reconcile partitions",
-                        () -> {
-                          syncing = false;
-                          if (failure == null) {
-                            group.markViewSynced(leadership);
-                            reconcile();
-                          } else {
-                            retry();
-                          }
-                        }));
+            .whenComplete((_, failure) ->
+                maintenance.execute(
+                    "reconcile partitions",
+                    () -> {
+                      syncing = false;
+                      if (failure == null) {
+                        group.markViewSynced(leadership);
+                        reconcile();
+                      } else {
+                        retry();
+                      }
+                    }));
   }
 
   private void retry() {

@@ -64,11 +64,10 @@ final class RowExpiry {
       return;
     }
     Deque<Long> orphans = new ArrayDeque<>(candidates(catalog, nowMillis));
-    orphans.removeIf(
-        owner ->
-            RowCommand.isPermanent(owner)
-                || !catalog.isDeleted(owner)
-                || rows.get().version(owner) == OwnedRows.NO_VERSION);
+    orphans.removeIf(owner ->
+        RowCommand.isPermanent(owner)
+            || !catalog.isDeleted(owner)
+            || rows.get().version(owner) == OwnedRows.NO_VERSION);
     checked = catalog;
     swept = List.copyOf(orphans);
     List<CompletableFuture<Void>> workers = new ArrayList<>();
@@ -130,14 +129,11 @@ final class RowExpiry {
                   }
                 },
                 maintenance)
-            .exceptionally(
-                failure -> {
-                  LOG.debug(
-                      "deleting the rows of queue {} failed; a later round retries",
-                      owner,
-                      failure);
-                  done.complete(null);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              LOG.debug(
+                  "deleting the rows of queue {} failed; a later round retries", owner, failure);
+              done.complete(null);
+              return null;
+            });
   }
 }

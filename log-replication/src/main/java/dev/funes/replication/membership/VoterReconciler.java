@@ -167,9 +167,8 @@ public final class VoterReconciler {
   private CompletableFuture<Void> remove(RaftGroupId id, NodeId node, List<NodeId> desired) {
     return CompletableFuture.allOf(
             desired.stream()
-                .filter(
-                    stays ->
-                        !stays.equals(self) && raft.status(id).keepsUp(stays, SILENT_MILLIS_MAX))
+                .filter(stays ->
+                    !stays.equals(self) && raft.status(id).keepsUp(stays, SILENT_MILLIS_MAX))
                 .map(stays -> raft.requireShortBacklog(id, stays))
                 .toArray(CompletableFuture[]::new))
         .thenCompose(_ -> raft.removeVoter(id, node));

@@ -36,10 +36,9 @@ public final class ClusterBootstrap {
     proposed = true;
     var _ =
         (needsUuid ? metadata.setUuid(UUID.randomUUID()) : metadata.found(configured))
-            .whenComplete(
-                (outcome, failure) -> {
-                  proposed = false; // The next poll retries if necessary.
-                  LOG.debug("storing the placement or UUID: {}", outcome, failure);
-                });
+            .whenComplete((outcome, failure) -> {
+              proposed = false; // The next poll retries if necessary.
+              LOG.debug("storing the placement or UUID: {}", outcome, failure);
+            });
   }
 }

@@ -186,19 +186,18 @@ public final class MetadataGroup {
       return completedFuture(failed.apply(new TopicOutcome.NotLeader(leader())));
     }
     return submit(command)
-        .thenApply(
-            submission ->
-                switch (submission) {
-                  case Committed(ByteBuffer reply) -> applied.apply(reply);
-                  case NotLeader(var leader, boolean unknown) ->
-                      failed.apply(
-                          unknown
-                              ? new TopicOutcome.UnknownOutcome("leadership was lost")
-                              : new TopicOutcome.NotLeader(leader));
-                  case Rejected _ ->
-                      failed.apply(new TopicOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS));
-                  case Unknown(String why) -> failed.apply(new TopicOutcome.UnknownOutcome(why));
-                });
+        .thenApply(submission ->
+            switch (submission) {
+              case Committed(ByteBuffer reply) -> applied.apply(reply);
+              case NotLeader(var leader, boolean unknown) ->
+                  failed.apply(
+                      unknown
+                          ? new TopicOutcome.UnknownOutcome("leadership was lost")
+                          : new TopicOutcome.NotLeader(leader));
+              case Rejected _ ->
+                  failed.apply(new TopicOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS));
+              case Unknown(String why) -> failed.apply(new TopicOutcome.UnknownOutcome(why));
+            });
   }
 
   /** Allocates a unique producer id. */
@@ -224,14 +223,13 @@ public final class MetadataGroup {
       return completedFuture(new ProducerIdOutcome.NotLeader(leader()));
     }
     return submit(command)
-        .thenApply(
-            submission ->
-                switch (submission) {
-                  case Committed(ByteBuffer reply) -> ReplyOutcomes.producerIdOutcome(reply);
-                  case NotLeader(var leader, _) -> new ProducerIdOutcome.NotLeader(leader);
-                  case Rejected _ -> new ProducerIdOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
-                  case Unknown(String why) -> new ProducerIdOutcome.UnknownOutcome(why);
-                });
+        .thenApply(submission ->
+            switch (submission) {
+              case Committed(ByteBuffer reply) -> ReplyOutcomes.producerIdOutcome(reply);
+              case NotLeader(var leader, _) -> new ProducerIdOutcome.NotLeader(leader);
+              case Rejected _ -> new ProducerIdOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
+              case Unknown(String why) -> new ProducerIdOutcome.UnknownOutcome(why);
+            });
   }
 
   /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
@@ -240,17 +238,16 @@ public final class MetadataGroup {
       return completedFuture(new SecurityOutcome.NotLeader(leader()));
     }
     return submit(new ChangeSecurity(command))
-        .thenApply(
-            submission ->
-                switch (submission) {
-                  case Committed(ByteBuffer reply) -> ReplyOutcomes.securityOutcome(reply);
-                  case NotLeader(var leader, boolean unknown) ->
-                      unknown
-                          ? new SecurityOutcome.UnknownOutcome("leadership was lost")
-                          : new SecurityOutcome.NotLeader(leader);
-                  case Rejected _ -> new SecurityOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
-                  case Unknown(String why) -> new SecurityOutcome.UnknownOutcome(why);
-                });
+        .thenApply(submission ->
+            switch (submission) {
+              case Committed(ByteBuffer reply) -> ReplyOutcomes.securityOutcome(reply);
+              case NotLeader(var leader, boolean unknown) ->
+                  unknown
+                      ? new SecurityOutcome.UnknownOutcome("leadership was lost")
+                      : new SecurityOutcome.NotLeader(leader);
+              case Rejected _ -> new SecurityOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
+              case Unknown(String why) -> new SecurityOutcome.UnknownOutcome(why);
+            });
   }
 
   /** Stores the initial placement from the founders' configuration. Only the first one counts. */
@@ -331,17 +328,16 @@ public final class MetadataGroup {
       return completedFuture(new PlacementOutcome.NotLeader(leader()));
     }
     return submit(command)
-        .thenApply(
-            submission ->
-                switch (submission) {
-                  case Committed(ByteBuffer reply) -> ReplyOutcomes.placementOutcome(reply);
-                  case NotLeader(var leader, boolean unknown) ->
-                      unknown
-                          ? new PlacementOutcome.UnknownOutcome("leadership was lost")
-                          : new PlacementOutcome.NotLeader(leader);
-                  case Rejected _ -> new PlacementOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
-                  case Unknown(String why) -> new PlacementOutcome.UnknownOutcome(why);
-                });
+        .thenApply(submission ->
+            switch (submission) {
+              case Committed(ByteBuffer reply) -> ReplyOutcomes.placementOutcome(reply);
+              case NotLeader(var leader, boolean unknown) ->
+                  unknown
+                      ? new PlacementOutcome.UnknownOutcome("leadership was lost")
+                      : new PlacementOutcome.NotLeader(leader);
+              case Rejected _ -> new PlacementOutcome.Busy(EntryBatcher.BUSY_RETRY_MILLIS);
+              case Unknown(String why) -> new PlacementOutcome.UnknownOutcome(why);
+            });
   }
 
   private CompletableFuture<SubmissionOutcome> submit(MetadataCommand command) {

@@ -95,11 +95,10 @@ final class PlacementWire {
     out.putInt(placement.dataReplicas().size());
     placement
         .dataReplicas()
-        .forEach(
-            (group, replicas) -> {
-              out.putInt(group.value());
-              putIds(out, replicas);
-            });
+        .forEach((group, replicas) -> {
+          out.putInt(group.value());
+          putIds(out, replicas);
+        });
   }
 
   static Placement readPlacement(ByteBuffer in) {
@@ -149,19 +148,17 @@ final class PlacementWire {
     out.putInt(members.dataIds().size());
     members
         .dataIds()
-        .forEach(
-            (node, dataId) -> {
-              out.putInt(node.value());
-              WireFormat.putString(out, dataId);
-            });
+        .forEach((node, dataId) -> {
+          out.putInt(node.value());
+          WireFormat.putString(out, dataId);
+        });
     out.putInt(members.duties().size());
     members
         .duties()
-        .forEach(
-            (node, duty) -> {
-              out.putInt(node.value());
-              putDuty(out, duty);
-            });
+        .forEach((node, duty) -> {
+          out.putInt(node.value());
+          putDuty(out, duty);
+        });
     putIds(out, members.retired());
   }
 

@@ -104,9 +104,8 @@ sealed interface TopicMetadataCommand extends MetadataCommand {
   static int configsBytes(Map<String, String> configs) {
     return Integer.BYTES
         + configs.entrySet().stream()
-            .mapToInt(
-                each ->
-                    WireFormat.stringBytes(each.getKey()) + WireFormat.stringBytes(each.getValue()))
+            .mapToInt(each ->
+                WireFormat.stringBytes(each.getKey()) + WireFormat.stringBytes(each.getValue()))
             .sum();
   }
 
@@ -114,11 +113,10 @@ sealed interface TopicMetadataCommand extends MetadataCommand {
   static void putConfigs(ByteBuffer out, Map<String, String> configs) {
     out.putInt(configs.size());
     new TreeMap<>(configs)
-        .forEach(
-            (key, value) -> {
-              WireFormat.putString(out, key);
-              WireFormat.putString(out, value);
-            });
+        .forEach((key, value) -> {
+          WireFormat.putString(out, key);
+          WireFormat.putString(out, value);
+        });
   }
 
   static Map<String, String> readConfigs(ByteBuffer in) {

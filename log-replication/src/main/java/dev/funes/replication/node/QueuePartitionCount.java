@@ -24,11 +24,10 @@ final class QueuePartitionCount {
     update.keys().stream()
         .filter(key -> key.kind() == CatalogKind.QUEUE)
         .distinct()
-        .forEach(
-            key -> {
-              add(update.before().get(key), -1);
-              add(update.after().get(key), 1);
-            });
+        .forEach(key -> {
+          add(update.before().get(key), -1);
+          add(update.after().get(key), 1);
+        });
   }
 
   synchronized long total(ClusterView now) {

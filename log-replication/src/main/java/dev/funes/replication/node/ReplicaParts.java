@@ -119,12 +119,11 @@ final class ReplicaParts {
     if (metadata.view().members().uuid().isEmpty()) {
       Scheduler.Task bootstrapping =
           maintenance.every("bootstrap the cluster", ClusterBootstrap.POLL_MILLIS, bootstrap::poll);
-      metadata.addListener(
-          view -> {
-            if (!view.members().uuid().isEmpty()) {
-              bootstrapping.cancel();
-            }
-          });
+      metadata.addListener(view -> {
+        if (!view.members().uuid().isEmpty()) {
+          bootstrapping.cancel();
+        }
+      });
     }
     metadata.addListener(_ -> dataGroups.topicsChanged());
     membership.start();
@@ -197,29 +196,26 @@ final class ReplicaParts {
   void connect(ReplicaPeers connected) {
     peers = connected;
     // A stalled follower gets no leadership and replaces no voter, however small its lag is.
-    raft.useAppliedIndexes(
-        (node, id) ->
-            stalls(id).followers().containsKey(node)
-                ? CompletableFuture.failedFuture(new IOException("node " + node + " is stalled"))
-                : appliedIndex(node, id));
+    raft.useAppliedIndexes((node, id) ->
+        stalls(id).followers().containsKey(node)
+            ? CompletableFuture.failedFuture(new IOException("node " + node + " is stalled"))
+            : appliedIndex(node, id));
     raft.links()
-        .connect(
-            (node, targets) -> {
-              NodeEndpoint from = metadata.view().placement().node(node);
-              return from == null
-                  ? CompletableFuture.completedFuture(new RemoteLinks.Reach(false, 0))
-                  : connected.reaches(from, targets);
-            });
+        .connect((node, targets) -> {
+          NodeEndpoint from = metadata.view().placement().node(node);
+          return from == null
+              ? CompletableFuture.completedFuture(new RemoteLinks.Reach(false, 0))
+              : connected.reaches(from, targets);
+        });
     raft.links()
         .health()
-        .connect(
-            (node, isSlow) -> {
-              NodeEndpoint with = metadata.view().placement().node(node);
-              return with == null
-                  ? CompletableFuture.failedFuture(
-                      new IOException("node " + node + " is not in the cluster"))
-                  : connected.compareSpeed(with, self, isSlow);
-            });
+        .connect((node, isSlow) -> {
+          NodeEndpoint with = metadata.view().placement().node(node);
+          return with == null
+              ? CompletableFuture.failedFuture(
+                  new IOException("node " + node + " is not in the cluster"))
+              : connected.compareSpeed(with, self, isSlow);
+        });
     membership.connect(connected);
   }
 

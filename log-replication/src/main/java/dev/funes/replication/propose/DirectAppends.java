@@ -184,14 +184,13 @@ public final class DirectAppends implements ProposalSink {
         anyDirect
             ? submitDirect(entry, Math.toIntExact(term))
             : log.submit(entry.encode(), List.of());
-    return submission.whenComplete(
-        (result, _) -> {
-          // Any other result leaves the entry's effect unknown until a later entry commits.
-          if (result instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
-            recordMispredicted(entry.commands(), EntryReply.decode(reply.duplicate()).outcomes());
-            applied.accumulateAndGet(number, Math::max);
-          }
-        });
+    return submission.whenComplete((result, _) -> {
+      // Any other result leaves the entry's effect unknown until a later entry commits.
+      if (result instanceof SubmissionOutcome.Committed(ByteBuffer reply)) {
+        recordMispredicted(entry.commands(), EntryReply.decode(reply.duplicate()).outcomes());
+        applied.accumulateAndGet(number, Math::max);
+      }
+    });
   }
 
   private void recordMispredicted(List<Command> commands, List<Outcome.Applied> outcomes) {

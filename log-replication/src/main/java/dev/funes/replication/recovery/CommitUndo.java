@@ -41,9 +41,8 @@ record CommitUndo(SurvivingGroup group, List<TransactionHistory.Arrival> commits
     }
     Set<MarkerKey> markers =
         commits.stream()
-            .map(
-                each ->
-                    new MarkerKey(each.end().producerId(), each.end().epoch(), each.timeMillis()))
+            .map(each ->
+                new MarkerKey(each.end().producerId(), each.end().epoch(), each.timeMillis()))
             .collect(Collectors.toSet());
     Map<Long, List<Long>> openBatches = new HashMap<>();
     group.forEachBatch(
@@ -75,11 +74,10 @@ record CommitUndo(SurvivingGroup group, List<TransactionHistory.Arrival> commits
       String name, TransactionHistory history, ToLongFunction<PartitionId> startOffsets)
       throws IOException {
     Map<Long, Set<PartitionId>> byTime = new HashMap<>();
-    commits.forEach(
-        each ->
-            byTime
-                .computeIfAbsent(each.timeMillis(), _ -> new HashSet<>())
-                .addAll(history.staged(name, each.end())));
+    commits.forEach(each ->
+        byTime
+            .computeIfAbsent(each.timeMillis(), _ -> new HashSet<>())
+            .addAll(history.staged(name, each.end())));
     KeyedState state = group.state().keyed();
     Map<PartitionId, Long> offsets = new TreeMap<>();
     boolean isComplete = state.historyBounds(name).completeFromId() <= 1;
@@ -94,23 +92,20 @@ record CommitUndo(SurvivingGroup group, List<TransactionHistory.Arrival> commits
       }
     }
     long now = HostClock.SYSTEM.millis();
-    group.change(
-        changes -> {
-          List<OffsetChange> changed = new ArrayList<>();
-          offsets.forEach(
-              (id, offset) -> {
-                CommittedOffset current = state.offset(name, id.topicId(), id.partition());
-                if (current != null && current.offset() > offset) {
-                  changes.putOffset(
-                      name, id.topicId(), id.partition(), new CommittedOffset(offset, -1, "", now));
-                  changed.add(
-                      new OffsetChange(id.topicId(), id.partition(), current.offset(), offset));
-                }
-              });
-          if (!changed.isEmpty()) {
-            changes.addHistory(name, now, OffsetCause.RESET, "", 0, changed);
-          }
-        });
+    group.change(changes -> {
+      List<OffsetChange> changed = new ArrayList<>();
+      offsets.forEach((id, offset) -> {
+        CommittedOffset current = state.offset(name, id.topicId(), id.partition());
+        if (current != null && current.offset() > offset) {
+          changes.putOffset(
+              name, id.topicId(), id.partition(), new CommittedOffset(offset, -1, "", now));
+          changed.add(new OffsetChange(id.topicId(), id.partition(), current.offset(), offset));
+        }
+      });
+      if (!changed.isEmpty()) {
+        changes.addHistory(name, now, OffsetCause.RESET, "", 0, changed);
+      }
+    });
     return isComplete;
   }
 

@@ -165,11 +165,10 @@ final class PartitionRepair {
   }
 
   private void deleteQueueRows(Stay stay) throws IOException {
-    stay.group.change(
-        changes ->
-            queueRows
-                .apply(stay.partition.id())
-                .forEach(
-                    range -> changes.rows().deleteRange(range.table(), range.from(), range.end())));
+    stay.group.change(changes ->
+        queueRows
+            .apply(stay.partition.id())
+            .forEach(
+                range -> changes.rows().deleteRange(range.table(), range.from(), range.end())));
   }
 }

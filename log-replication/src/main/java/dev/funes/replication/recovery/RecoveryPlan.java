@@ -227,14 +227,13 @@ public final class RecoveryPlan implements AutoCloseable {
 
   public List<GroupSummary> groups() {
     return groups.values().stream()
-        .map(
-            each ->
-                new GroupSummary(
-                    each.id(),
-                    each.isMissing(),
-                    each.state().partitions().all().size(),
-                    each.state().keyed().groups().size(),
-                    each.lastMillis()))
+        .map(each ->
+            new GroupSummary(
+                each.id(),
+                each.isMissing(),
+                each.state().partitions().all().size(),
+                each.state().keyed().groups().size(),
+                each.lastMillis()))
         .toList();
   }
 

@@ -85,16 +85,15 @@ final class SurvivingGroup implements AutoCloseable {
     state.foundUpTo(Long.MAX_VALUE);
     last = log.replay(state, Long.MAX_VALUE);
     isMissing = last.index() < 0;
-    log.read(
-        (at, command) -> {
-          purgedMillis = at.index() == 0 ? 0 : purgedMillis;
-          DataEntry entry = command == null || at.index() > last.index() ? null : decode(command);
-          if (entry != null) {
-            purgedMillis = Math.min(purgedMillis, entry.timeMillis());
-            lastMillis = entry.timeMillis();
-            reader.accept(entry);
-          }
-        });
+    log.read((at, command) -> {
+      purgedMillis = at.index() == 0 ? 0 : purgedMillis;
+      DataEntry entry = command == null || at.index() > last.index() ? null : decode(command);
+      if (entry != null) {
+        purgedMillis = Math.min(purgedMillis, entry.timeMillis());
+        lastMillis = entry.timeMillis();
+        reader.accept(entry);
+      }
+    });
     lastMillis = Math.max(lastMillis, purgedMillis);
   }
 

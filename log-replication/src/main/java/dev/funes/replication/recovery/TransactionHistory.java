@@ -65,13 +65,12 @@ final class TransactionHistory {
             stage
                 .commit()
                 .offsets()
-                .forEach(
-                    offset ->
-                        staged
-                            .computeIfAbsent(
-                                new Staging(stage.group(), stage.producerId(), stage.number()),
-                                _ -> new HashSet<>())
-                            .add(new PartitionId(offset.topicId(), offset.partition())));
+                .forEach(offset ->
+                    staged
+                        .computeIfAbsent(
+                            new Staging(stage.group(), stage.producerId(), stage.number()),
+                            _ -> new HashSet<>())
+                        .add(new PartitionId(offset.topicId(), offset.partition())));
         default -> {}
       }
     }

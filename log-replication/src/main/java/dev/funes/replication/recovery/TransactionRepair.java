@@ -168,18 +168,17 @@ final class TransactionRepair {
           return true;
         });
     rows.active()
-        .forEach(
-            (id, record) -> {
-              TransactionEnd end = record.latest().end();
-              if (end != null && end.commit()) {
-                check(
-                    new TransactionHistory.Commit(
-                        end,
-                        Set.copyOf(rows.participants(id, end.number())),
-                        record.updatedMillis(),
-                        false));
-              }
-            });
+        .forEach((id, record) -> {
+          TransactionEnd end = record.latest().end();
+          if (end != null && end.commit()) {
+            check(
+                new TransactionHistory.Commit(
+                    end,
+                    Set.copyOf(rows.participants(id, end.number())),
+                    record.updatedMillis(),
+                    false));
+          }
+        });
   }
 
   private void check(TransactionHistory.Commit commit) {
@@ -231,15 +230,14 @@ final class TransactionRepair {
    * messages.
    */
   private void keepSettled() {
-    settled.forEach(
-        (producerId, slot) -> {
-          Doubt doubt = doubts.get(producerId);
-          // Numbers start at 1, so 0 means that nothing was settled.
-          if (doubt != null && Math.max(doubt.number, 1) <= lastSettled(slot)) {
-            doubts.put(producerId, new Doubt(lastSettled(slot) + 1, doubt.millis));
-            unchecked.add(producerId);
-          }
-        });
+    settled.forEach((producerId, slot) -> {
+      Doubt doubt = doubts.get(producerId);
+      // Numbers start at 1, so 0 means that nothing was settled.
+      if (doubt != null && Math.max(doubt.number, 1) <= lastSettled(slot)) {
+        doubts.put(producerId, new Doubt(lastSettled(slot) + 1, doubt.millis));
+        unchecked.add(producerId);
+      }
+    });
   }
 
   /** The last transaction that may have settled records in the slot's queue. */
@@ -272,20 +270,18 @@ final class TransactionRepair {
         each.getValue().forEach(arrival -> unchecked.add(arrival.end().producerId()));
       }
     }
-    slots.forEach(
-        (key, slot) -> {
-          Doubt doubt = doubts.get(key.producerId);
-          if (doubt != null
-              && slot.number - (slot.isOpen ? 1 : 0) >= doubt.number
-              && groupOf(key.participant).purgedMillis() > doubt.millis) {
-            unchecked.add(key.producerId);
-          }
-        });
-    undone.forEach(
-        (producerId, numbers) ->
-            notes.repair(
-                "committed transactions of %s that are undone, because the node may lack a part: the last %d"
-                    .formatted(name(producerId), numbers.size())));
+    slots.forEach((key, slot) -> {
+      Doubt doubt = doubts.get(key.producerId);
+      if (doubt != null
+          && slot.number - (slot.isOpen ? 1 : 0) >= doubt.number
+          && groupOf(key.participant).purgedMillis() > doubt.millis) {
+        unchecked.add(key.producerId);
+      }
+    });
+    undone.forEach((producerId, numbers) ->
+        notes.repair(
+            "committed transactions of %s that are undone, because the node may lack a part: the last %d"
+                .formatted(name(producerId), numbers.size())));
   }
 
   private void closeOpenSlots() throws IOException {

@@ -203,24 +203,23 @@ public final class TieredStorage implements AutoCloseable {
   /** Partitions take turns, with one segment each. */
   private void enqueue(DataGroup group, Partition partition) {
     try {
-      uploaders.execute(
-          () -> {
-            boolean more = false;
-            try {
-              more = advance(group, partition);
-            } catch (StateClosedException e) {
-              LOG.debug("the replica is being replaced or the node is shutting down", e);
-            } catch (RuntimeException e) {
-              if (!uploaders.isShutdown()) {
-                LOG.error("the upload of a segment of partition {} failed", partition.id(), e);
-              }
-            }
-            if (more) {
-              enqueue(group, partition);
-            } else {
-              uploading.remove(partition.id());
-            }
-          });
+      uploaders.execute(() -> {
+        boolean more = false;
+        try {
+          more = advance(group, partition);
+        } catch (StateClosedException e) {
+          LOG.debug("the replica is being replaced or the node is shutting down", e);
+        } catch (RuntimeException e) {
+          if (!uploaders.isShutdown()) {
+            LOG.error("the upload of a segment of partition {} failed", partition.id(), e);
+          }
+        }
+        if (more) {
+          enqueue(group, partition);
+        } else {
+          uploading.remove(partition.id());
+        }
+      });
     } catch (RejectedExecutionException e) {
       LOG.debug("the node is shutting down", e);
     }

@@ -82,12 +82,11 @@ public final class UnreadableSegments {
     partitions.stream()
         .sorted(Comparator.comparing(Partition::id))
         .flatMap(each -> describe(each).stream())
-        .forEach(
-            each ->
-                topics.merge(
-                    each.topicId(),
-                    each,
-                    (a, b) -> new OfTopic(a.topicId(), a.segments() + b.segments(), a.problem())));
+        .forEach(each ->
+            topics.merge(
+                each.topicId(),
+                each,
+                (a, b) -> new OfTopic(a.topicId(), a.segments() + b.segments(), a.problem())));
     return List.copyOf(topics.values());
   }
 

@@ -52,16 +52,15 @@ final class FollowerStalls {
   /** Why each stalled follower counts as stalled. */
   Map<NodeId, String> reasons() {
     Map<NodeId, String> reasons = new HashMap<>();
-    watched.forEach(
-        (node, known) -> {
-          if (known.timer.millis() >= StallTimer.STALLED_MILLIS) {
-            String what =
-                known.silent
-                    ? "it has not responded to its leader"
-                    : "it has acknowledged none of the leader's new entries";
-            reasons.put(node, what + " for " + known.timer.seconds() + " s");
-          }
-        });
+    watched.forEach((node, known) -> {
+      if (known.timer.millis() >= StallTimer.STALLED_MILLIS) {
+        String what =
+            known.silent
+                ? "it has not responded to its leader"
+                : "it has acknowledged none of the leader's new entries";
+        reasons.put(node, what + " for " + known.timer.seconds() + " s");
+      }
+    });
     return Map.copyOf(reasons);
   }
 }

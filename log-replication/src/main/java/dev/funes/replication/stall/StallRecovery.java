@@ -164,16 +164,15 @@ public final class StallRecovery implements AutoCloseable {
     Thread.ofPlatform()
         .daemon()
         .name("funes-stall-" + name)
-        .start(
-            () -> {
-              try {
-                task.run();
-              } catch (RuntimeException e) {
-                LOG.warn("recovery of a stalled replica failed ({})", name, e);
-              } finally {
-                running.remove(name);
-              }
-            });
+        .start(() -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) {
+            LOG.warn("recovery of a stalled replica failed ({})", name, e);
+          } finally {
+            running.remove(name);
+          }
+        });
   }
 
   @Override

@@ -116,12 +116,11 @@ public final class StallWatch implements AutoCloseable {
       LOG.info("raft group {}: the replica on this node is no longer stalled", id);
     }
     now.followers()
-        .forEach(
-            (node, reason) -> {
-              if (!before.followers().containsKey(node)) {
-                LOG.warn("raft group {}: node {} is stalled: {}", id, node, reason);
-              }
-            });
+        .forEach((node, reason) -> {
+          if (!before.followers().containsKey(node)) {
+            LOG.warn("raft group {}: node {} is stalled: {}", id, node, reason);
+          }
+        });
   }
 
   @Override

@@ -85,12 +85,11 @@ public final class TierRows {
           }
           return true;
         });
-    segments.forEach(
-        (id, list) ->
-            tiers.put(
-                id,
-                new PartitionTier(
-                    TierKeys.partition(namespace, id), requireNonNull(starts.get(id)), list)));
+    segments.forEach((id, list) ->
+        tiers.put(
+            id,
+            new PartitionTier(
+                TierKeys.partition(namespace, id), requireNonNull(starts.get(id)), list)));
     return tiers;
   }
 
@@ -113,15 +112,12 @@ public final class TierRows {
   /** For a restore, which copies all objects into the Raft group's own namespace. */
   public static void adoptInherited(RowReader rows, RowChanges changes) {
     read(rows)
-        .forEach(
-            (id, tier) ->
-                tier.segments().stream()
-                    .filter(RemoteSegment::isInherited)
-                    .map(segment -> segment.withName(TierKeys.adoptedName(segment)))
-                    .forEach(
-                        segment ->
-                            changes.put(
-                                StateTable.TIER, key(id, segment.baseOffset()), encode(segment))));
+        .forEach((id, tier) ->
+            tier.segments().stream()
+                .filter(RemoteSegment::isInherited)
+                .map(segment -> segment.withName(TierKeys.adoptedName(segment)))
+                .forEach(segment ->
+                    changes.put(StateTable.TIER, key(id, segment.baseOffset()), encode(segment))));
   }
 
   private static byte[] encode(RemoteSegment segment) {

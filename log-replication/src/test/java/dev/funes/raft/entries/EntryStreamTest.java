@@ -192,12 +192,11 @@ final class EntryStreamTest {
     try {
       AppendEntriesRequestProto message = request("a", 0, new byte[5 << 20]);
       Thread sender =
-          Thread.startVirtualThread(
-              () -> {
-                for (int i = 0; i < 10 && leader.failure == null; i++) {
-                  stream.onNext(message);
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            for (int i = 0; i < 10 && leader.failure == null; i++) {
+              stream.onNext(message);
+            }
+          });
 
       await().atMost(30, TimeUnit.SECONDS).until(() -> leader.failure != null);
 
@@ -285,15 +284,12 @@ final class EntryStreamTest {
   void aCandidateDoesNotWaitLongForANodeThatIsSilent() {
     long started = System.nanoTime();
 
-    assertThatThrownBy(
-            () ->
-                RaftServerProtocolServiceGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(60, TimeUnit.SECONDS)
-                    .requestVote(RequestVoteRequestProto.getDefaultInstance()))
-        .satisfies(
-            e ->
-                assertThat(Status.fromThrowable(e).getCode())
-                    .isEqualTo(Status.Code.DEADLINE_EXCEEDED));
+    assertThatThrownBy(() ->
+            RaftServerProtocolServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(60, TimeUnit.SECONDS)
+                .requestVote(RequestVoteRequestProto.getDefaultInstance()))
+        .satisfies(e ->
+            assertThat(Status.fromThrowable(e).getCode()).isEqualTo(Status.Code.DEADLINE_EXCEEDED));
 
     assertThat(System.nanoTime() - started).isLessThan(TimeUnit.SECONDS.toNanos(20));
   }

@@ -115,14 +115,13 @@ final class EntryTlsTest {
   private FutureTask<UUID> follower(TlsMode mode) throws IOException {
     EntryTls tls = new EntryTls(node("test", mode));
     FutureTask<UUID> ticket =
-        new FutureTask<>(
-            () -> {
-              try (SocketChannel channel = port.accept()) {
-                return EntryStreamHandshake.accept(
-                        channel, EntryStreamHandshake.firstByte(channel), tls)
-                    .ticket();
-              }
-            });
+        new FutureTask<>(() -> {
+          try (SocketChannel channel = port.accept()) {
+            return EntryStreamHandshake.accept(
+                    channel, EntryStreamHandshake.firstByte(channel), tls)
+                .ticket();
+          }
+        });
     Thread.ofPlatform().daemon().start(ticket);
     return ticket;
   }

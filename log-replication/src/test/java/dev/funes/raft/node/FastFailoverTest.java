@@ -77,10 +77,8 @@ class FastFailoverTest {
         long last = cluster.node(leader).status(GROUP).lastIndex();
         await()
             .atMost(PATIENCE)
-            .until(
-                () ->
-                    others.stream()
-                        .allMatch(id -> cluster.node(id).status(GROUP).lastIndex() == last));
+            .until(() ->
+                others.stream().allMatch(id -> cluster.node(id).status(GROUP).lastIndex() == last));
         connect(cluster, behind, other);
 
         assertThat(isTurn(cluster, behind, other, 0)).isFalse();

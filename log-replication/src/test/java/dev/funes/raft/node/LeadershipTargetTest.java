@@ -44,9 +44,8 @@ class LeadershipTargetTest {
       NodeId successor = cluster.otherThan(leader);
       cluster
           .node(leader)
-          .useAppliedIndexes(
-              (node, id) ->
-                  CompletableFuture.completedFuture(cluster.node(node).status(id).appliedIndex()));
+          .useAppliedIndexes((node, id) ->
+              CompletableFuture.completedFuture(cluster.node(node).status(id).appliedIndex()));
       CountDownLatch applies = new CountDownLatch(1);
       cluster.state(successor, GROUP).holdApplies(applies);
       try {
@@ -88,10 +87,9 @@ class LeadershipTargetTest {
           .hasRootCauseMessage("connection refused");
       cluster
           .node(leader)
-          .useAppliedIndexes(
-              (_, _) -> {
-                throw new IllegalStateException("the node closes");
-              });
+          .useAppliedIndexes((_, _) -> {
+            throw new IllegalStateException("the node closes");
+          });
       assertThatThrownBy(() -> transfer(cluster, leader, successor))
           .hasRootCauseMessage("the node closes");
 

@@ -18,11 +18,10 @@ class LinkDelayTest {
   private Set<NodeId> slow = Set.of(SECOND, THIRD);
   private int probes;
   private final LinkDelay link =
-      new LinkDelay(
-          node -> {
-            probes++;
-            return CompletableFuture.completedFuture(slow.contains(node));
-          });
+      new LinkDelay(node -> {
+        probes++;
+        return CompletableFuture.completedFuture(slow.contains(node));
+      });
 
   @Test
   void theLinkIsSlowAfterASlowCommitWhileAllPathsAre() {

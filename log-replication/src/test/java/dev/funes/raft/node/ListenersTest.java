@@ -46,10 +46,9 @@ class ListenersTest {
       cluster.stopNode(LEADER);
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.node(FOUNDED).leader(METADATA) == null
-                      && cluster.node(DEMOTED).leader(METADATA) == null);
+          .until(() ->
+              cluster.node(FOUNDED).leader(METADATA) == null
+                  && cluster.node(DEMOTED).leader(METADATA) == null);
       cluster.startNode(LEADER);
       assertThat(cluster.awaitLeader(METADATA)).isEqualTo(LEADER);
 

@@ -45,16 +45,15 @@ class RaftNodeTest {
         String name = "thread-" + t + "-";
         threads.add(
             Thread.ofPlatform()
-                .start(
-                    () -> {
-                      for (int i = 0; i < 100; i++) {
-                        CompletableFuture<SubmissionOutcome> one =
-                            cluster.node(leader).submit(GROUP, bytes(name + i));
-                        synchronized (submitted) {
-                          submitted.add(one);
-                        }
-                      }
-                    }));
+                .start(() -> {
+                  for (int i = 0; i < 100; i++) {
+                    CompletableFuture<SubmissionOutcome> one =
+                        cluster.node(leader).submit(GROUP, bytes(name + i));
+                    synchronized (submitted) {
+                      submitted.add(one);
+                    }
+                  }
+                }));
       }
       for (Thread thread : threads) {
         thread.join();
@@ -143,10 +142,8 @@ class RaftNodeTest {
       // Ratis ignores the vote of a replica whose log is still empty.
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.up().stream()
-                      .noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
+          .until(() ->
+              cluster.up().stream().noneMatch(id -> cluster.state(id, GROUP).applied().isEmpty()));
 
       cluster.stopNode(first);
       NodeId second = cluster.awaitLeader(GROUP);
@@ -156,10 +153,9 @@ class RaftNodeTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.state(first, GROUP).applied())
-                      .containsExactly("before", "between", "after"));
+          .untilAsserted(() ->
+              assertThat(cluster.state(first, GROUP).applied())
+                  .containsExactly("before", "between", "after"));
       assertThat(cluster.state(second, GROUP).leadership().getFirst()).isTrue();
       assertThat(cluster.fatals()).isEmpty();
     }
@@ -198,10 +194,9 @@ class RaftNodeTest {
           .isNotInstanceOf(SubmissionOutcome.Committed.class);
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.fatals())
-                      .contains("raft group 1 on this node stopped unexpectedly"));
+          .untilAsserted(() ->
+              assertThat(cluster.fatals())
+                  .contains("raft group 1 on this node stopped unexpectedly"));
     }
   }
 
@@ -294,14 +289,13 @@ class RaftNodeTest {
   @Test
   void saysWhyItCannotStart() throws Exception {
     try (TestCluster cluster = TestCluster.start(directory, 1)) {
-      assertThatThrownBy(
-              () ->
-                  RaftNode.start(
-                      RaftSettings.in(directory.resolve("second")),
-                      cluster.placement().nodes().getFirst(),
-                      cluster::placement,
-                      (message, cause) -> {},
-                      group -> {}))
+      assertThatThrownBy(() ->
+              RaftNode.start(
+                  RaftSettings.in(directory.resolve("second")),
+                  cluster.placement().nodes().getFirst(),
+                  cluster::placement,
+                  (message, cause) -> {},
+                  group -> {}))
           .isInstanceOf(IOException.class)
           .hasMessageStartingWith("node 1 cannot start its raft groups on 127.0.0.1:")
           .hasMessageContaining("in use");

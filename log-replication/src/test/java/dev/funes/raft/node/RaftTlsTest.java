@@ -84,21 +84,19 @@ final class RaftTlsTest {
                       "TLSv1.3"),
               "TLS 1.2", channel(port, node, "TLSv1.2"));
 
-      strangers.forEach(
-          (name, builder) -> {
-            ManagedChannel channel = builder.build();
-            try {
-              // A vote has a deadline of a second, so it may fail in any way. It must not raise the
-              // term.
-              assertThatThrownBy(() -> vote(channel, division), name)
-                  .isInstanceOf(StatusRuntimeException.class);
-              assertThatThrownBy(() -> groupCount(channel), name)
-                  .isInstanceOfSatisfying(
-                      StatusRuntimeException.class, RaftTlsTest::isNotConnected);
-            } finally {
-              channel.shutdownNow();
-            }
-          });
+      strangers.forEach((name, builder) -> {
+        ManagedChannel channel = builder.build();
+        try {
+          // A vote has a deadline of a second, so it may fail in any way. It must not raise the
+          // term.
+          assertThatThrownBy(() -> vote(channel, division), name)
+              .isInstanceOf(StatusRuntimeException.class);
+          assertThatThrownBy(() -> groupCount(channel), name)
+              .isInstanceOfSatisfying(StatusRuntimeException.class, RaftTlsTest::isNotConnected);
+        } finally {
+          channel.shutdownNow();
+        }
+      });
 
       assertThat(division.getInfo().getCurrentTerm()).isEqualTo(term);
       ManagedChannel trusted = channel(port, node, "TLSv1.3").build();
@@ -146,17 +144,15 @@ final class RaftTlsTest {
         .untilAsserted(() -> cluster.commit(GROUP, cluster.awaitLeader(GROUP), command));
     await()
         .atMost(TestCluster.PATIENCE)
-        .until(
-            () ->
-                cluster.up().stream()
-                    .allMatch(
-                        node ->
-                            cluster
-                                .state(node, GROUP)
-                                .applied()
-                                .contains(
-                                    command.substring(
-                                        0, Math.min(command.length(), ListState.LETTERS_MAX)))));
+        .until(() ->
+            cluster.up().stream()
+                .allMatch(node ->
+                    cluster
+                        .state(node, GROUP)
+                        .applied()
+                        .contains(
+                            command.substring(
+                                0, Math.min(command.length(), ListState.LETTERS_MAX)))));
   }
 
   private static void isNotConnected(StatusRuntimeException failure) {

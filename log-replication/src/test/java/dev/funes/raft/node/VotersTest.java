@@ -58,11 +58,10 @@ class VotersTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.state(lost, GROUP).applied())
-                      .isEqualTo(cluster.state(leader, GROUP).applied())
-                      .hasSize(20));
+          .untilAsserted(() ->
+              assertThat(cluster.state(lost, GROUP).applied())
+                  .isEqualTo(cluster.state(leader, GROUP).applied())
+                  .hasSize(20));
       assertThat(cluster.node(leader).voters(GROUP).are(cluster.placement().replicas(GROUP)))
           .isTrue();
       assertThat(cluster.left()).isEmpty();
@@ -135,10 +134,9 @@ class VotersTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.left())
-                      .containsExactly("node " + other + ", raft group " + GROUP));
+          .untilAsserted(() ->
+              assertThat(cluster.left())
+                  .containsExactly("node " + other + ", raft group " + GROUP));
       assertThat(submit(cluster, leader, "goes on"))
           .isInstanceOf(SubmissionOutcome.Committed.class);
       cluster.node(other).removeRaftGroup(GROUP);
@@ -167,14 +165,13 @@ class VotersTest {
     try (Stream<Path> files = Files.walk(tree)) {
       files
           .sorted(Comparator.reverseOrder())
-          .forEach(
-              file -> {
-                try {
-                  Files.delete(file);
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
+          .forEach(file -> {
+            try {
+              Files.delete(file);
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
     }
   }
 }

@@ -65,10 +65,9 @@ class HealthSimulationTest {
                   .network
                   .monitors
                   .values()
-                  .forEach(
-                      monitor -> {
-                        var _ = monitor.refresh();
-                      }));
+                  .forEach(monitor -> {
+                    var _ = monitor.refresh();
+                  }));
       cluster.network.run(60_000);
       cluster.changes.clear();
       cluster.network.run(600_000);

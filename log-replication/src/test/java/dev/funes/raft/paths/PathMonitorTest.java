@@ -114,12 +114,11 @@ class PathMonitorTest {
   /** Nodes 1 to 3 are the voters of the only Raft group. */
   private static SimulatedNetwork started(int nodes) {
     SimulatedNetwork network = new SimulatedNetwork(nodes, new Random(1));
-    network.monitors.forEach(
-        (node, monitor) -> {
-          Set<NodeId> voters = new HashSet<>(Set.of(FIRST, SECOND, THIRD));
-          voters.remove(node);
-          network.every(250, () -> monitor.check(voters, Set.of(), Set.of()));
-        });
+    network.monitors.forEach((node, monitor) -> {
+      Set<NodeId> voters = new HashSet<>(Set.of(FIRST, SECOND, THIRD));
+      voters.remove(node);
+      network.every(250, () -> monitor.check(voters, Set.of(), Set.of()));
+    });
     network.run(15_000);
     return network;
   }

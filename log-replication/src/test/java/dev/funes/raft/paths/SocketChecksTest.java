@@ -199,18 +199,17 @@ class SocketChecksTest {
   private int listen(Server server) throws IOException {
     ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     listeners.add(listener);
-    threads.execute(
-        () -> {
-          while (!listener.isClosed()) {
-            try {
-              Socket socket = listener.accept();
-              accepted.add(socket);
-              server.serve(socket);
-            } catch (IOException _) {
-              // The probe or the test has ended.
-            }
-          }
-        });
+    threads.execute(() -> {
+      while (!listener.isClosed()) {
+        try {
+          Socket socket = listener.accept();
+          accepted.add(socket);
+          server.serve(socket);
+        } catch (IOException _) {
+          // The probe or the test has ended.
+        }
+      }
+    });
     return listener.getLocalPort();
   }
 }

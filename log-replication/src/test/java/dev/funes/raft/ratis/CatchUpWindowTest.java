@@ -29,11 +29,10 @@ class CatchUpWindowTest {
       window.received(index, 1 << 10);
     }
 
-    window.awaitCapacity(
-        () -> {
-          nanos.addAndGet(CatchUpWindow.WAIT_NANOS_MAX / 4);
-          return 0;
-        });
+    window.awaitCapacity(() -> {
+      nanos.addAndGet(CatchUpWindow.WAIT_NANOS_MAX / 4);
+      return 0;
+    });
 
     assertThat(nanos).hasValue(CatchUpWindow.WAIT_NANOS_MAX);
   }

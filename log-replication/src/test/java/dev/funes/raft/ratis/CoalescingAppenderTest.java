@@ -114,11 +114,10 @@ class CoalescingAppenderTest {
       var outcome = cluster.node(leader).submit(GROUP, ByteBuffer.allocate(1));
       await()
           .atMost(Duration.ofSeconds(20))
-          .until(
-              () -> {
-                clock.updateAndGet(now -> Math.min(now + 2_000_000, beforeBatch));
-                return outcome.isDone();
-              });
+          .until(() -> {
+            clock.updateAndGet(now -> Math.min(now + 2_000_000, beforeBatch));
+            return outcome.isDone();
+          });
       pause.get().countDown();
 
       assertThat(outcome.get()).isInstanceOf(SubmissionOutcome.Committed.class);
@@ -153,15 +152,13 @@ class CoalescingAppenderTest {
       cluster
           .node(after(leader))
           .stageTimes()
-          .reportTo(
-              (stage, _) -> {
-                try {
-                  var _ =
-                      stage == StageTimes.Stage.RAFT_LOG_FSYNC && pause.await(60, TimeUnit.SECONDS);
-                } catch (InterruptedException e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          .reportTo((stage, _) -> {
+            try {
+              var _ = stage == StageTimes.Stage.RAFT_LOG_FSYNC && pause.await(60, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+              throw new IllegalStateException(e);
+            }
+          });
       try {
         long start = System.nanoTime();
         for (int i = 0; i < 100; i++) {
@@ -242,14 +239,13 @@ class CoalescingAppenderTest {
       // The test waits after each entry, so no later entry can carry its commit index.
       await()
           .atMost(Duration.ofMillis(3L * heartbeatMillis))
-          .until(
-              () -> {
-                for (int i = 0; i < 10; i++) {
-                  cluster.commit(id, leader, "value-" + i);
-                  awaitApplied(cluster, id, leader);
-                }
-                return true;
-              });
+          .until(() -> {
+            for (int i = 0; i < 10; i++) {
+              cluster.commit(id, leader, "value-" + i);
+              awaitApplied(cluster, id, leader);
+            }
+            return true;
+          });
     }
   }
 
@@ -268,13 +264,12 @@ class CoalescingAppenderTest {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(5))
-        .untilAsserted(
-            () -> {
-              for (NodeId node : cluster.up()) {
-                assertThat(cluster.state(node, group).applied())
-                    .isEqualTo(cluster.state(leader, group).applied());
-              }
-            });
+        .untilAsserted(() -> {
+          for (NodeId node : cluster.up()) {
+            assertThat(cluster.state(node, group).applied())
+                .isEqualTo(cluster.state(leader, group).applied());
+          }
+        });
   }
 
   private static NodeId after(NodeId node) {

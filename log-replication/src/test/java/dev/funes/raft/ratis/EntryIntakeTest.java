@@ -154,11 +154,10 @@ class EntryIntakeTest {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch resume = new CountDownLatch(1);
     AtomicBoolean secondBegun = new AtomicBoolean();
-    onceInLog(
-        () -> {
-          held.countDown();
-          assertThat(resume.await(30, TimeUnit.SECONDS)).isTrue();
-        });
+    onceInLog(() -> {
+      held.countDown();
+      assertThat(resume.await(30, TimeUnit.SECONDS)).isTrue();
+    });
     CodeInjectionForTesting.put(
         BEGUN,
         (_, from, _) -> {
@@ -187,11 +186,10 @@ class EntryIntakeTest {
   void anElectionWaitsForARunningAppend() throws Exception {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch resume = new CountDownLatch(1);
-    onceInLog(
-        () -> {
-          held.countDown();
-          assertThat(resume.await(30, TimeUnit.SECONDS)).isTrue();
-        });
+    onceInLog(() -> {
+      held.countDown();
+      assertThat(resume.await(30, TimeUnit.SECONDS)).isTrue();
+    });
     Leader leader = new Leader();
     leader.begin().onNext(entry(FIRST, TERM));
     assertThat(held.await(30, TimeUnit.SECONDS)).isTrue();

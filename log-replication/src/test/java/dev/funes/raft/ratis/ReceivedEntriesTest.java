@@ -34,11 +34,10 @@ class ReceivedEntriesTest {
     WeakReference<byte[]> message = receive(entry("large", 1 << 20), entry("small", 0));
 
     await()
-        .until(
-            () -> {
-              System.gc();
-              return message.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return message.get() == null;
+        });
 
     assertThat(unapplied)
         .map(each -> each.getLogEntry().getStateMachineLogEntry().getLogData().toStringUtf8())

@@ -57,11 +57,10 @@ class LostTailTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.state(follower, GROUP).applied())
-                      .isEqualTo(cluster.state(leader, GROUP).applied())
-                      .hasSize(BEFORE + laterEntries));
+          .untilAsserted(() ->
+              assertThat(cluster.state(follower, GROUP).applied())
+                  .isEqualTo(cluster.state(leader, GROUP).applied())
+                  .hasSize(BEFORE + laterEntries));
       assertThat(cluster.node(leader).isLeaderReady(GROUP)).isTrue();
       assertThat(cluster.fatals()).isEmpty();
     }

@@ -98,13 +98,12 @@ class DataGroupStateModelTest {
     assertThat(replica.state.partitions().all())
         .extracting(LocalPartitions.Partition::id)
         .containsExactlyInAnyOrderElementsOf(model.logs.keySet());
-    model.logs.forEach(
-        (id, log) -> {
-          assertThat(replica.log(id).logStartOffset()).isEqualTo(log.start);
-          assertThat(replica.log(id).endOffset()).isEqualTo(log.values.size());
-          assertThat(StateHarness.values(replica.log(id)))
-              .isEqualTo(log.values.subList((int) log.start, log.values.size()));
-        });
+    model.logs.forEach((id, log) -> {
+      assertThat(replica.log(id).logStartOffset()).isEqualTo(log.start);
+      assertThat(replica.log(id).endOffset()).isEqualTo(log.values.size());
+      assertThat(StateHarness.values(replica.log(id)))
+          .isEqualTo(log.values.subList((int) log.start, log.values.size()));
+    });
     assertSameGroups(replica.state.keyed(), model.consumerGroups);
     model.rows.assertSame(new OwnedRows(replica.state.keyed().rows()));
   }
@@ -112,14 +111,13 @@ class DataGroupStateModelTest {
   private static void assertSameGroups(KeyedState keyed, ModelConsumerGroups model) {
     model.groups.values().removeIf(group -> !group.isListed());
     assertThat(keyed.groups()).isEqualTo(List.copyOf(model.groups.keySet()));
-    model.groups.forEach(
-        (name, group) -> {
-          assertThat(keyed.offsets(name)).as("offsets of %s", name).isEqualTo(group.offsets());
-          byte[] record = keyed.groupRecord(name);
-          assertThat(record == null ? null : GroupRecord.decode(record)).isEqualTo(group.record);
-          assertThat(keyed.history(name, 0, Integer.MAX_VALUE)).isEqualTo(group.history.reversed());
-          assertThat(keyed.historyBounds(name).newestId()).isEqualTo(group.newestId);
-          assertThat(keyed.bookmarks(name)).isEqualTo(List.copyOf(group.bookmarks.values()));
-        });
+    model.groups.forEach((name, group) -> {
+      assertThat(keyed.offsets(name)).as("offsets of %s", name).isEqualTo(group.offsets());
+      byte[] record = keyed.groupRecord(name);
+      assertThat(record == null ? null : GroupRecord.decode(record)).isEqualTo(group.record);
+      assertThat(keyed.history(name, 0, Integer.MAX_VALUE)).isEqualTo(group.history.reversed());
+      assertThat(keyed.historyBounds(name).newestId()).isEqualTo(group.newestId);
+      assertThat(keyed.bookmarks(name)).isEqualTo(List.copyOf(group.bookmarks.values()));
+    });
   }
 }

@@ -326,12 +326,11 @@ class GroupCommandsTest {
 
     assertThat(apply(bookmark("x", false))).isEqualTo(new BookmarkExists());
     assertThat(keyed().bookmark(GROUP, "x"))
-        .satisfies(
-            kept -> {
-              assertThat(kept.timeMillis()).isEqualTo(made);
-              assertThat(kept.offsets())
-                  .containsExactly(new GroupOffset(1, 0, new CommittedOffset(5, -1, "", made)));
-            });
+        .satisfies(kept -> {
+          assertThat(kept.timeMillis()).isEqualTo(made);
+          assertThat(kept.offsets())
+              .containsExactly(new GroupOffset(1, 0, new CommittedOffset(5, -1, "", made)));
+        });
     assertThat(apply(bookmark("x", true))).isEqualTo(new Done());
     assertThat(keyed().bookmarks(GROUP)).hasSize(1);
     assertThat(apply(bookmark("y", false))).isEqualTo(new Done());

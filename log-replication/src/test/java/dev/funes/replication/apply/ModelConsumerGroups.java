@@ -39,10 +39,8 @@ final class ModelConsumerGroups {
 
     List<GroupOffset> offsets() {
       return offsets.entrySet().stream()
-          .map(
-              each ->
-                  new GroupOffset(
-                      each.getKey().topicId(), each.getKey().partition(), each.getValue()))
+          .map(each ->
+              new GroupOffset(each.getKey().topicId(), each.getKey().partition(), each.getValue()))
           .toList();
     }
   }
@@ -87,9 +85,8 @@ final class ModelConsumerGroups {
       case GroupCommand.ExpireGroup(String name, long version, long beforeMillis) ->
           lastUsed(group) < beforeMillis ? remove(name, version) : new Done();
       case GroupCommand.TrimHistory(_, long beforeId, long resetsBeforeId) -> {
-        group.history.removeIf(
-            entry ->
-                entry.id() < (entry.cause() == OffsetCause.COMMIT ? beforeId : resetsBeforeId));
+        group.history.removeIf(entry ->
+            entry.id() < (entry.cause() == OffsetCause.COMMIT ? beforeId : resetsBeforeId));
         yield new Done();
       }
       case GroupCommand.PutBookmark put -> {

@@ -81,9 +81,8 @@ final class ModelRows {
       assertThat(
               scan(each -> actual.scanRange(owner, HEX.parseHex("01"), HEX.parseHex("80ff"), each)))
           .containsExactlyEntriesOf(expected.subMap("01", "80ff"));
-      expected.forEach(
-          (key, value) ->
-              assertThat(actual.get(owner, HEX.parseHex(key))).isEqualTo(HEX.parseHex(value)));
+      expected.forEach((key, value) ->
+          assertThat(actual.get(owner, HEX.parseHex(key))).isEqualTo(HEX.parseHex(value)));
     }
   }
 

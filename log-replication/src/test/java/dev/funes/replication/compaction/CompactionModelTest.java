@@ -170,17 +170,16 @@ class CompactionModelTest {
       found.put(offset, parts[1]);
     }
     latest()
-        .forEach(
-            (offset, record) -> {
-              if (!found.containsKey(offset)) {
-                assertThat(isTombstone(record)).as("offset %d is lost", offset).isTrue();
-                assertThat(group.nowMillis - commitMillis.get(offset))
-                    .isGreaterThanOrEqualTo(TOMBSTONE_MILLIS);
-                assertThat(found.values().stream().map(CompactionModelTest::key))
-                    .as("the keys with a record, after a tombstone was removed")
-                    .doesNotContain(record);
-              }
-            });
+        .forEach((offset, record) -> {
+          if (!found.containsKey(offset)) {
+            assertThat(isTombstone(record)).as("offset %d is lost", offset).isTrue();
+            assertThat(group.nowMillis - commitMillis.get(offset))
+                .isGreaterThanOrEqualTo(TOMBSTONE_MILLIS);
+            assertThat(found.values().stream().map(CompactionModelTest::key))
+                .as("the keys with a record, after a tombstone was removed")
+                .doesNotContain(record);
+          }
+        });
     assertThat(
             found.headMap(group.progress().cleanOffset()).values().stream()
                 .map(CompactionModelTest::key)
@@ -194,14 +193,13 @@ class CompactionModelTest {
     Map<String, Long> offsets = new HashMap<>();
     committed
         .subMap(group.log().logStartOffset(), group.log().stableOffset())
-        .forEach(
-            (offset, record) -> {
-              latest.put(offset, record);
-              Long earlier = key(record).isEmpty() ? null : offsets.put(key(record), offset);
-              if (earlier != null) {
-                latest.remove(earlier);
-              }
-            });
+        .forEach((offset, record) -> {
+          latest.put(offset, record);
+          Long earlier = key(record).isEmpty() ? null : offsets.put(key(record), offset);
+          if (earlier != null) {
+            latest.remove(earlier);
+          }
+        });
     return latest;
   }
 

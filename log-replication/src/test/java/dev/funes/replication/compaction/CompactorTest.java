@@ -60,16 +60,15 @@ class CompactorTest {
       raiseLevel(FeatureLevel.COMPACTION);
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                if (onAll(progress -> progress.cleanOffset() == sequence)) {
-                  append("a=3"); // The last report expired during a stall, and a pass got through.
-                }
-                reportDisks(SHORT);
-                assertThat(trio.replicas().values())
-                    .extracting(replica -> replica.compactor().progress(id).problem())
-                    .anyMatch(problem -> problem != null && problem.contains("free disk space"));
-              });
+          .untilAsserted(() -> {
+            if (onAll(progress -> progress.cleanOffset() == sequence)) {
+              append("a=3"); // The last report expired during a stall, and a pass got through.
+            }
+            reportDisks(SHORT);
+            assertThat(trio.replicas().values())
+                .extracting(replica -> replica.compactor().progress(id).problem())
+                .anyMatch(problem -> problem != null && problem.contains("free disk space"));
+          });
       reportDisks(ROOMY);
       awaitCleanOffset(sequence);
       assertThat(trio.replicas().values())
@@ -89,20 +88,18 @@ class CompactorTest {
           replica -> group(replica).propose(abandoned).join() instanceof Outcome.Done ? 1 : null);
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  trio.replicas().values().stream()
-                      .noneMatch(replica -> group(replica).groupState().isRewriting()));
+          .until(() ->
+              trio.replicas().values().stream()
+                  .noneMatch(replica -> group(replica).groupState().isRewriting()));
     }
   }
 
   private void raiseLevel(int level) {
-    trio.onAny(
-        replica ->
-            replica.metadata().setFeatureLevel(level, trio.ids()).join()
-                    instanceof PlacementOutcome.Done done
-                ? done
-                : null);
+    trio.onAny(replica ->
+        replica.metadata().setFeatureLevel(level, trio.ids()).join()
+                instanceof PlacementOutcome.Done done
+            ? done
+            : null);
   }
 
   private void createTopic() {
@@ -110,11 +107,10 @@ class CompactorTest {
     Map<String, String> configs =
         Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0.0");
     topic =
-        trio.onAny(
-            replica -> {
-              replica.metadata().createTopic("t", 1, settings, configs, false).join();
-              return replica.view().topic("t");
-            });
+        trio.onAny(replica -> {
+          replica.metadata().createTopic("t", 1, settings, configs, false).join();
+          return replica.view().topic("t");
+        });
     id = topic.partition(0);
   }
 

@@ -16,14 +16,13 @@ class RowWindowTest {
   private final List<CompletableFuture<Outcome>> sent = new ArrayList<>();
   private boolean leads = true;
   private final RowWindow window =
-      new RowWindow(
-          _ -> {
-            if (!leads) {
-              return CompletableFuture.completedFuture(new Outcome.NotLeader(null, false));
-            }
-            sent.add(new CompletableFuture<>());
-            return sent.getLast();
-          });
+      new RowWindow(_ -> {
+        if (!leads) {
+          return CompletableFuture.completedFuture(new Outcome.NotLeader(null, false));
+        }
+        sent.add(new CompletableFuture<>());
+        return sent.getLast();
+      });
 
   @Test
   void commandsBeyondTheLimitWaitInOrderAndALargeOneGoesAlone() {

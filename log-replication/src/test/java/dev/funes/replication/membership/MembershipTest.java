@@ -79,9 +79,8 @@ class MembershipTest {
         }
         load.awaitMore(100);
       }
-      trio.fatal.removeIf(
-          message ->
-              message.matches("node [45]: this node is not a voter of the metadata raft group.*"));
+      trio.fatal.removeIf(message ->
+          message.matches("node [45]: this node is not a voter of the metadata raft group.*"));
       trio.awaitEqualReplicas();
       ReplicaLoad.assertHolds(trio, topic, acknowledged);
     }
@@ -107,12 +106,11 @@ class MembershipTest {
       await().atMost(ReplicaTrio.PATIENCE).until(() -> leaving.log(partition) != null);
       PartitionLog log = Objects.requireNonNull(leaving.log(partition));
       Set<PartitionId> gone = ConcurrentHashMap.newKeySet();
-      leaving.addPartitionListener(
-          each -> {
-            if (!leaving.isHere(FIRST)) {
-              gone.add(each);
-            }
-          });
+      leaving.addPartitionListener(each -> {
+        if (!leaving.isHere(FIRST)) {
+          gone.add(each);
+        }
+      });
       trio.heldBack = leaving.self();
 
       List<NodeId> next = Stream.of(1, 3, 4).map(NodeId::new).toList();
@@ -144,11 +142,10 @@ class MembershipTest {
       await().atMost(ReplicaTrio.PATIENCE).until(() -> Files.notExists(raftLog));
       assertThat(trio.replica(late).isHere(added)).isFalse();
       trio.stop(late);
-      trio.onAny(
-          replica -> {
-            replica.metadata().addRaftGroup(added, trio.ids()).join();
-            return replica.isHere(added) ? replica.leader(added) : null;
-          });
+      trio.onAny(replica -> {
+        replica.metadata().addRaftGroup(added, trio.ids()).join();
+        return replica.isHere(added) ? replica.leader(added) : null;
+      });
       trio.start(late, 3);
       await().atMost(ReplicaTrio.PATIENCE).until(() -> trio.replica(late).isHere(added));
       ReplicaMarks marks = new ReplicaMarks(trio.replica(late).raftDirectory(), "trio");
@@ -175,11 +172,10 @@ class MembershipTest {
       Command.Append misplaced =
           new Command.Append(placed.getFirst(), TestCommands.batch("a"), Command.Append.ANY_OFFSET);
       Outcome outcome =
-          trio.onAny(
-              replica -> {
-                Outcome answer = replica.dataGroup(FIRST).append(misplaced, false).join();
-                return answer instanceof Outcome.NotLeader ? null : answer;
-              });
+          trio.onAny(replica -> {
+            Outcome answer = replica.dataGroup(FIRST).append(misplaced, false).join();
+            return answer instanceof Outcome.NotLeader ? null : answer;
+          });
       assertThat(outcome).isInstanceOf(Outcome.Busy.class);
 
       // After a power loss, no metadata snapshot may know the Raft group yet.
@@ -206,45 +202,42 @@ class MembershipTest {
     awaitVoters(trio, group);
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .untilAsserted(
-            () -> {
-              for (Replica replica : trio.replicas().values()) {
-                assertThat(replica.dataGroup(group) != null)
-                    .as("raft group %s is on node %s", group, replica.self())
-                    .isEqualTo(next.contains(replica.self()));
-              }
-            });
+        .untilAsserted(() -> {
+          for (Replica replica : trio.replicas().values()) {
+            assertThat(replica.dataGroup(group) != null)
+                .as("raft group %s is on node %s", group, replica.self())
+                .isEqualTo(next.contains(replica.self()));
+          }
+        });
   }
 
   private static void change(
       ReplicaTrio trio, Function<MetadataGroup, CompletableFuture<PlacementOutcome>> change) {
     PlacementOutcome outcome =
-        trio.onAny(
-            replica -> {
-              PlacementOutcome answer = change.apply(replica.metadata()).join();
-              return answer instanceof PlacementOutcome.Done
-                      || answer instanceof PlacementOutcome.Invalid
-                  ? answer
-                  : null;
-            });
+        trio.onAny(replica -> {
+          PlacementOutcome answer = change.apply(replica.metadata()).join();
+          return answer instanceof PlacementOutcome.Done
+                  || answer instanceof PlacementOutcome.Invalid
+              ? answer
+              : null;
+        });
     assertThat(outcome).isEqualTo(new PlacementOutcome.Done());
   }
 
   static void awaitVoters(ReplicaTrio trio, RaftGroupId group) {
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .until(
-            () -> {
-              for (Replica replica : trio.replicas().values()) {
-                if (replica.self().equals(replica.leader(group))) {
-                  VoterMovement now = replica.voters().movement(group);
-                  return now.settled()
-                      && now.doing().isEmpty()
-                      && Set.copyOf(now.voters())
-                          .equals(Set.copyOf(replica.placement().replicas(group)));
-                }
-              }
-              return false;
-            });
+        .until(() -> {
+          for (Replica replica : trio.replicas().values()) {
+            if (replica.self().equals(replica.leader(group))) {
+              VoterMovement now = replica.voters().movement(group);
+              return now.settled()
+                  && now.doing().isEmpty()
+                  && Set.copyOf(now.voters())
+                      .equals(Set.copyOf(replica.placement().replicas(group)));
+            }
+          }
+          return false;
+        });
   }
 }

@@ -164,16 +164,15 @@ class RoleStateTest {
 
   private static List<Acl> rules(String... topics) {
     return Stream.of(topics)
-        .map(
-            topic ->
-                new Acl(
-                    "*",
-                    "*",
-                    ResourceType.TOPIC,
-                    topic,
-                    Acl.Pattern.LITERAL,
-                    Operation.READ,
-                    Acl.Effect.ALLOW))
+        .map(topic ->
+            new Acl(
+                "*",
+                "*",
+                ResourceType.TOPIC,
+                topic,
+                Acl.Pattern.LITERAL,
+                Operation.READ,
+                Acl.Effect.ALLOW))
         .toList();
   }
 

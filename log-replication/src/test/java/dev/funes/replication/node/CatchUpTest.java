@@ -65,21 +65,20 @@ class CatchUpTest {
       trio.stop(away);
       writeOneKey(trio, prices);
       Topic another = trio.createTopic("payments", 2, TestCommands.SMALL);
-      trio.onAny(
-          replica ->
-              replica
-                          .consumerGroups()
-                          .commitOffsets(
-                              "shipping",
-                              "",
-                              0,
-                              List.of(
-                                  new GroupOffset(
-                                      topic.topicId(), 0, new CommittedOffset(1, -1, "", 0))))
-                          .join()
-                      instanceof Outcome.Applied applied
-                  ? applied
-                  : null);
+      trio.onAny(replica ->
+          replica
+                      .consumerGroups()
+                      .commitOffsets(
+                          "shipping",
+                          "",
+                          0,
+                          List.of(
+                              new GroupOffset(
+                                  topic.topicId(), 0, new CommittedOffset(1, -1, "", 0))))
+                      .join()
+                  instanceof Outcome.Applied applied
+              ? applied
+              : null);
       trio.putRow(trio.raftGroupOf(topic, 0), 1, new byte[] {7});
       writeUntilPurged(trio, topic);
       write(trio, another, 2);
@@ -203,16 +202,15 @@ class CatchUpTest {
       trio.replica(away)
           .metadata()
           .groupState()
-          .addCatalogListener(
-              update -> {
-                for (CatalogKey key : update.keys()) {
-                  if (update.after().get(key) == null) {
-                    announced.remove(key);
-                  } else {
-                    announced.add(key);
-                  }
-                }
-              });
+          .addCatalogListener(update -> {
+            for (CatalogKey key : update.keys()) {
+              if (update.after().get(key) == null) {
+                announced.remove(key);
+              } else {
+                announced.add(key);
+              }
+            }
+          });
 
       await()
           .atMost(ReplicaTrio.PATIENCE)
@@ -297,34 +295,31 @@ class CatchUpTest {
   private static void lead(ReplicaTrio trio, RaftGroupId group, NodeId node) {
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .until(
-            () -> {
-              NodeId leader = trio.replica(node).leader(group);
-              if (node.equals(leader)) {
-                return true;
-              }
-              if (leader != null) {
-                trio.replica(leader)
-                    .transferLeadership(group, node)
-                    .exceptionally(_ -> null)
-                    .get(20, TimeUnit.SECONDS);
-              }
-              return false;
-            });
+        .until(() -> {
+          NodeId leader = trio.replica(node).leader(group);
+          if (node.equals(leader)) {
+            return true;
+          }
+          if (leader != null) {
+            trio.replica(leader)
+                .transferLeadership(group, node)
+                .exceptionally(_ -> null)
+                .get(20, TimeUnit.SECONDS);
+          }
+          return false;
+        });
   }
 
   private static Topic createCompactedTopic(ReplicaTrio trio) {
-    trio.onAny(
-        replica -> {
-          replica.metadata().setFeatureLevel(FeatureLevel.COMPACTION, trio.ids()).join();
-          return replica.view().featureLevel() == FeatureLevel.COMPACTION ? replica : null;
-        });
+    trio.onAny(replica -> {
+      replica.metadata().setFeatureLevel(FeatureLevel.COMPACTION, trio.ids()).join();
+      return replica.view().featureLevel() == FeatureLevel.COMPACTION ? replica : null;
+    });
     Map<String, String> configs = Map.of("cleanup.policy", "compact");
-    return trio.onAny(
-        replica -> {
-          replica.metadata().createTopic("prices", 1, TestCommands.SMALL, configs, false).join();
-          return replica.view().topic("prices");
-        });
+    return trio.onAny(replica -> {
+      replica.metadata().createTopic("prices", 1, TestCommands.SMALL, configs, false).join();
+      return replica.view().topic("prices");
+    });
   }
 
   /** More than a segment. */
@@ -342,16 +337,15 @@ class CatchUpTest {
   private static void awaitRewrittenSegment(ReplicaTrio trio, Topic topic) {
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .untilAsserted(
-            () -> {
-              for (Replica replica : trio.replicas().values()) {
-                PartitionLog log = replica.log(topic.partition(0));
-                assertThat(log.recordsBetween(0, 8).orElseThrow()).isLessThan(2);
-                long generation = log.lastGeneration();
-                DataGroup group = replica.dataGroup(trio.raftGroupOf(topic, 0));
-                assertThat(generation).isBetween(1L, group.groupState().latestCheckpoint().index());
-              }
-            });
+        .untilAsserted(() -> {
+          for (Replica replica : trio.replicas().values()) {
+            PartitionLog log = replica.log(topic.partition(0));
+            assertThat(log.recordsBetween(0, 8).orElseThrow()).isLessThan(2);
+            long generation = log.lastGeneration();
+            DataGroup group = replica.dataGroup(trio.raftGroupOf(topic, 0));
+            assertThat(generation).isBetween(1L, group.groupState().latestCheckpoint().index());
+          }
+        });
   }
 
   private static void write(ReplicaTrio trio, Topic topic, int batches) {
@@ -365,16 +359,15 @@ class CatchUpTest {
     write(trio, topic, 96);
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .until(
-            () -> {
-              write(trio, topic, 4);
-              for (NodeId node : trio.replicas().keySet()) {
-                if (hasFirstFiles(trio.data(node).resolve("raft"))) {
-                  return false;
-                }
-              }
-              return true;
-            });
+        .until(() -> {
+          write(trio, topic, 4);
+          for (NodeId node : trio.replicas().keySet()) {
+            if (hasFirstFiles(trio.data(node).resolve("raft"))) {
+              return false;
+            }
+          }
+          return true;
+        });
   }
 
   /** Creates topics while the metadata's Raft log has the entries that the offline node lacks. */
@@ -382,16 +375,15 @@ class CatchUpTest {
     AtomicInteger count = new AtomicInteger(known);
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .until(
-            () -> {
-              trio.createTopic("more-" + count.getAndIncrement(), 1, TestCommands.SMALL);
-              for (NodeId node : trio.replicas().keySet()) {
-                if (firstIndexOfMetadata(trio.data(node).resolve("raft")) < known / 2) {
-                  return false;
-                }
-              }
-              return true;
-            });
+        .until(() -> {
+          trio.createTopic("more-" + count.getAndIncrement(), 1, TestCommands.SMALL);
+          for (NodeId node : trio.replicas().keySet()) {
+            if (firstIndexOfMetadata(trio.data(node).resolve("raft")) < known / 2) {
+              return false;
+            }
+          }
+          return true;
+        });
     return count.get();
   }
 

@@ -96,14 +96,13 @@ class GroupReplicaTest {
   /** Returns the leader's outcome. None of these outcomes can result from a lost response. */
   private static Applied ask(
       ReplicaTrio trio, Function<Replica, CompletableFuture<Outcome>> question) {
-    return trio.onAny(
-        replica -> {
-          Outcome outcome = question.apply(replica).orTimeout(30, TimeUnit.SECONDS).join();
-          if (outcome instanceof Outcome.UnknownOutcome unknown) {
-            throw new AssertionError("expected an answer, was " + unknown);
-          }
-          return outcome instanceof Applied applied ? applied : null;
-        });
+    return trio.onAny(replica -> {
+      Outcome outcome = question.apply(replica).orTimeout(30, TimeUnit.SECONDS).join();
+      if (outcome instanceof Outcome.UnknownOutcome unknown) {
+        throw new AssertionError("expected an answer, was " + unknown);
+      }
+      return outcome instanceof Applied applied ? applied : null;
+    });
   }
 
   private static NodeId leader(ReplicaTrio trio) {

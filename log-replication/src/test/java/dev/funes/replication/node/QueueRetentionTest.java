@@ -70,10 +70,9 @@ class QueueRetentionTest {
       awaitStart(trio, owned.partition(0), start -> start >= 3);
       await()
           .atMost(ReplicaTrio.PATIENCE)
-          .until(
-              () ->
-                  trio.replicas().values().stream()
-                      .allMatch(replica -> replica.dataGroup(group).rows().owners().isEmpty()));
+          .until(() ->
+              trio.replicas().values().stream()
+                  .allMatch(replica -> replica.dataGroup(group).rows().owners().isEmpty()));
     }
   }
 
@@ -81,10 +80,9 @@ class QueueRetentionTest {
       ReplicaTrio trio, PartitionId partition, Predicate<Long> expected) {
     await()
         .atMost(ReplicaTrio.PATIENCE)
-        .until(
-            () ->
-                trio.replicas().values().stream()
-                    .map(replica -> replica.log(partition))
-                    .allMatch(log -> log != null && expected.test(log.logStartOffset())));
+        .until(() ->
+            trio.replicas().values().stream()
+                .map(replica -> replica.log(partition))
+                .allMatch(log -> log != null && expected.test(log.logStartOffset())));
   }
 }

@@ -80,23 +80,19 @@ public final class ReplicaLoad implements AutoCloseable {
   public static void assertHolds(
       ReplicaTrio trio, Topic topic, Map<Integer, Map<Long, String>> acknowledged) {
     for (Replica replica : trio.replicas().values()) {
-      acknowledged.forEach(
-          (partition, expected) -> {
-            PartitionLog log = replica.log(topic.partition(partition));
-            if (log == null) {
-              return;
-            }
-            List<String> values = values(log);
-            assertThat(new HashSet<>(values)).as("no record is there twice").hasSize(values.size());
-            new TreeMap<>(expected)
-                .forEach(
-                    (offset, value) ->
-                        assertThat(values.get(offset.intValue()))
-                            .as(
-                                "node %s, partition %d, offset %d",
-                                replica.self(), partition, offset)
-                            .isEqualTo(value));
-          });
+      acknowledged.forEach((partition, expected) -> {
+        PartitionLog log = replica.log(topic.partition(partition));
+        if (log == null) {
+          return;
+        }
+        List<String> values = values(log);
+        assertThat(new HashSet<>(values)).as("no record is there twice").hasSize(values.size());
+        new TreeMap<>(expected)
+            .forEach((offset, value) ->
+                assertThat(values.get(offset.intValue()))
+                    .as("node %s, partition %d, offset %d", replica.self(), partition, offset)
+                    .isEqualTo(value));
+      });
     }
   }
 

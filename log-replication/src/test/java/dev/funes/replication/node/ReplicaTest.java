@@ -53,10 +53,8 @@ class ReplicaTest {
           PartitionId id = topic.partition(partition);
           await()
               .atMost(ReplicaTrio.PATIENCE)
-              .untilAsserted(
-                  () ->
-                      assertThat(ReplicaLoad.values(replica.log(id)))
-                          .containsExactly("a", "b", "c"));
+              .untilAsserted(() ->
+                  assertThat(ReplicaLoad.values(replica.log(id))).containsExactly("a", "b", "c"));
         }
       }
     }
@@ -93,12 +91,11 @@ class ReplicaTest {
       String consumerGroup = "shipping";
       GroupOffset offset = new GroupOffset(id.topicId(), 0, new CommittedOffset(1, -1, "", 0));
       Outcome committed =
-          trio.onAny(
-              each ->
-                  each.consumerGroups().commitOffsets(consumerGroup, "", 0, List.of(offset)).join()
-                          instanceof Outcome.Applied done
-                      ? done
-                      : null);
+          trio.onAny(each ->
+              each.consumerGroups().commitOffsets(consumerGroup, "", 0, List.of(offset)).join()
+                      instanceof Outcome.Applied done
+                  ? done
+                  : null);
       assertThat(committed).isEqualTo(new Outcome.Done());
       assertThat(topicOutcome(trio, each -> each.metadata().deleteTopic("orders")))
           .isInstanceOf(TopicOutcome.Deleted.class);
@@ -142,20 +139,18 @@ class ReplicaTest {
 
   private static NodeId leaderOf(ReplicaTrio trio, Topic topic) {
     RaftGroupId group = trio.raftGroupOf(topic, 0);
-    return trio.onAny(
-        replica -> {
-          DataGroup own = replica.dataGroup(group);
-          return own != null && own.leads() ? replica.self() : null;
-        });
+    return trio.onAny(replica -> {
+      DataGroup own = replica.dataGroup(group);
+      return own != null && own.leads() ? replica.self() : null;
+    });
   }
 
   private static TopicOutcome topicOutcome(
       ReplicaTrio trio, Function<Replica, CompletableFuture<TopicOutcome>> change) {
-    return trio.onAny(
-        replica -> {
-          TopicOutcome outcome = change.apply(replica).join();
-          return outcome instanceof TopicOutcome.NotLeader ? null : outcome;
-        });
+    return trio.onAny(replica -> {
+      TopicOutcome outcome = change.apply(replica).join();
+      return outcome instanceof TopicOutcome.NotLeader ? null : outcome;
+    });
   }
 
   private static List<GroupOffset> storedOffsets(Replica replica, String consumerGroup) {

@@ -216,19 +216,18 @@ public final class ReplicaTrio implements AutoCloseable {
 
   public Topic createTopic(String name, int partitions, LogSettings settings) {
     TopicOutcome outcome =
-        onAny(
-            replica -> {
-              TopicOutcome answer =
-                  replica
-                      .createTopic(name, partitions, settings)
-                      .orTimeout(30, TimeUnit.SECONDS)
-                      .join();
-              return answer instanceof TopicOutcome.NotLeader
-                      || answer instanceof TopicOutcome.Busy
-                      || answer instanceof TopicOutcome.UnknownOutcome
-                  ? null
-                  : answer;
-            });
+        onAny(replica -> {
+          TopicOutcome answer =
+              replica
+                  .createTopic(name, partitions, settings)
+                  .orTimeout(30, TimeUnit.SECONDS)
+                  .join();
+          return answer instanceof TopicOutcome.NotLeader
+                  || answer instanceof TopicOutcome.Busy
+                  || answer instanceof TopicOutcome.UnknownOutcome
+              ? null
+              : answer;
+        });
     return switch (outcome) {
       case TopicOutcome.Created(Topic topic) -> topic;
       // The first attempt may have succeeded although its response was lost.
@@ -241,40 +240,34 @@ public final class ReplicaTrio implements AutoCloseable {
    * Makes a change that expects its entries to be absent or present, so that a repeat conflicts.
    */
   public void changeCatalog(CatalogChange change) {
-    onAny(
-        replica ->
-            replica.changeCatalog(change).orTimeout(30, TimeUnit.SECONDS).join()
-                    instanceof CatalogOutcome.Failed
-                ? null
-                : true);
+    onAny(replica ->
+        replica.changeCatalog(change).orTimeout(30, TimeUnit.SECONDS).join()
+                instanceof CatalogOutcome.Failed
+            ? null
+            : true);
   }
 
   /** Writes a row, whatever the owner's version is. */
   public void putRow(RaftGroupId id, long owner, byte[] key) {
-    onAny(
-        replica -> {
-          DataGroup group = replica.dataGroup(id);
-          RowCommand put =
-              new RowCommand.ChangeRows(
-                  owner,
-                  group.rows().version(owner),
-                  List.of(new RowCommand.Row(key, key)),
-                  List.of());
-          return group.propose(put).join() instanceof Outcome.RowsChanged changed ? changed : null;
-        });
+    onAny(replica -> {
+      DataGroup group = replica.dataGroup(id);
+      RowCommand put =
+          new RowCommand.ChangeRows(
+              owner, group.rows().version(owner), List.of(new RowCommand.Row(key, key)), List.of());
+      return group.propose(put).join() instanceof Outcome.RowsChanged changed ? changed : null;
+    });
   }
 
   /** Tries an append on every node until one returns a final outcome. */
   public Outcome append(Topic topic, int partition, ByteBuffer batch) {
-    return onAny(
-        replica -> {
-          Outcome outcome =
-              replica
-                  .append(topic, partition, batch, Command.Append.ANY_OFFSET, false)
-                  .orTimeout(30, TimeUnit.SECONDS)
-                  .join();
-          return outcome instanceof Outcome.Applied ? outcome : null;
-        });
+    return onAny(replica -> {
+      Outcome outcome =
+          replica
+              .append(topic, partition, batch, Command.Append.ANY_OFFSET, false)
+              .orTimeout(30, TimeUnit.SECONDS)
+              .join();
+      return outcome instanceof Outcome.Applied ? outcome : null;
+    });
   }
 
   public <T> T onAny(Function<Replica, @Nullable T> question) {
@@ -283,17 +276,16 @@ public final class ReplicaTrio implements AutoCloseable {
         .atMost(PATIENCE)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              for (Replica replica : replicas.values()) {
-                T answer = question.apply(replica);
-                if (answer != null) {
-                  answers.add(answer);
-                  return true;
-                }
-              }
-              return false;
-            });
+        .until(() -> {
+          for (Replica replica : replicas.values()) {
+            T answer = question.apply(replica);
+            if (answer != null) {
+              answers.add(answer);
+              return true;
+            }
+          }
+          return false;
+        });
     return answers.getFirst();
   }
 
@@ -304,38 +296,36 @@ public final class ReplicaTrio implements AutoCloseable {
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(100))
         .ignoreExceptionsInstanceOf(IllegalStateException.class) // A replica is being replaced.
-        .untilAsserted(
-            () -> {
-              assertThat(replicas).hasSizeGreaterThanOrEqualTo(3);
-              prints.clear();
-              Map<String, String> all = new TreeMap<>();
-              for (Replica replica : replicas.values()) {
-                Map<String, String> own = fingerprint(replica);
-                assertThat(replica.dataGroups().stream().map(DataGroup::id).toList())
-                    .as("raft groups of node %s", replica.self())
-                    .isEqualTo(replica.placement().dataRaftGroupsOf(replica.self()));
-                own.forEach(
-                    (name, print) -> {
-                      String other = all.putIfAbsent(name, print);
-                      assertThat(print)
-                          .as("%s on node %s", name, replica.self())
-                          .isEqualTo(other == null ? print : other);
-                    });
-              }
-              for (Replica replica : replicas.values()) {
-                Map<String, String> own = fingerprint(replica);
-                for (Map.Entry<String, String> each : all.entrySet()) {
-                  String name = each.getKey();
-                  if (name.startsWith("topic ")
-                      || name.equals("catalog")
-                      || replica.dataGroups().stream()
-                          .anyMatch(group -> name.startsWith(partitions(group)))) {
-                    assertThat(own).as("node %s", replica.self()).contains(each);
-                  }
-                }
-              }
-              prints.add(all);
+        .untilAsserted(() -> {
+          assertThat(replicas).hasSizeGreaterThanOrEqualTo(3);
+          prints.clear();
+          Map<String, String> all = new TreeMap<>();
+          for (Replica replica : replicas.values()) {
+            Map<String, String> own = fingerprint(replica);
+            assertThat(replica.dataGroups().stream().map(DataGroup::id).toList())
+                .as("raft groups of node %s", replica.self())
+                .isEqualTo(replica.placement().dataRaftGroupsOf(replica.self()));
+            own.forEach((name, print) -> {
+              String other = all.putIfAbsent(name, print);
+              assertThat(print)
+                  .as("%s on node %s", name, replica.self())
+                  .isEqualTo(other == null ? print : other);
             });
+          }
+          for (Replica replica : replicas.values()) {
+            Map<String, String> own = fingerprint(replica);
+            for (Map.Entry<String, String> each : all.entrySet()) {
+              String name = each.getKey();
+              if (name.startsWith("topic ")
+                  || name.equals("catalog")
+                  || replica.dataGroups().stream()
+                      .anyMatch(group -> name.startsWith(partitions(group)))) {
+                assertThat(own).as("node %s", replica.self()).contains(each);
+              }
+            }
+          }
+          prints.add(all);
+        });
     return prints.getLast();
   }
 

@@ -180,13 +180,12 @@ class CommandQueueTest {
                 new Command.BatchPart(batchId, 0, bytes),
                 new Command.BatchPart(batchId, LARGE, bytes),
                 new Command.AppendParts(PARTITION, batchId, 2 * LARGE, -1, -1))
-            .map(
-                part ->
-                    new Pending(
-                        part,
-                        part instanceof Command.BatchPart ? LARGE : 50,
-                        0,
-                        new CompletableFuture<>()))
+            .map(part ->
+                new Pending(
+                    part,
+                    part instanceof Command.BatchPart ? LARGE : 50,
+                    0,
+                    new CompletableFuture<>()))
             .toList();
     queue.addParts(append(PARTITION, producerId), parts);
     return parts;

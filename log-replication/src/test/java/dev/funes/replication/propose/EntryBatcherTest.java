@@ -207,15 +207,13 @@ class EntryBatcherTest {
     raft.completesAtOnce = true;
     List<Thread> threads =
         IntStream.range(0, 4)
-            .mapToObj(
-                thread ->
-                    Thread.ofPlatform()
-                        .start(
-                            () -> {
-                              for (int i = 0; i < 2_000; i++) {
-                                propose(batcher, append(thread * 10_000 + i, 10 + i % 900));
-                              }
-                            }))
+            .mapToObj(thread ->
+                Thread.ofPlatform()
+                    .start(() -> {
+                      for (int i = 0; i < 2_000; i++) {
+                        propose(batcher, append(thread * 10_000 + i, 10 + i % 900));
+                      }
+                    }))
             .toList();
     for (Thread thread : threads) {
       thread.join();
@@ -581,11 +579,10 @@ class EntryBatcherTest {
     void commit(int at) {
       List<Applied> outcomes =
           sent.get(at).entry.commands().stream()
-              .map(
-                  command ->
-                      command instanceof Command.Append append
-                          ? new Appended(append.batch().getInt(0), false)
-                          : ofParts)
+              .map(command ->
+                  command instanceof Command.Append append
+                      ? new Appended(append.batch().getInt(0), false)
+                      : ofParts)
               .toList();
       sent.get(at)
           .respond

@@ -54,14 +54,13 @@ final class SimulatedRaftGroup {
       long began = machine.now();
       CompletableFuture<Outcome> outcome = new CompletableFuture<>();
       var _ =
-          outcome.thenRun(
-              () -> {
-                if (machine.isMeasuring()) {
-                  bytes += batchBytes;
-                  waits.accept(machine.now() - began);
-                }
-                acknowledged.run();
-              });
+          outcome.thenRun(() -> {
+            if (machine.isMeasuring()) {
+              bytes += batchBytes;
+              waits.accept(machine.now() - began);
+            }
+            acknowledged.run();
+          });
       var append = new Command.Append(new PartitionId(1, partition), header);
       return new Pending(append, batchBytes, began, outcome);
     }
@@ -162,13 +161,12 @@ final class SimulatedRaftGroup {
       machine.write(Pending.sizeBytes(next.commands), () -> write(written));
       return;
     }
-    machine.fsync(
-        () -> {
-          writing = false;
-          cpu.run(BACKGROUND_STEPS, () -> {});
-          machine.roundTrip(() -> cpu.run(COMMIT_STEPS, () -> written.forEach(this::commit)));
-          pump();
-        });
+    machine.fsync(() -> {
+      writing = false;
+      cpu.run(BACKGROUND_STEPS, () -> {});
+      machine.roundTrip(() -> cpu.run(COMMIT_STEPS, () -> written.forEach(this::commit)));
+      pump();
+    });
   }
 
   private void commit(Entry entry) {

@@ -140,10 +140,9 @@ final class LostCluster implements AutoCloseable {
       this.id = id;
       this.keepsEpoch = keepsEpoch;
       this.coordinator = PLACEMENT.raftGroupOfTransactionalId(id);
-      steps.add(
-          () ->
-              coordinate(
-                  new TransactionCommand.InitTransactions(id, null, coordinator, 600_000, null)));
+      steps.add(() ->
+          coordinate(
+              new TransactionCommand.InitTransactions(id, null, coordinator, 600_000, null)));
     }
 
     /**
@@ -157,12 +156,11 @@ final class LostCluster implements AutoCloseable {
       for (Participant each : participants) {
         steps.add(() -> add(run, each));
         if (each instanceof Participant.Partition(var partition)) {
-          steps.add(
-              () ->
-                  apply(
-                      each.raftGroup(PLACEMENT),
-                      new Command.OpenSlot(
-                          partition, id, pair().producerId(), pair().epoch(), run.number)));
+          steps.add(() ->
+              apply(
+                  each.raftGroup(PLACEMENT),
+                  new Command.OpenSlot(
+                      partition, id, pair().producerId(), pair().epoch(), run.number)));
         }
         steps.add(() -> apply(each.raftGroup(PLACEMENT), write(run, each)));
       }

@@ -74,10 +74,9 @@ final class Survivor implements AutoCloseable {
 
   boolean reports(LostCluster.Producer producer) {
     return notes.losses().stream()
-        .anyMatch(
-            loss ->
-                loss.contains("'" + producer.id + "'")
-                    || loss.contains("producer " + producer.producerId() + " "));
+        .anyMatch(loss ->
+            loss.contains("'" + producer.id + "'")
+                || loss.contains("producer " + producer.producerId() + " "));
   }
 
   /** For each participant, whether clients see the effect of the transaction in it. */

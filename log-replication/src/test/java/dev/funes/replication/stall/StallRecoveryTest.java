@@ -108,13 +108,11 @@ class StallRecoveryTest {
   private void awaitRecovery() {
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                trio.replicas().values().stream()
-                    .flatMap(
-                        replica ->
-                            replica.placement().dataRaftGroups().stream().map(replica::stalls))
-                    .allMatch(ReplicaStalls.NONE::equals));
+        .until(() ->
+            trio.replicas().values().stream()
+                .flatMap(
+                    replica -> replica.placement().dataRaftGroups().stream().map(replica::stalls))
+                .allMatch(ReplicaStalls.NONE::equals));
     append();
     trio.awaitEqualReplicas();
     assertThat(trio.fatal).isEmpty();

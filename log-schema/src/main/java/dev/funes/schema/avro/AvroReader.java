@@ -102,15 +102,14 @@ final class AvroReader {
 
   private Object array(Schema type, int depth) {
     List<@Nullable Object> items = new ArrayList<>();
-    blocks(
-        () -> {
-          try {
-            Object item = read(type, depth + 1);
-            items.add(build ? item : null);
-          } catch (InvalidValueException e) {
-            throw e.at(items.size());
-          }
-        });
+    blocks(() -> {
+      try {
+        Object item = read(type, depth + 1);
+        items.add(build ? item : null);
+      } catch (InvalidValueException e) {
+        throw e.at(items.size());
+      }
+    });
     return items;
   }
 

@@ -58,10 +58,9 @@ final class AvroResolver {
       case MAP -> {
         in.budget().item(depth);
         Map<String, @Nullable Object> entries = new LinkedHashMap<>();
-        in.blocks(
-            () ->
-                entries.put(
-                    in.string(), read(match.getValueType(), written.getValueType(), depth + 1)));
+        in.blocks(() ->
+            entries.put(
+                in.string(), read(match.getValueType(), written.getValueType(), depth + 1)));
         yield resolution.node(new ValueType.MapOf(ValueType.Scalar.ANY), entries);
       }
       default -> scalar(match, written, depth);

@@ -204,15 +204,14 @@ public final class AvroSchema extends ParsedSchema {
   public boolean inlines(Schema other) {
     return other instanceof AvroSchema avro
         && named.keySet().stream().allMatch(avro.named::containsKey)
-        && DeepStack.call(
-            () -> {
-              try {
-                return root.toString().equals(avro.root.toString());
-              } catch (AvroRuntimeException _) {
-                // Its references nest deeper than any single schema may.
-                return false;
-              }
-            });
+        && DeepStack.call(() -> {
+          try {
+            return root.toString().equals(avro.root.toString());
+          } catch (AvroRuntimeException _) {
+            // Its references nest deeper than any single schema may.
+            return false;
+          }
+        });
   }
 
   @Override

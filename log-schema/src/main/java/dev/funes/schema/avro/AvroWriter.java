@@ -312,10 +312,9 @@ final class AvroWriter {
     // The object may also be the plain form of a record whose only field has that name.
     return content == null
             || branches.stream()
-                .anyMatch(
-                    other ->
-                        other.getType() == Schema.Type.RECORD
-                            && other.getField(branch.getFullName()) != null)
+                .anyMatch(other ->
+                    other.getType() == Schema.Type.RECORD
+                        && other.getField(branch.getFullName()) != null)
         ? null
         : content;
   }

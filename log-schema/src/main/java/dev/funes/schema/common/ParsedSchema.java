@@ -68,16 +68,15 @@ public abstract class ParsedSchema implements Schema {
     if (ReferenceCollector.same(this, writer)) {
       return List.of();
     }
-    return DeepStack.call(
-        () -> {
-          var problems = new BreakingChanges();
-          try {
-            compare(writer, problems);
-          } catch (LimitException e) {
-            problems.add("", "the schemas are too complex to compare: " + e.reason());
-          }
-          return problems.list();
-        });
+    return DeepStack.call(() -> {
+      var problems = new BreakingChanges();
+      try {
+        compare(writer, problems);
+      } catch (LimitException e) {
+        problems.add("", "the schemas are too complex to compare: " + e.reason());
+      }
+      return problems.list();
+    });
   }
 
   @Override

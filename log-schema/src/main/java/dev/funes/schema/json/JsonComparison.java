@@ -164,18 +164,15 @@ final class JsonComparison {
     return descend
         && second.types().equals(Set.of("object"))
         && second.names("required").stream()
-            .anyMatch(
-                name ->
-                    disjoint(
-                        first.child("properties", name), second.child("properties", name), false));
+            .anyMatch(name ->
+                disjoint(first.child("properties", name), second.child("properties", name), false));
   }
 
   private List<Problem> values(JsonShape reader, JsonShape writer, String path) {
     return constants(writer).stream()
         .filter(value -> accepts(writer, value) && !accepts(reader, value))
-        .map(
-            value ->
-                new Problem(path, "the reader rejects the writer's value " + SafeText.brief(value)))
+        .map(value ->
+            new Problem(path, "the reader rejects the writer's value " + SafeText.brief(value)))
         .toList();
   }
 
@@ -242,12 +239,11 @@ final class JsonComparison {
   private void properties(JsonShape reader, JsonShape writer, String path, List<Problem> problems) {
     Set<String> required = reader.names("required");
     required.removeAll(writer.names("required"));
-    required.forEach(
-        name ->
-            problems.add(
-                new Problem(
-                    BreakingChanges.child(path, name),
-                    "the reader requires it, but the writer does not")));
+    required.forEach(name ->
+        problems.add(
+            new Problem(
+                BreakingChanges.child(path, name),
+                "the reader requires it, but the writer does not")));
     Set<String> names = reader.names("properties");
     names.addAll(writer.names("properties"));
     for (String name : names) {

@@ -55,17 +55,16 @@ final class JsonDialects {
     return Dialect.builder(draft)
         .vocabularies(Map::clear)
         .unknownKeywordFactory((name, context) -> new AnnotationKeyword(name))
-        .keywords(
-            keywords -> {
-              keywords.putAll(draft.getKeywords());
-              keywords
-                  .keySet()
-                  .removeAll(Set.of("contentEncoding", "contentMediaType", "notAllowed", "id"));
-              keywords.put("pattern", new Replacement("pattern"));
-              keywords.put("uniqueItems", new Replacement("uniqueItems"));
-              keywords.put("const", new Replacement("const"));
-              keywords.put("enum", new Replacement("enum"));
-            })
+        .keywords(keywords -> {
+          keywords.putAll(draft.getKeywords());
+          keywords
+              .keySet()
+              .removeAll(Set.of("contentEncoding", "contentMediaType", "notAllowed", "id"));
+          keywords.put("pattern", new Replacement("pattern"));
+          keywords.put("uniqueItems", new Replacement("uniqueItems"));
+          keywords.put("const", new Replacement("const"));
+          keywords.put("enum", new Replacement("enum"));
+        })
         .build();
   }
 

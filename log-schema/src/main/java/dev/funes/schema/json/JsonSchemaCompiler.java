@@ -107,10 +107,9 @@ final class JsonSchemaCompiler extends SchemaLoader {
     // A relative name has been resolved against the $id of the schema that uses it.
     Schema found =
         references.entrySet().stream()
-            .filter(
-                entry ->
-                    uri.equals(entry.getKey())
-                        || uri.endsWith("/" + entry.getKey().replaceFirst("^[./]*/", "")))
+            .filter(entry ->
+                uri.equals(entry.getKey())
+                    || uri.endsWith("/" + entry.getKey().replaceFirst("^[./]*/", "")))
             .max(Comparator.comparingInt(entry -> entry.getKey().length()))
             .orElseThrow(() -> ReferenceCollector.missing("the $ref", uri.replace(BASE, "")))
             .getValue();

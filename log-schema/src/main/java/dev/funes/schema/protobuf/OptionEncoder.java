@@ -28,23 +28,20 @@ record OptionEncoder(ProtoExtensions extensions, String scope) {
   void interpretAll(Message.Builder declaration) {
     declaration
         .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (value instanceof Message options && field.getName().equals("options")) {
-                declaration.setField(field, interpret(options));
-              } else if (value instanceof List<?> items
-                  && field.getType() == FieldDescriptor.Type.MESSAGE) {
-                FieldDescriptor name = field.getMessageType().findFieldByName("name");
-                for (int i = 0; i < items.size(); i++) {
-                  Message.Builder item = declaration.getRepeatedFieldBuilder(field, i);
-                  String inner =
-                      name == null
-                          ? scope
-                          : (scope.isEmpty() ? "" : scope + ".") + item.getField(name);
-                  new OptionEncoder(extensions, inner).interpretAll(item);
-                }
-              }
-            });
+        .forEach((field, value) -> {
+          if (value instanceof Message options && field.getName().equals("options")) {
+            declaration.setField(field, interpret(options));
+          } else if (value instanceof List<?> items
+              && field.getType() == FieldDescriptor.Type.MESSAGE) {
+            FieldDescriptor name = field.getMessageType().findFieldByName("name");
+            for (int i = 0; i < items.size(); i++) {
+              Message.Builder item = declaration.getRepeatedFieldBuilder(field, i);
+              String inner =
+                  name == null ? scope : (scope.isEmpty() ? "" : scope + ".") + item.getField(name);
+              new OptionEncoder(extensions, inner).interpretAll(item);
+            }
+          }
+        });
   }
 
   Message interpret(Message options) {

@@ -57,24 +57,23 @@ record OptionPrinter(ProtoExtensions extensions, String scope, WorkBudget budget
       undeclared = bytes;
     }
     List<String> lines = new ArrayList<>();
-    fields.forEach(
-        (field, items) -> {
-          List<String> values = values(field, items, depth);
-          String name =
-              field.isExtension()
-                  ? (depth == 0 ? "(%s)" : "[%s]").formatted(extensions.name(field, scope))
-                  : field.getName();
-          budget.spend((long) name.length() * (depth == 0 ? values.size() : 1));
-          if (depth == 0) {
-            values.forEach(value -> lines.add(name + " = " + value));
-          } else if (field.isRepeated()) {
-            lines.add(name + ": " + values);
-          } else if (field.hasPresence()
-              || type.getOptions().getMapEntry()
-              || !isZero(field, values.getFirst())) {
-            lines.add(name + ": " + values.getFirst());
-          }
-        });
+    fields.forEach((field, items) -> {
+      List<String> values = values(field, items, depth);
+      String name =
+          field.isExtension()
+              ? (depth == 0 ? "(%s)" : "[%s]").formatted(extensions.name(field, scope))
+              : field.getName();
+      budget.spend((long) name.length() * (depth == 0 ? values.size() : 1));
+      if (depth == 0) {
+        values.forEach(value -> lines.add(name + " = " + value));
+      } else if (field.isRepeated()) {
+        lines.add(name + ": " + values);
+      } else if (field.hasPresence()
+          || type.getOptions().getMapEntry()
+          || !isZero(field, values.getFirst())) {
+        lines.add(name + ": " + values.getFirst());
+      }
+    });
     if (!undeclared.isEmpty()) {
       lines.add(
           (depth == 0 ? "(%s) = \"%s\"" : "%s: \"%s\"")

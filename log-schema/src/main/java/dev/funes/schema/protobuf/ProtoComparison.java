@@ -26,15 +26,14 @@ final class ProtoComparison {
   void compare(FileDescriptor reader, FileDescriptor writer) {
     Map<String, Descriptor> readable = ProtobufSchema.messages(reader);
     ProtobufSchema.messages(writer)
-        .forEach(
-            (name, written) -> {
-              Descriptor match = readable.get(name);
-              if (match == null) {
-                problems.add("", "the reader lacks the writer's message " + name);
-              } else {
-                message(match, written);
-              }
-            });
+        .forEach((name, written) -> {
+          Descriptor match = readable.get(name);
+          if (match == null) {
+            problems.add("", "the reader lacks the writer's message " + name);
+          } else {
+            message(match, written);
+          }
+        });
   }
 
   private void message(Descriptor reader, Descriptor writer) {

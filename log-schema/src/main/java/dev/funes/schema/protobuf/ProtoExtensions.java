@@ -24,9 +24,8 @@ final class ProtoExtensions {
     collect(Objects.requireNonNull(ProtoWellKnown.file(ProtoWellKnown.META)), new HashSet<>());
     byName
         .values()
-        .forEach(
-            field ->
-                byNumber.putIfAbsent(key(field.getContainingType(), field.getNumber()), field));
+        .forEach(field ->
+            byNumber.putIfAbsent(key(field.getContainingType(), field.getNumber()), field));
   }
 
   /** The field or extension of a type that has the number. */

@@ -77,12 +77,11 @@ final class ProtoPrinter {
       line("package " + file.getPackage() + ";");
     }
     file.getDependencies().stream()
-        .map(
-            other ->
-                "import "
-                    + (file.getPublicDependencies().contains(other) ? "public " : "")
-                    + quote(other.getName())
-                    + ";")
+        .map(other ->
+            "import "
+                + (file.getPublicDependencies().contains(other) ? "public " : "")
+                + quote(other.getName())
+                + ";")
         .sorted()
         .forEach(this::line);
     optionLines(options(file.getOptions(), file.getPackage()));
@@ -152,12 +151,11 @@ final class ProtoPrinter {
     proto.getReservedNameList().forEach(name -> line("reserved " + quote(name) + ";"));
     proto
         .getExtensionRangeList()
-        .forEach(
-            range ->
-                line(
-                    "extensions "
-                        + range(range.getStart(), range.getEnd())
-                        + ending(details(range.getOptions(), type.getFullName()))));
+        .forEach(range ->
+            line(
+                "extensions "
+                    + range(range.getStart(), range.getEnd())
+                    + ending(details(range.getOptions(), type.getFullName()))));
     fields(type.getFields().stream().filter(field -> field.getRealContainingOneof() == null));
     for (OneofDescriptor oneof : type.getRealOneofs()) {
       open("oneof " + oneof.getName());
@@ -232,15 +230,12 @@ final class ProtoPrinter {
     List<String> set = new ArrayList<>();
     options
         .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (!field.isRepeated() && !(value instanceof Message)) {
-                set.add(
-                    field.getName()
-                        + " = "
-                        + (value instanceof String string ? quote(string) : value));
-              }
-            });
+        .forEach((field, value) -> {
+          if (!field.isRepeated() && !(value instanceof Message)) {
+            set.add(
+                field.getName() + " = " + (value instanceof String string ? quote(string) : value));
+          }
+        });
     return set;
   }
 

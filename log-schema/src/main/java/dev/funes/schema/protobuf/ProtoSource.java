@@ -165,14 +165,12 @@ final class ProtoSource {
 
   private static List<FieldDescriptorProto> extensions(List<ExtendElement> blocks) {
     return blocks.stream()
-        .flatMap(
-            block ->
-                block.getFields().stream()
-                    .map(
-                        field ->
-                            field(field, DescriptorProto.newBuilder())
-                                .setExtendee(block.getName())
-                                .build()))
+        .flatMap(block ->
+            block.getFields().stream()
+                .map(field ->
+                    field(field, DescriptorProto.newBuilder())
+                        .setExtendee(block.getName())
+                        .build()))
         .toList();
   }
 

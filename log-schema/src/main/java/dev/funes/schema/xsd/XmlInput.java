@@ -154,12 +154,11 @@ final class XmlInput {
     var attributes = element.getAttributes();
     text.append('<').append(element.getTagName());
     IntStream.range(0, attributes.getLength())
-        .mapToObj(
-            i ->
-                " "
-                    + attributes.item(i).getNodeName()
-                    + "="
-                    + TextNode.valueOf(attributes.item(i).getNodeValue()))
+        .mapToObj(i ->
+            " "
+                + attributes.item(i).getNodeName()
+                + "="
+                + TextNode.valueOf(attributes.item(i).getNodeValue()))
         .sorted()
         .forEach(text::append);
     text.append('>');

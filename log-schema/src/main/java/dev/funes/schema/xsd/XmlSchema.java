@@ -77,18 +77,17 @@ public final class XmlSchema extends ParsedSchema {
                 > SchemaLimits.TOTAL_BYTES_MAX;
     var inputs = (DOMImplementationLS) root.getOwnerDocument().getImplementation();
     SchemaFactory factory = SchemaFactory.newDefaultInstance();
-    factory.setResourceResolver(
-        (type, namespace, publicId, location, base) -> {
-          String name = XsdComponents.referenceName(location, namespace, documents);
-          if (name == null) {
-            return null;
-          }
-          LSInput input = inputs.createLSInput();
-          String document = Objects.requireNonNull(documents.get(name));
-          input.setStringData(document);
-          input.setSystemId("funes:/" + List.copyOf(documents.values()).indexOf(document));
-          return input;
-        });
+    factory.setResourceResolver((type, namespace, publicId, location, base) -> {
+      String name = XsdComponents.referenceName(location, namespace, documents);
+      if (name == null) {
+        return null;
+      }
+      LSInput input = inputs.createLSInput();
+      String document = Objects.requireNonNull(documents.get(name));
+      input.setStringData(document);
+      input.setSystemId("funes:/" + List.copyOf(documents.values()).indexOf(document));
+      return input;
+    });
     try {
       factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
       factory.setProperty(XMLConstants.ACCESS_EXTERNAL_DTD, "");

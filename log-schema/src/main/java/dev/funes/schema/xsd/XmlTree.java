@@ -75,11 +75,10 @@ final class XmlTree extends DefaultHandler {
   @Override
   public void endElement(String uri, String name, String qname) {
     Open open = path.pop();
-    open.children.forEach(
-        (child, values) ->
-            open.fields.put(
-                child,
-                values.size() > 1 || index.repeats(open.name, child) ? values : values.getFirst()));
+    open.children.forEach((child, values) ->
+        open.fields.put(
+            child,
+            values.size() > 1 || index.repeats(open.name, child) ? values : values.getFirst()));
     String text = open.text.toString();
     TypeInfo type = types.getElementTypeInfo();
     result = open.fields;

@@ -88,11 +88,10 @@ final class XsdIndex {
                 XmlInput.children(element).stream(),
                 Stream.ofNullable(components.find("type", element, element.getAttribute("type"))))
             .map(type -> contents.getOrDefault(type, Set.of()))
-            .forEach(
-                names -> {
-                  budget.spend(names.size());
-                  repeated.computeIfAbsent(name, _ -> new HashSet<>()).addAll(names);
-                });
+            .forEach(names -> {
+              budget.spend(names.size());
+              repeated.computeIfAbsent(name, _ -> new HashSet<>()).addAll(names);
+            });
       }
     }
     parts = patternSize + budget.steps() / STEPS_PER_PART;

@@ -143,22 +143,21 @@ final class XsdPattern {
   private static String toJava(String source) {
     return Pattern.compile("(?s)\\\\[pP]\\{Is|\\\\.|-\\[\\^?|&")
         .matcher(source)
-        .replaceAll(
-            token ->
-                Matcher.quoteReplacement(
-                    switch (token.group()) {
-                      case "\\i" -> "[A-Za-z_:]";
-                      case "\\I" -> "[^A-Za-z_:]";
-                      case "\\c" -> "[\\w:.-]";
-                      case "\\C" -> "[^\\w:.-]";
-                      case "\\w" -> "[^\\p{P}\\p{Z}\\p{C}]";
-                      case "\\W" -> "[\\p{P}\\p{Z}\\p{C}]";
-                      case "\\p{Is" -> "\\p{In";
-                      case "\\P{Is" -> "\\P{In";
-                      case "-[" -> source.startsWith("[^") ? "[" : "&&[^";
-                      case "-[^" -> source.startsWith("[^") ? "[^" : "&&[";
-                      case "&" -> "\\&";
-                      default -> token.group();
-                    }));
+        .replaceAll(token ->
+            Matcher.quoteReplacement(
+                switch (token.group()) {
+                  case "\\i" -> "[A-Za-z_:]";
+                  case "\\I" -> "[^A-Za-z_:]";
+                  case "\\c" -> "[\\w:.-]";
+                  case "\\C" -> "[^\\w:.-]";
+                  case "\\w" -> "[^\\p{P}\\p{Z}\\p{C}]";
+                  case "\\W" -> "[\\p{P}\\p{Z}\\p{C}]";
+                  case "\\p{Is" -> "\\p{In";
+                  case "\\P{Is" -> "\\P{In";
+                  case "-[" -> source.startsWith("[^") ? "[" : "&&[^";
+                  case "-[^" -> source.startsWith("[^") ? "[^" : "&&[";
+                  case "&" -> "\\&";
+                  default -> token.group();
+                }));
   }
 }

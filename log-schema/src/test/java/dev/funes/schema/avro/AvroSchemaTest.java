@@ -172,10 +172,9 @@ class AvroSchemaTest {
   @Test
   void propertiesAndLogicalTypesBelongToTheIdentity() {
     assertThat(List.of("4", "4.0", "5", "4,'scale':2", "4,'connect.name':'a'", "4,'doc':'a'"))
-        .map(
-            rest ->
-                parse(AVRO, "{'type':'bytes','logicalType':'decimal','precision':" + rest + "}")
-                    .canonical())
+        .map(rest ->
+            parse(AVRO, "{'type':'bytes','logicalType':'decimal','precision':" + rest + "}")
+                .canonical())
         .doesNotHaveDuplicates();
   }
 }

@@ -30,9 +30,9 @@ class JsonSchemaTest {
             JSON,
             header
                 + """
-        'required':['id'],'additionalProperties':false,'properties':{'id':{'pattern':'^[\\\\u0061-z]+\\\\u0031?$'},
-         'tags':{'uniqueItems':true,'items':{'enum':[1,'a']}},'next':{'$ref':'#'},'n':{'type':'integer'}}}
-        """);
+                'required':['id'],'additionalProperties':false,'properties':{'id':{'pattern':'^[\\\\u0061-z]+\\\\u0031?$'},
+                 'tags':{'uniqueItems':true,'items':{'enum':[1,'a']}},'next':{'$ref':'#'},'n':{'type':'integer'}}}
+                """);
     assertThat(roundTrip(schema, "\uFEFF{'id':'a1', 'tags':[1.0]}\r\n"))
         .isEqualTo("{'id':'a1','tags':[1.0]}");
     rejectsValue(schema, "{'id':'a','next':{}}", "field next.id: the required field is missing");
@@ -105,26 +105,26 @@ class JsonSchemaTest {
       quoteCharacter = '`',
       textBlock =
           """
-      {'type':'number'} | {'type':'integer'} |
-      {'type':'integer'} | {'type':'number'} | does not include
-      {'enum':[1,2]} | {'enum':[1]} |
-      {'enum':[1]} | {'enum':[1,2]} | value 2
-      {'maximum':5} | {'exclusiveMaximum':5} |
-      {'exclusiveMaximum':5} | {'maximum':5} | exclusiveMaximum
-      {'required':['a']} | {'title':'x'} | field a: the reader requires it
-      {'properties':{'a':{'type':'null'}}} | {'additionalProperties':false} |
-      {'properties':{'a':{'type':'null'}}} | {} | additionalProperties
-      {'additionalProperties':false} | {'properties':{'a':{}},'additionalProperties':false} | field a: the writer allows it
-      {'items':{'maxLength':1}} | {'items':{'maxLength':2}} | maxLength 1
-      {'oneOf':[{'type':'null'},{'type':'string'}]} | {'type':'string'} |
-      {'oneOf':[{'type':'integer'},{'type':'number'}]} | {'type':'integer'} | oneOf
-      {'items':{'$ref':'#'},'maxItems':3} | {'items':{'$ref':'#'},'maxItems':2} |
-      {'$ref':'#/$defs/a','$defs':{'a':{'type':'null'}}} | {'$ref':'#/$defs/a','$defs':{'a':{'type':'string'}}} | does not include
-      {'patternProperties':{'^n_':{'type':'integer'}},'properties':{'n_a':{'type':'number'}},'additionalProperties':false} | {'patternProperties':{'^n_':{'type':'integer'}},'additionalProperties':false} |
-      {'patternProperties':{'^n_':{'type':'integer'}},'properties':{'n_a':{'minimum':1}}} | {'patternProperties':{'^n_':{'type':'integer'}}} | minimum
-      {'not':{'const':1}} | {'not':{'const':2}} | involves not
-      {'not':{'const':1},'minimum':0} | {'not':{'const':1},'minimum':1} |
-      """)
+          {'type':'number'} | {'type':'integer'} |
+          {'type':'integer'} | {'type':'number'} | does not include
+          {'enum':[1,2]} | {'enum':[1]} |
+          {'enum':[1]} | {'enum':[1,2]} | value 2
+          {'maximum':5} | {'exclusiveMaximum':5} |
+          {'exclusiveMaximum':5} | {'maximum':5} | exclusiveMaximum
+          {'required':['a']} | {'title':'x'} | field a: the reader requires it
+          {'properties':{'a':{'type':'null'}}} | {'additionalProperties':false} |
+          {'properties':{'a':{'type':'null'}}} | {} | additionalProperties
+          {'additionalProperties':false} | {'properties':{'a':{}},'additionalProperties':false} | field a: the writer allows it
+          {'items':{'maxLength':1}} | {'items':{'maxLength':2}} | maxLength 1
+          {'oneOf':[{'type':'null'},{'type':'string'}]} | {'type':'string'} |
+          {'oneOf':[{'type':'integer'},{'type':'number'}]} | {'type':'integer'} | oneOf
+          {'items':{'$ref':'#'},'maxItems':3} | {'items':{'$ref':'#'},'maxItems':2} |
+          {'$ref':'#/$defs/a','$defs':{'a':{'type':'null'}}} | {'$ref':'#/$defs/a','$defs':{'a':{'type':'string'}}} | does not include
+          {'patternProperties':{'^n_':{'type':'integer'}},'properties':{'n_a':{'type':'number'}},'additionalProperties':false} | {'patternProperties':{'^n_':{'type':'integer'}},'additionalProperties':false} |
+          {'patternProperties':{'^n_':{'type':'integer'}},'properties':{'n_a':{'minimum':1}}} | {'patternProperties':{'^n_':{'type':'integer'}}} | minimum
+          {'not':{'const':1}} | {'not':{'const':2}} | involves not
+          {'not':{'const':1},'minimum':0} | {'not':{'const':1},'minimum':1} |
+          """)
   void namesBreakingChanges(String reader, String writer, String problem) {
     List<String> problems = parse(JSON, reader).problemsReading(parse(JSON, writer));
     if (problem == null) {
@@ -140,19 +140,19 @@ class JsonSchemaTest {
       delimiter = '|',
       textBlock =
           """
-      ^(?!\\s*$).+ | a | \\u00a0
-      ^\\p{Letter}+$ | é | 1
-      ^\\p{Script=Greek}$ | λ | l
-      ^[a-z]{1,2048}$ | abc | abc\\n
-      ^\\S+$ | a | a\\u00a0
-      ^[^\\s]+$ | a | \\ufeff
-      ^[\\S&&]$ | & | \\u2028
-      ^.$ | \\u0085 | \\r
-      ^[[a]+$ | [a | b
-      ^\\ud83d\\ude00$ | 😀 | a
-      ^(?<the_letter>[ab])\\k<the_letter>\\1$ | aaa | aab
-      (?<=a)b{2}? | abb | cbb
-      """)
+          ^(?!\\s*$).+ | a | \\u00a0
+          ^\\p{Letter}+$ | é | 1
+          ^\\p{Script=Greek}$ | λ | l
+          ^[a-z]{1,2048}$ | abc | abc\\n
+          ^\\S+$ | a | a\\u00a0
+          ^[^\\s]+$ | a | \\ufeff
+          ^[\\S&&]$ | & | \\u2028
+          ^.$ | \\u0085 | \\r
+          ^[[a]+$ | [a | b
+          ^\\ud83d\\ude00$ | 😀 | a
+          ^(?<the_letter>[ab])\\k<the_letter>\\1$ | aaa | aab
+          (?<=a)b{2}? | abb | cbb
+          """)
   void patternsFollowEcma262(String source, String matching, String other) {
     for (Schema schema : List.of(pattern(source), pattern("(?=)" + source))) {
       schema.validate(bytes("'" + matching + "'"));

@@ -77,18 +77,17 @@ class SchemaSourcesTest {
             SchemaType.PROTOBUF, "// é\nmessage A {}",
             SchemaType.XSD,
                 "<?xml version='1.0' encoding='UTF-16'?>\n<!-- é -->" + xsd("<element name='é'/>"))
-        .forEach(
-            (type, text) -> {
-              for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
-                for (String mark : List.of("", "\uFEFF")) {
-                  byte[] file =
-                      (mark + json(text).replace("\n", "\r\n") + "\r\n")
-                          .getBytes(Charset.forName(charset));
-                  assertThat(parse(type, SchemaParser.textOf(file)).canonical())
-                      .isEqualTo(parse(type, text).canonical());
-                }
-              }
-            });
+        .forEach((type, text) -> {
+          for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
+            for (String mark : List.of("", "\uFEFF")) {
+              byte[] file =
+                  (mark + json(text).replace("\n", "\r\n") + "\r\n")
+                      .getBytes(Charset.forName(charset));
+              assertThat(parse(type, SchemaParser.textOf(file)).canonical())
+                  .isEqualTo(parse(type, text).canonical());
+            }
+          }
+        });
     assertThat(
             SchemaParser.textOf("<?xml version='1.0' encoding='latin1'?><é/>".getBytes(ISO_8859_1)))
         .endsWith("'UTF-8'?><é/>");

@@ -25,9 +25,8 @@ public final class Networks {
   public boolean contains(@Nullable SocketAddress address) {
     return address instanceof InetSocketAddress remote
         && networks.stream()
-            .anyMatch(
-                each ->
-                    each.family().isInstance(remote.getAddress()) && each.rule().matches(remote));
+            .anyMatch(each ->
+                each.family().isInstance(remote.getAddress()) && each.rule().matches(remote));
   }
 
   private static Network parse(String entry) {

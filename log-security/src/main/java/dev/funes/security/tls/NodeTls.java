@@ -127,12 +127,11 @@ public final class NodeTls {
   public synchronized void reloadIfChanged() {
     ServerCertificate files = settings.server();
     boolean ownChanged =
-        material.reloadIfChanged(
-            next -> {
-              if (files == null) {
-                requireSameNames(next.identity(), settings.certificate());
-              }
-            });
+        material.reloadIfChanged(next -> {
+          if (files == null) {
+            requireSameNames(next.identity(), settings.certificate());
+          }
+        });
     boolean serverChanged =
         server != null
             && files != null
@@ -179,19 +178,17 @@ public final class NodeTls {
     }
     forClients()
         .missingNames(hosts)
-        .forEach(
-            host ->
-                warnings.add(
-                    "the %s lacks the advertised name %s, so clients that use it fail; renew it with that name"
-                        .formatted(ofClients, host)));
+        .forEach(host ->
+            warnings.add(
+                "the %s lacks the advertised name %s, so clients that use it fail; renew it with that name"
+                    .formatted(ofClients, host)));
     material
         .problem()
         .or(() -> server == null ? Optional.empty() : server.problem())
-        .ifPresent(
-            problem ->
-                warnings.add(
-                    "node %d keeps its previous certificate only until it restarts: %s"
-                        .formatted(settings.nodeId(), problem)));
+        .ifPresent(problem ->
+            warnings.add(
+                "node %d keeps its previous certificate only until it restarts: %s"
+                    .formatted(settings.nodeId(), problem)));
     return warnings;
   }
 
@@ -241,10 +238,9 @@ public final class NodeTls {
 
   /** Trusts only the nodes of this cluster, as servers or as clients. */
   public TrustManager nodeTrustManager() {
-    return new ChainTrustManager(
-        chain -> {
-          var _ = material.content().verifyNode(chain);
-        });
+    return new ChainTrustManager(chain -> {
+      var _ = material.content().verifyNode(chain);
+    });
   }
 
   /** Trusts every certificate that the node's authorities have issued. For client ports. */
@@ -288,10 +284,9 @@ public final class NodeTls {
     current.verifyClient(chain);
     String user =
         CertificateNames.user(chain[0])
-            .orElseThrow(
-                () ->
-                    new CertificateException(
-                        "a client certificate must have one common name, which is a user name"));
+            .orElseThrow(() ->
+                new CertificateException(
+                    "a client certificate must have one common name, which is a user name"));
     long expiry = chain[0].getNotAfter().toInstant().toEpochMilli();
     return Optional.of(new Principal(user, Principal.Kind.CERTIFICATE, expiry, 0));
   }

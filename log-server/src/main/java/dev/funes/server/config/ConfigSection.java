@@ -277,11 +277,10 @@ public final class ConfigSection {
     String missing = "missing '" + name(key) + "'";
     return Spelling.closest(key, unreadKeys())
         .map(misspelt -> unknown(misspelt, suggestion(key)))
-        .orElseGet(
-            () ->
-                path.isEmpty()
-                    ? new ConfigException(file + ": " + missing)
-                    : at(key, mapping.line(), missing));
+        .orElseGet(() ->
+            path.isEmpty()
+                ? new ConfigException(file + ": " + missing)
+                : at(key, mapping.line(), missing));
   }
 
   private ConfigException unknown(String key, String hint) {

@@ -133,11 +133,10 @@ public final class ConfiguredNodes {
       claim(internalAddresses, section, prefix + "port", new HostPort(host, listener.port()));
       claim(clientAddresses, section, advertisedKey(section, prefix), listener.advertised());
     }
-    further.forEach(
-        (listener, own) -> {
-          claim(internalAddresses, own, "port", new HostPort(host, listener.port()));
-          claim(clientAddresses, own, advertisedKey(own, ""), listener.advertised());
-        });
+    further.forEach((listener, own) -> {
+      claim(internalAddresses, own, "port", new HostPort(host, listener.port()));
+      claim(clientAddresses, own, advertisedKey(own, ""), listener.advertised());
+    });
     nodes.add(
         new Node(
             new NodeEndpoint(id, host, port, raftPort, zone),

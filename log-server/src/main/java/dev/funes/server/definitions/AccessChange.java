@@ -121,11 +121,10 @@ final class AccessChange {
 
   private static List<Reach> byPrincipal(Stream<Acl> rules) {
     return rules.collect(Collectors.groupingBy(Acl::principal)).entrySet().stream()
-        .map(
-            each ->
-                new Reach(
-                    each.getKey().equals(PrincipalName.ANY) ? null : Set.of(each.getKey()),
-                    each.getValue()))
+        .map(each ->
+            new Reach(
+                each.getKey().equals(PrincipalName.ANY) ? null : Set.of(each.getKey()),
+                each.getValue()))
         .toList();
   }
 

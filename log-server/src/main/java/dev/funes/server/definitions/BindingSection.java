@@ -59,20 +59,17 @@ final class BindingSection extends Section<BindingRequest> {
 
   private Stream<BindingRequest> visible(Stream<StoredBinding> bindings) {
     return bindings
-        .filter(
-            stored ->
-                !stored.hasSubscriber()
-                    && (toExchange(stored.getBinding()) ? exchanges : queues)
-                            .find(stored.getBinding().getResource())
-                        != null)
-        .flatMap(
-            stored ->
-                exchanges
-                    .sourceOf(stored)
-                    .map(
-                        source ->
-                            request(source.getVirtualHost(), source.getName(), stored.getBinding()))
-                    .stream());
+        .filter(stored ->
+            !stored.hasSubscriber()
+                && (toExchange(stored.getBinding()) ? exchanges : queues)
+                        .find(stored.getBinding().getResource())
+                    != null)
+        .flatMap(stored ->
+            exchanges
+                .sourceOf(stored)
+                .map(source ->
+                    request(source.getVirtualHost(), source.getName(), stored.getBinding()))
+                .stream());
   }
 
   @Override
@@ -182,9 +179,8 @@ final class BindingSection extends Section<BindingRequest> {
     }
     BindingRequest.Builder both = first.toBuilder();
     missingFrom(first, second)
-        .forEach(
-            each ->
-                both.getBindingBuilder().addTypedArguments(each.getBinding().getTypedArguments(0)));
+        .forEach(each ->
+            both.getBindingBuilder().addTypedArguments(each.getBinding().getTypedArguments(0)));
     return both.build();
   }
 
@@ -212,11 +208,10 @@ final class BindingSection extends Section<BindingRequest> {
     file.put(
         key(),
         current().values().stream()
-            .flatMap(
-                each ->
-                    each.getBinding().getTypedArgumentsCount() > 1 && hasExactTypes(each)
-                        ? variants(each)
-                        : Stream.of(each))
+            .flatMap(each ->
+                each.getBinding().getTypedArgumentsCount() > 1 && hasExactTypes(each)
+                    ? variants(each)
+                    : Stream.of(each))
             .map(each -> fields(each).written())
             .toList());
   }
@@ -331,10 +326,9 @@ final class BindingSection extends Section<BindingRequest> {
   private void authorize(Exchange source, BindingRequest value) {
     ClusterAccess access = access(value);
     variants(value)
-        .forEach(
-            each ->
-                ClusterAccess.await(
-                    () -> cluster.declarations().check(access.context(), source, each)));
+        .forEach(each ->
+            ClusterAccess.await(
+                () -> cluster.declarations().check(access.context(), source, each)));
     if (toExchange(value.getBinding())) {
       access.require(Operation.WRITE, Resource.topic(destination(value)));
     } else {

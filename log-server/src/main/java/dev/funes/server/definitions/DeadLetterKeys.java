@@ -23,11 +23,9 @@ final class DeadLetterKeys {
       ConfigSection entry, DeadLetterPolicy base, @Nullable QueueDefinition existing, Plan plan) {
     Optional<DeadLetterPolicy> given =
         FileValues.text(entry, TARGET)
-            .map(
-                text ->
-                    DeadLetterSyntax.parse(text)
-                        .orElseThrow(
-                            () -> entry.problem(TARGET, "must be " + DeadLetterSyntax.FORMS)));
+            .map(text ->
+                DeadLetterSyntax.parse(text)
+                    .orElseThrow(() -> entry.problem(TARGET, "must be " + DeadLetterSyntax.FORMS)));
     if (entry.has(HOST) && given.filter(DeadLetterKeys::hasTarget).isEmpty()) {
       throw entry.problem(HOST, "needs a queue or exchange in " + TARGET);
     }
@@ -86,10 +84,9 @@ final class DeadLetterKeys {
     Queue queue = cluster.broker().queueLookup().byName(target);
     return Optional.ofNullable(queue)
         .flatMap(each -> cluster.gateway().flatMap(api -> api.rules().declaration(each)))
-        .map(
-            each ->
-                new ClientName(
-                    QueueDefinition.host(each), each.getOrDefault("name", target).toString()))
+        .map(each ->
+            new ClientName(
+                QueueDefinition.host(each), each.getOrDefault("name", target).toString()))
         .orElseGet(() -> DeadLetterNames.derived(target, host));
   }
 

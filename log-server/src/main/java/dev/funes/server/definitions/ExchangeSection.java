@@ -54,14 +54,13 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
         .map(ExchangeEntries::exchange)
         .filter(
             each -> named(each).allMatch(topic -> access(each).allows(Operation.DESCRIBE, topic)))
-        .map(
-            each ->
-                new Definition(
-                    each,
-                    topics.storageOf(
-                        ExchangeEntries.key(each),
-                        each.getTopic(),
-                        cluster.rules().topicConfigs(each.getTopic()))));
+        .map(each ->
+            new Definition(
+                each,
+                topics.storageOf(
+                    ExchangeEntries.key(each),
+                    each.getTopic(),
+                    cluster.rules().topicConfigs(each.getTopic()))));
   }
 
   @Override
@@ -238,12 +237,11 @@ final class ExchangeSection extends Section<ExchangeSection.Definition> {
             cluster
                 .declarations()
                 .deleteExchange(cluster.context(), exchange.getVirtualHost(), exchange.getName())
-                .exceptionallyCompose(
-                    failure ->
-                        BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_EXCHANGE
-                            ? CompletableFuture.completedFuture(
-                                ExchangeChangeResponse.getDefaultInstance())
-                            : CompletableFuture.failedFuture(failure)));
+                .exceptionallyCompose(failure ->
+                    BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_EXCHANGE
+                        ? CompletableFuture.completedFuture(
+                            ExchangeChangeResponse.getDefaultInstance())
+                        : CompletableFuture.failedFuture(failure)));
   }
 
   /** Returns an exchange that an entry needs, which may be a built-in one. */

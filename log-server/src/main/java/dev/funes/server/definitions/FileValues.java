@@ -84,14 +84,13 @@ final class FileValues {
     return all.stream()
         .filter(each -> word(each).equalsIgnoreCase(text.replace('_', '-')))
         .findAny()
-        .orElseThrow(
-            () ->
-                entry.problem(
-                    key,
-                    "must be one of %s, was \"%s\""
-                        .formatted(
-                            all.stream().map(FileValues::word).collect(Collectors.joining(", ")),
-                            YamlValue.visible(text))));
+        .orElseThrow(() ->
+            entry.problem(
+                key,
+                "must be one of %s, was \"%s\""
+                    .formatted(
+                        all.stream().map(FileValues::word).collect(Collectors.joining(", ")),
+                        YamlValue.visible(text))));
   }
 
   /** Turns EXCHANGE_TYPE_CONSISTENT_HASH into consistent-hash. */

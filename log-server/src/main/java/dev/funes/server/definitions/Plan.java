@@ -141,12 +141,11 @@ final class Plan {
     }
     ReferenceGraph graph = routes.get();
     var impact = AssessChangesResponse.newBuilder();
-    ClusterAccess.await(
-        () ->
-            broker
-                .impact()
-                .assess(context, assessed.build(), graph::mayDropDeadLetters)
-                .thenAccept(impact::mergeFrom));
+    ClusterAccess.await(() ->
+        broker
+            .impact()
+            .assess(context, assessed.build(), graph::mayDropDeadLetters)
+            .thenAccept(impact::mergeFrom));
     List<AffectedReference> bindings =
         impact.getReferencesList().stream()
             .filter(each -> each.getRelation().equals(Reference.Relation.BINDING.label()))
@@ -207,13 +206,12 @@ final class Plan {
   ApplyDefinitionsResponse response() {
     List<String> texts =
         changes.stream()
-            .flatMap(
-                each ->
-                    Stream.of(
-                        each.getAction(),
-                        each.getKind(),
-                        each.getName(),
-                        String.join("\n", each.getDetailsList())))
+            .flatMap(each ->
+                Stream.of(
+                    each.getAction(),
+                    each.getKind(),
+                    each.getName(),
+                    String.join("\n", each.getDetailsList())))
             .toList();
     return ApplyDefinitionsResponse.newBuilder()
         .addAllChanges(changes)

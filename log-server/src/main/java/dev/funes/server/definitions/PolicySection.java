@@ -114,18 +114,17 @@ final class PolicySection extends Section<Policy> {
     var fields = FileValues.typed((isOperator ? entry.section("value") : entry).mapping());
     if (fields.get(DEFINITION) instanceof Map<?, ?> definition) {
       Map<String, Object> supported = new LinkedHashMap<>();
-      definition.forEach(
-          (key, value) -> {
-            String what = "key " + key + " of " + shown;
-            if (!PolicyRules.isSupported(key.toString())) {
-              skip.accept(what, "Funes does not support it");
-            } else if (cluster.view().featureLevel() < PolicyRules.featureLevel(key.toString())) {
-              skip.accept(
-                  what, "it requires feature level " + PolicyRules.featureLevel(key.toString()));
-            } else {
-              supported.put(key.toString(), value);
-            }
-          });
+      definition.forEach((key, value) -> {
+        String what = "key " + key + " of " + shown;
+        if (!PolicyRules.isSupported(key.toString())) {
+          skip.accept(what, "Funes does not support it");
+        } else if (cluster.view().featureLevel() < PolicyRules.featureLevel(key.toString())) {
+          skip.accept(
+              what, "it requires feature level " + PolicyRules.featureLevel(key.toString()));
+        } else {
+          supported.put(key.toString(), value);
+        }
+      });
       fields.put(DEFINITION, supported);
     }
     Policy policy = RabbitPolicies.read(host, name, isOperator, fields);
@@ -219,11 +218,10 @@ final class PolicySection extends Section<Policy> {
     }
     request.getSetList().stream()
         .collect(Collectors.groupingBy(Policy::getVirtualHost))
-        .forEach(
-            (host, set) ->
-                addChange(
-                    authors(host).ofPolicies(set),
-                    ChangePoliciesRequest.newBuilder().addAllSet(set).build()));
+        .forEach((host, set) ->
+            addChange(
+                authors(host).ofPolicies(set),
+                ChangePoliciesRequest.newBuilder().addAllSet(set).build()));
   }
 
   private void addChange(RequestContext author, ChangePoliciesRequest request) {

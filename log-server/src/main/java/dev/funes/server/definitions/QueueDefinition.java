@@ -144,15 +144,14 @@ record QueueDefinition(
                     .build());
     Fields arguments = new Fields();
     ((Map<?, ?>) declaration.getOrDefault("arguments", Map.of()))
-        .forEach(
-            (name, value) -> {
-              String key = name.toString();
-              String absent = key.equals("x-queue-type") ? "classic" : null;
-              arguments.put(key, compared.get(key), absent);
-              if (!value.equals(absent)) {
-                arguments.label(key, value);
-              }
-            });
+        .forEach((name, value) -> {
+          String key = name.toString();
+          String absent = key.equals("x-queue-type") ? "classic" : null;
+          arguments.put(key, compared.get(key), absent);
+          if (!value.equals(absent)) {
+            arguments.label(key, value);
+          }
+        });
     return new Fields()
         .put("durable", declaration.get("durable"))
         .put("auto-delete", declaration.get("auto_delete"), false)

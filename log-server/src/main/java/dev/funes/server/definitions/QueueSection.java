@@ -52,12 +52,11 @@ final class QueueSection extends Section<QueueDefinition> {
 
   private Stream<QueueDefinition> visible(Stream<Queue> queues) {
     return queues
-        .filter(
-            queue ->
-                cluster.catalog().get(queue.getQueueId()) != null
-                    && isDefinable(queue)
-                    && cluster.allows(Operation.DESCRIBE, Resource.group(queue.getName()))
-                    && cluster.allows(Operation.DESCRIBE, Resource.topic(queue.getTopic())))
+        .filter(queue ->
+            cluster.catalog().get(queue.getQueueId()) != null
+                && isDefinable(queue)
+                && cluster.allows(Operation.DESCRIBE, Resource.group(queue.getName()))
+                && cluster.allows(Operation.DESCRIBE, Resource.topic(queue.getTopic())))
         .map(Policies::removeFrom)
         .flatMap(this::existing);
   }
@@ -66,15 +65,13 @@ final class QueueSection extends Section<QueueDefinition> {
   void export(Map<String, Object> file) {
     current().values().stream()
         .map(QueueDefinition::queue)
-        .filter(
-            queue ->
-                forwardsToQueue(queue)
-                    && !current().containsKey(queue.getSettings().getDeadLetters().getTarget()))
-        .forEach(
-            queue ->
-                plan.note(
-                    "the dead-letter target of queue %s is not in the file; another cluster needs it"
-                        .formatted(queue.getName())));
+        .filter(queue ->
+            forwardsToQueue(queue)
+                && !current().containsKey(queue.getSettings().getDeadLetters().getTarget()))
+        .forEach(queue ->
+            plan.note(
+                "the dead-letter target of queue %s is not in the file; another cluster needs it"
+                    .formatted(queue.getName())));
     super.export(file);
   }
 
@@ -87,10 +84,9 @@ final class QueueSection extends Section<QueueDefinition> {
     attributes.keySet().stream()
         .filter(QueueDefinition::isDerived)
         .findAny()
-        .ifPresent(
-            key -> {
-              throw entry.section("attributes").problem(key, "is set by Funes");
-            });
+        .ifPresent(key -> {
+          throw entry.section("attributes").problem(key, "is set by Funes");
+        });
     Queue queue =
         queue(declared)
             .setTopic(topic)
@@ -331,11 +327,9 @@ final class QueueSection extends Section<QueueDefinition> {
     cluster
         .rules()
         .ignoredArguments(declaration)
-        .forEach(
-            key ->
-                plan.note(
-                    "line %d: the argument %s has no effect"
-                        .formatted(amqp.mapping().line(), key)));
+        .forEach(key ->
+            plan.note(
+                "line %d: the argument %s has no effect".formatted(amqp.mapping().line(), key)));
     QueueDefinition existing = find(ResourceNames.queue(host, name));
     return existing == null
         ? cluster.rules().queue(host, declaration)

@@ -190,11 +190,10 @@ final class RabbitDefinitions {
           QueueDefinition queue = declared(entry, host, name, fields);
           rules
               .ignoredArguments(fields)
-              .forEach(
-                  key ->
-                      plan.note(
-                          "line %d: the argument %s of %s has no effect"
-                              .formatted(entry.mapping().line(), key, shown)));
+              .forEach(key ->
+                  plan.note(
+                      "line %d: the argument %s of %s has no effect"
+                          .formatted(entry.mapping().line(), key, shown)));
           return queue;
         });
   }

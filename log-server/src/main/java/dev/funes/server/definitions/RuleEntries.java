@@ -55,11 +55,10 @@ final class RuleEntries {
             .setEffect(FileValues.constant(entry, effect, effect, AclEffect.class));
     entry.rejectUnknownKeys();
     return FileValues.list(entry, effect).stream()
-        .map(
-            word ->
-                AclMessages.toAcl(
-                    rule.setOperation(FileValues.constant(entry, effect, word, AclOperation.class))
-                        .build()))
+        .map(word ->
+            AclMessages.toAcl(
+                rule.setOperation(FileValues.constant(entry, effect, word, AclOperation.class))
+                    .build()))
         .toList();
   }
 

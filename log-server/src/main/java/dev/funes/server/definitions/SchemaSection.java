@@ -96,10 +96,9 @@ final class SchemaSection {
     addVersions();
     forEachSubject(this::compareLatest);
     forEachSubject(new SemanticsSteps(cluster, plan, draft)::add);
-    forEachSubject(
-        subject ->
-            Optional.ofNullable(imported.get(subject.name()))
-                .ifPresent(mode -> setMode(subject.name(), mode, Plan.Phase.SCHEMAS)));
+    forEachSubject(subject ->
+        Optional.ofNullable(imported.get(subject.name()))
+            .ifPresent(mode -> setMode(subject.name(), mode, Plan.Phase.SCHEMAS)));
   }
 
   /** Soft-deletes subjects, so that their ids still decode records. */
@@ -284,21 +283,19 @@ final class SchemaSection {
   }
 
   private void forEachSubject(Consumer<SubjectDefinition> work) {
-    listed.forEach(
-        (name, subject) ->
-            plan.at(
-                subject.line(),
-                name.isEmpty() ? REGISTRY : "schema " + name,
-                () -> work.accept(subject)));
+    listed.forEach((name, subject) ->
+        plan.at(
+            subject.line(),
+            name.isEmpty() ? REGISTRY : "schema " + name,
+            () -> work.accept(subject)));
   }
 
   private Stream<String> visible() {
     return draft.subjects().stream()
         .filter(name -> cluster.allows(Operation.DESCRIBE, Resource.subject(name)))
-        .filter(
-            name ->
-                !draft.versions(name).isEmpty()
-                    || draft.mode(name).getNumber() != 0
-                    || draft.compatibility(name).getNumber() != 0);
+        .filter(name ->
+            !draft.versions(name).isEmpty()
+                || draft.mode(name).getNumber() != 0
+                || draft.compatibility(name).getNumber() != 0);
   }
 }

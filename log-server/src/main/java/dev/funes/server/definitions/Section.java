@@ -137,15 +137,11 @@ abstract class Section<T> {
   private void forEachEntry(Consumer<T> work) {
     listed
         .values()
-        .forEach(
-            each ->
-                plan.at(
-                    each.line(),
-                    (cluster.isImport() ? each.path() + ": " : "")
-                        + kind
-                        + " "
-                        + name(each.value()),
-                    () -> work.accept(each.value())));
+        .forEach(each ->
+            plan.at(
+                each.line(),
+                (cluster.isImport() ? each.path() + ": " : "") + kind + " " + name(each.value()),
+                () -> work.accept(each.value())));
   }
 
   final void plan() {
@@ -185,11 +181,10 @@ abstract class Section<T> {
 
   final void prune() {
     pruned()
-        .forEach(
-            value -> {
-              plan.change("delete", kind, name(value), losses(value));
-              plan.at(0, "pruning " + kind + " " + name(value), () -> delete(value));
-            });
+        .forEach(value -> {
+          plan.change("delete", kind, name(value), losses(value));
+          plan.at(0, "pruning " + kind + " " + name(value), () -> delete(value));
+        });
   }
 
   final boolean prunes() {

@@ -58,13 +58,12 @@ record SubjectDefinition(
     Schema schema = registry.schema(version.getId());
     var references =
         schema.getReferencesList().stream()
-            .map(
-                each ->
-                    new Fields()
-                        .put("name", each.getName())
-                        .put("subject", each.getSubject())
-                        .put("version", each.getVersion())
-                        .written())
+            .map(each ->
+                new Fields()
+                    .put("name", each.getName())
+                    .put("subject", each.getSubject())
+                    .put("version", each.getVersion())
+                    .written())
             .toList();
     return new Fields()
         .put("version", version.getVersion())

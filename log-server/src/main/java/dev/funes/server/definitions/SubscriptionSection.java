@@ -40,11 +40,10 @@ final class SubscriptionSection extends Section<SubscriptionSection.Definition> 
   void export(Map<String, Object> file) {
     visible()
         .filter(each -> each.subscriber().hasUrl())
-        .forEach(
-            each ->
-                plan.note(
-                    "the URLs that subscribe to %s are left out: a URL can hold a secret"
-                        .formatted(each.source().getName())));
+        .forEach(each ->
+            plan.note(
+                "the URLs that subscribe to %s are left out: a URL can hold a secret"
+                    .formatted(each.source().getName())));
     super.export(file);
   }
 
@@ -152,17 +151,15 @@ final class SubscriptionSection extends Section<SubscriptionSection.Definition> 
 
   private Stream<Definition> visible() {
     return cluster.bindings().stream()
-        .filter(
-            stored ->
-                stored.hasSubscriber()
-                    && ShownBindings.isVisible(
-                        cluster.broker().authorizer(), cluster.context(), stored.getBinding()))
-        .flatMap(
-            stored ->
-                exchanges
-                    .sourceOf(stored)
-                    .map(source -> new Definition(source, stored.getSubscriber()))
-                    .stream());
+        .filter(stored ->
+            stored.hasSubscriber()
+                && ShownBindings.isVisible(
+                    cluster.broker().authorizer(), cluster.context(), stored.getBinding()))
+        .flatMap(stored ->
+            exchanges
+                .sourceOf(stored)
+                .map(source -> new Definition(source, stored.getSubscriber()))
+                .stream());
   }
 
   private static String resource(String queue) {

@@ -46,9 +46,8 @@ final class TopicSection extends Section<TopicDefinition> {
   @Override
   Stream<TopicDefinition> load() {
     return visible()
-        .filter(
-            topic ->
-                cluster.showsConfigs(topic.name()) && (isListed(topic.name()) || !isOwned(topic)))
+        .filter(topic ->
+            cluster.showsConfigs(topic.name()) && (isListed(topic.name()) || !isOwned(topic)))
         .map(topic -> TopicDefinition.of(topic, Map.of()));
   }
 
@@ -56,9 +55,8 @@ final class TopicSection extends Section<TopicDefinition> {
   void export(Map<String, Object> file) {
     visible()
         .filter(topic -> !cluster.showsConfigs(topic.name()))
-        .forEach(
-            topic ->
-                plan.note("topic " + topic.name() + " is left out: it needs DESCRIBE_CONFIGS"));
+        .forEach(topic ->
+            plan.note("topic " + topic.name() + " is left out: it needs DESCRIBE_CONFIGS"));
     super.export(file);
   }
 
@@ -236,12 +234,11 @@ final class TopicSection extends Section<TopicDefinition> {
     remaining.keySet().removeAll(deleted);
     defined.forEach((name, topic) -> remaining.put(name, topic.configs()));
     Set<String> subjects = new HashSet<>();
-    remaining.forEach(
-        (name, configs) -> {
-          subjects.add(RecordPart.KEY.subjectName(name));
-          subjects.add(
-              configs.getOrDefault(TopicDefinition.SUBJECT, RecordPart.VALUE.subjectName(name)));
-        });
+    remaining.forEach((name, configs) -> {
+      subjects.add(RecordPart.KEY.subjectName(name));
+      subjects.add(
+          configs.getOrDefault(TopicDefinition.SUBJECT, RecordPart.VALUE.subjectName(name)));
+    });
     return subjects;
   }
 
@@ -261,11 +258,10 @@ final class TopicSection extends Section<TopicDefinition> {
         || (topic != null
             && cluster.catalog().ofTopic(topic.topicId()).stream()
                 .map(CatalogEntry::key)
-                .filter(
-                    key ->
-                        key.kind() == CatalogKind.EXCHANGE
-                            || (key.kind() == CatalogKind.QUEUE
-                                && !key.name().startsWith(InternalNames.QUEUE_PREFIX)))
+                .filter(key ->
+                    key.kind() == CatalogKind.EXCHANGE
+                        || (key.kind() == CatalogKind.QUEUE
+                            && !key.name().startsWith(InternalNames.QUEUE_PREFIX)))
                 .anyMatch(key -> !prunedUsers.contains(key)));
   }
 
@@ -275,9 +271,8 @@ final class TopicSection extends Section<TopicDefinition> {
 
   private Stream<Topic> visible() {
     return cluster.view().topics().stream()
-        .filter(
-            topic ->
-                !isInternal(topic.name())
-                    && cluster.allows(Operation.DESCRIBE, Resource.topic(topic.name())));
+        .filter(topic ->
+            !isInternal(topic.name())
+                && cluster.allows(Operation.DESCRIBE, Resource.topic(topic.name())));
   }
 }

@@ -46,10 +46,8 @@ record TopicSteps(ClusterAccess cluster, Plan plan) {
               .setPartitionCount(after.partitions())
               .build();
       if (exists) {
-        ClusterAccess.await(
-            () ->
-                topics()
-                    .addPartitions(cluster.context(), request.toBuilder().setDryRun(true).build()));
+        ClusterAccess.await(() ->
+            topics().addPartitions(cluster.context(), request.toBuilder().setDryRun(true).build()));
       }
       plan.step(phase, () -> topics().addPartitions(cluster.context(), request));
     }
@@ -99,13 +97,12 @@ record TopicSteps(ClusterAccess cluster, Plan plan) {
   private static AlterTopicConfigsRequest.Builder changes(
       String name, Map<String, String> before, Map<String, String> after) {
     var request = AlterTopicConfigsRequest.newBuilder().setName(name);
-    after.forEach(
-        (key, value) -> {
-          // Another subject would reset the mode.
-          if (!value.equals(before.get(key)) || key.equals(TopicDefinition.MODE)) {
-            request.addChangesBuilder().setName(key).setSet(value);
-          }
-        });
+    after.forEach((key, value) -> {
+      // Another subject would reset the mode.
+      if (!value.equals(before.get(key)) || key.equals(TopicDefinition.MODE)) {
+        request.addChangesBuilder().setName(key).setSet(value);
+      }
+    });
     before.keySet().stream()
         .filter(key -> !after.containsKey(key))
         .forEach(key -> request.addChanges(ConfigChange.newBuilder().setName(key)));

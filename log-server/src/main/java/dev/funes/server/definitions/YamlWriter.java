@@ -29,18 +29,17 @@ final class YamlWriter {
   /** Writes a long section in chunks, because the library's tree is much larger than its text. */
   static String write(Map<String, Object> file) {
     StringBuilder text = new StringBuilder();
-    file.forEach(
-        (key, value) -> {
-          if (!(value instanceof List<?> entries) || entries.size() <= CHUNK_ENTRIES) {
-            text.append(section(key, value));
-            return;
-          }
-          text.append(key).append(":\n");
-          entries.stream()
-              .gather(Gatherers.windowFixed(CHUNK_ENTRIES))
-              .map(chunk -> section(key, chunk))
-              .forEach(chunk -> text.append(chunk, chunk.indexOf('\n') + 1, chunk.length()));
-        });
+    file.forEach((key, value) -> {
+      if (!(value instanceof List<?> entries) || entries.size() <= CHUNK_ENTRIES) {
+        text.append(section(key, value));
+        return;
+      }
+      text.append(key).append(":\n");
+      entries.stream()
+          .gather(Gatherers.windowFixed(CHUNK_ENTRIES))
+          .map(chunk -> section(key, chunk))
+          .forEach(chunk -> text.append(chunk, chunk.indexOf('\n') + 1, chunk.length()));
+    });
     return text.toString();
   }
 

@@ -69,19 +69,18 @@ public record DevAddresses(
 
   List<ListenerAddress> listenersOf(NodeEndpoint node) {
     return listeners.stream()
-        .map(
-            listener -> {
-              int port = listener.portOfNode().applyAsInt(node.id().value());
-              return new ListenerAddress(
-                  listener.name(),
-                  bindHosts(node),
-                  port,
-                  listener.advertisedHost() == null
-                      ? advertised(node, port, listener.advertisedFirstPort())
-                      : new HostPort(listener.advertisedHost(), port),
-                  otherHosts,
-                  listener.settings());
-            })
+        .map(listener -> {
+          int port = listener.portOfNode().applyAsInt(node.id().value());
+          return new ListenerAddress(
+              listener.name(),
+              bindHosts(node),
+              port,
+              listener.advertisedHost() == null
+                  ? advertised(node, port, listener.advertisedFirstPort())
+                  : new HostPort(listener.advertisedHost(), port),
+              otherHosts,
+              listener.settings());
+        })
         .toList();
   }
 

@@ -248,10 +248,9 @@ public final class DevCluster implements AutoCloseable {
     CompletableFuture.allOf(
             running.values().stream()
                 // No leadership transfer: every node is stopping.
-                .map(
-                    node ->
-                        CompletableFuture.runAsync(
-                            () -> EmbeddedNodes.closeAtOnce(node), DevCluster::run))
+                .map(node ->
+                    CompletableFuture.runAsync(
+                        () -> EmbeddedNodes.closeAtOnce(node), DevCluster::run))
                 .toArray(CompletableFuture<?>[]::new))
         .join();
     running.clear();

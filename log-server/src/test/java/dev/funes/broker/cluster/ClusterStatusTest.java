@@ -83,10 +83,9 @@ class ClusterStatusTest {
       ClusterStatus status = new ClusterStatus(replica, nodeStatus(replica), peers);
       await()
           .atMost(Duration.ofSeconds(60))
-          .until(
-              () ->
-                  status.merge(responses(0)).getHealthy()
-                      && new NodeId(1).equals(replica.leader(RaftGroupId.METADATA)));
+          .until(() ->
+              status.merge(responses(0)).getHealthy()
+                  && new NodeId(1).equals(replica.leader(RaftGroupId.METADATA)));
       var responses = responses(0);
       responses.put(new NodeId(1), CompletableFuture.completedFuture(Optional.empty()));
       assertThat(status.merge(responses).getProblemsList()).contains("raft group 0 has no leader");

@@ -37,12 +37,11 @@ final class ActivityAccessTest {
       ActivityAdmin all = clients.admin().activity();
       await()
           .atMost(WAIT_MAX)
-          .untilAsserted(
-              () -> {
-                assertThat(all.clusterHistory(0).series("lagRecords")).endsWith(4.0);
-                assertThat(all.topicHistory("open", 0).series("errors")).anyMatch(rate -> rate > 0);
-                assertThat(all.latest().groups()).hasSize(2);
-              });
+          .untilAsserted(() -> {
+            assertThat(all.clusterHistory(0).series("lagRecords")).endsWith(4.0);
+            assertThat(all.topicHistory("open", 0).series("errors")).anyMatch(rate -> rate > 0);
+            assertThat(all.latest().groups()).hasSize(2);
+          });
 
       ActivityAdmin limited = alice.activity();
       Activity latest = limited.latest();

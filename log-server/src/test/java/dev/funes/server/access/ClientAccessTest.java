@@ -170,11 +170,10 @@ final class ClientAccessTest {
     clients.grant("intruder", "ALL topic *", "ALL group mine");
     try (Admin intruder = Admin.open(clients.config("intruder"));
         Consumer consumer = Consumer.open(clients.config("intruder"), "theirs")) {
-      denial(
-          () -> {
-            consumer.subscribe(Subscription.to("app.open"));
-            consumer.awaitJoined(WAIT_MAX);
-          });
+      denial(() -> {
+        consumer.subscribe(Subscription.to("app.open"));
+        consumer.awaitJoined(WAIT_MAX);
+      });
       denial(() -> intruder.commitOffsets("theirs", List.of(CommittedOffset.of(OPEN, 0))));
       denial(() -> intruder.deleteGroup("theirs"));
       assertThat(intruder.listGroups()).isEmpty();
@@ -210,10 +209,8 @@ final class ClientAccessTest {
       assertThat(
               List.of(
                   denial(() -> partial.resetOffsets("mixed", List.of(), new ResetTo.End(), false)),
-                  denial(
-                      () ->
-                          partial.resetOffsets(
-                              "mixed", List.of(), new ResetTo.Bookmark("both"), true)),
+                  denial(() ->
+                      partial.resetOffsets("mixed", List.of(), new ResetTo.Bookmark("both"), true)),
                   denial(() -> partial.undoReset("mixed", false)),
                   denial(() -> partial.deleteOffsets("mixed", List.of())),
                   denial(() -> partial.putBookmark("mixed", "mine", false)),
@@ -289,26 +286,23 @@ final class ClientAccessTest {
     Path log = Objects.requireNonNull(CLUSTER.node(1).config().security()).auditLog();
     await()
         .atMost(WAIT_MAX)
-        .until(
-            () ->
-                Files.readAllLines(log).stream()
-                    .anyMatch(line -> line.contains("CreateTopic") && line.contains("fresh")));
+        .until(() ->
+            Files.readAllLines(log).stream()
+                .anyMatch(line -> line.contains("CreateTopic") && line.contains("fresh")));
     assertThat(log)
         .content()
         .contains("AlterUser", "newcomer", "AddAcls")
         .doesNotContain("planted-marker");
     assertThat(log)
         .content()
-        .satisfies(
-            all ->
-                assertThat(
-                        all.lines()
-                            .filter(
-                                line ->
-                                    line.contains("\"audited\"") && line.contains("\"denied\"")))
-                    .singleElement()
-                    .asString()
-                    .contains("DELETE", "orders"));
+        .satisfies(all ->
+            assertThat(
+                    all.lines()
+                        .filter(
+                            line -> line.contains("\"audited\"") && line.contains("\"denied\"")))
+                .singleElement()
+                .asString()
+                .contains("DELETE", "orders"));
   }
 
   private static void commitBoth(String group) {
@@ -323,10 +317,9 @@ final class ClientAccessTest {
     await()
         .pollInSameThread()
         .atMost(WAIT_MAX)
-        .untilAsserted(
-            () -> {
-              var _ = consumer.poll(Duration.ofMillis(10));
-              assertThat(consumer.assignment()).containsExactlyInAnyOrder(partitions);
-            });
+        .untilAsserted(() -> {
+          var _ = consumer.poll(Duration.ofMillis(10));
+          assertThat(consumer.assignment()).containsExactlyInAnyOrder(partitions);
+        });
   }
 }

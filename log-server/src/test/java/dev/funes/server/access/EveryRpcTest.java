@@ -303,21 +303,20 @@ final class EveryRpcTest {
         .hasSameSizeAs(FILTERED)
         // SchemaRegistryTest covers the calls for schemas.
         .filteredOn(method -> !SchemaServiceGrpc.SERVICE_NAME.equals(method.getServiceName()))
-        .allSatisfy(
-            method -> {
-              // Only the gateway declares exchanges, and this module runs without it.
-              String listed =
-                  method.getBareMethodName().equals("ListExchanges")
-                      ? ""
-                      : "(?s).*(payments|billing).*";
-              // GetActivity returns the latest sample, and its time to every principal.
-              await()
-                  .atMost(Duration.ofMinutes(1))
-                  .until(() -> call("reader", method, "").matches(listed));
-              assertThat(call("reader", method, "")).doesNotContain(DENIED);
-              assertThat(call("stranger", method, "")).matches("(time_millis: \\d+\\s*)?");
-              assertThat(call("banned", method, "")).matches("(time_millis: \\d+\\s*)?");
-            });
+        .allSatisfy(method -> {
+          // Only the gateway declares exchanges, and this module runs without it.
+          String listed =
+              method.getBareMethodName().equals("ListExchanges")
+                  ? ""
+                  : "(?s).*(payments|billing).*";
+          // GetActivity returns the latest sample, and its time to every principal.
+          await()
+              .atMost(Duration.ofMinutes(1))
+              .until(() -> call("reader", method, "").matches(listed));
+          assertThat(call("reader", method, "")).doesNotContain(DENIED);
+          assertThat(call("stranger", method, "")).matches("(time_millis: \\d+\\s*)?");
+          assertThat(call("banned", method, "")).matches("(time_millis: \\d+\\s*)?");
+        });
   }
 
   @ParameterizedTest

@@ -95,10 +95,9 @@ final class ForwardedAccessTest {
         // A description lacks the offsets of a leader that responds late.
         await()
             .atMost(WAIT_MAX)
-            .untilAsserted(
-                () ->
-                    assertThat(app.describeTopic(name).partitions())
-                        .allMatch(each -> each.endOffset() != null));
+            .untilAsserted(() ->
+                assertThat(app.describeTopic(name).partitions())
+                    .allMatch(each -> each.endOffset() != null));
       }
       Channel channel = clients.channel("app", node);
       String commit = "group: 'app-group' offsets {topic: '%s'}";
@@ -141,10 +140,9 @@ final class ForwardedAccessTest {
         admin.roles().create(new Role(name, List.of(reads), members));
         List<RawStream> fetches =
             NODES.stream()
-                .map(
-                    each ->
-                        new RawStream(
-                            clients.channel(name, each), LogServiceGrpc.getFetchMethod(), FETCH))
+                .map(each ->
+                    new RawStream(
+                        clients.channel(name, each), LogServiceGrpc.getFetchMethod(), FETCH))
                 .toList();
         assertThat(fetches).allSatisfy(each -> assertThat(each.next()).contains("batches"));
 
@@ -216,12 +214,10 @@ final class ForwardedAccessTest {
 
       await()
           .atMost(WAIT_MAX)
-          .until(
-              () ->
-                  Stream.of(0, 1)
-                      .allMatch(
-                          partition ->
-                              calls.read("spanned", partition).contains("through " + node)));
+          .until(() ->
+              Stream.of(0, 1)
+                  .allMatch(
+                      partition -> calls.read("spanned", partition).contains("through " + node)));
       assertThat(calls.list(ListTransactionsRequest.newBuilder())).containsExactly("writer");
       assertThatThrownBy(() -> calls.init("another")).hasMessageStartingWith("PERMISSION_DENIED");
     }
@@ -253,15 +249,14 @@ final class ForwardedAccessTest {
             "UNAUTHENTICATED",
             "changed",
             "UNAUTHENTICATED")
-        .forEach(
-            (user, code) -> {
-              assertThat(streams.get(user))
-                  .as(user)
-                  .allSatisfy(each -> assertThat(each.end()).startsWith(code));
-              await()
-                  .atMost(WAIT_MAX)
-                  .until(() -> clients.admin().describeGroup(user).members().isEmpty());
-            });
+        .forEach((user, code) -> {
+          assertThat(streams.get(user))
+              .as(user)
+              .allSatisfy(each -> assertThat(each.end()).startsWith(code));
+          await()
+              .atMost(WAIT_MAX)
+              .until(() -> clients.admin().describeGroup(user).members().isEmpty());
+        });
     assertThat(streams.get("untouched")).allMatch(RawStream::isOpen);
     assertThat(clients.admin().describeGroup("untouched").members()).hasSameSizeAs(NODES);
   }

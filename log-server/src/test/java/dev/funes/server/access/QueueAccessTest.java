@@ -126,11 +126,9 @@ final class QueueAccessTest {
     Path log = Objects.requireNonNull(CLUSTER.node(1).config().security()).auditLog();
     await()
         .atMost(SecureClients.WAIT_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(log))
-                    .anyMatch(
-                        line -> line.matches(".*cleaner.*DeleteQueue.*group:owning.*\"ok\".*")));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(log))
+                .anyMatch(line -> line.matches(".*cleaner.*DeleteQueue.*group:owning.*\"ok\".*")));
   }
 
   @Test

@@ -255,12 +255,11 @@ final class SchemaRegistryTest {
     Path log = CLUSTER.node(1).config().security().auditLog();
     await()
         .atMost(SecureClients.WAIT_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(log)
-                    .content()
-                    .containsPattern("RegisterSchema.*subject:audited.*ok")
-                    .doesNotContain("Unquoted"));
+        .untilAsserted(() ->
+            assertThat(log)
+                .content()
+                .containsPattern("RegisterSchema.*subject:audited.*ok")
+                .doesNotContain("Unquoted"));
   }
 
   private static String avro(String name, String... fields) {

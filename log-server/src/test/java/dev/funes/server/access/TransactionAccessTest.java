@@ -125,17 +125,15 @@ final class TransactionAccessTest {
     Path log = CLUSTER.node(1).replica().dataDirectory().resolve("audit/audit.log");
     await()
         .atMost(SecureClients.WAIT_MAX)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(log))
-                    .anySatisfy(
-                        line ->
-                            assertThat(line)
-                                .contains(
-                                    "\"operator\"",
-                                    "AbortTransaction",
-                                    "transactional_id:alice-4",
-                                    "\"ok\"")));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(log))
+                .anySatisfy(line ->
+                    assertThat(line)
+                        .contains(
+                            "\"operator\"",
+                            "AbortTransaction",
+                            "transactional_id:alice-4",
+                            "\"ok\"")));
   }
 
   private static RawTransactions as(String user) {

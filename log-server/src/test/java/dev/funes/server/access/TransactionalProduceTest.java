@@ -237,11 +237,10 @@ final class TransactionalProduceTest {
 
   private static <T> T retried(Callable<T> call) {
     return patiently()
-        .ignoreExceptionsMatching(
-            failure -> {
-              var error = ErrorMapping.detail(failure);
-              return error != null && TRANSIENT.contains(error.getCode());
-            })
+        .ignoreExceptionsMatching(failure -> {
+          var error = ErrorMapping.detail(failure);
+          return error != null && TRANSIENT.contains(error.getCode());
+        })
         .until(call, _ -> true);
   }
 

@@ -39,11 +39,9 @@ class AddRaftGroupsTest {
         TransactionalProducer producer = TransactionalProducer.open(config, "before-growth")) {
       await()
           .atMost(WAIT_MAX)
-          .until(
-              () ->
-                  cluster.nodes().stream()
-                      .allMatch(
-                          node -> node.replica().view().featureLevel() >= FeatureLevel.GROWTH));
+          .until(() ->
+              cluster.nodes().stream()
+                  .allMatch(node -> node.replica().view().featureLevel() >= FeatureLevel.GROWTH));
       admin.createTopic("events", 6, TopicSettings.DEFAULTS);
       List<Integer> before = raftGroups(admin, "events");
       try (Load load = Load.start(cluster.addresses(), "events", 6)) {
@@ -81,10 +79,9 @@ class AddRaftGroupsTest {
           IntStream.range(0, 4).mapToObj(number -> new TopicPartition("new", number)).toList();
       try (Transaction transaction = producer.begin()) {
         var _ = transaction.send(TestClients.record("deleted", 0, "gone"));
-        written.forEach(
-            each -> {
-              var _ = transaction.send(TestClients.record("new", each.partition(), "kept"));
-            });
+        written.forEach(each -> {
+          var _ = transaction.send(TestClients.record("new", each.partition(), "kept"));
+        });
         transaction.flush();
         admin.deleteTopic("deleted");
         transaction.commit();

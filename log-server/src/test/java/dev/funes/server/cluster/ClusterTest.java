@@ -110,9 +110,8 @@ class ClusterTest {
         long millis = 10_000L + i;
         long bytes = (1L << 20) + i;
         CompletableFuture<?> first =
-            CompletableFuture.runAsync(
-                () ->
-                    one.alterTopic("altered", TopicSettings.DEFAULTS.withRetentionMillis(millis)));
+            CompletableFuture.runAsync(() ->
+                one.alterTopic("altered", TopicSettings.DEFAULTS.withRetentionMillis(millis)));
         other.alterTopic("altered", TopicSettings.DEFAULTS.withRetentionBytes(bytes));
         first.join();
 
@@ -191,22 +190,20 @@ class ClusterTest {
     try (Admin admin = Admin.open(TestClients.config(CLUSTER.address(2)))) {
       await()
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () -> {
-                ClusterDescription cluster = admin.describeCluster();
-                assertThat(cluster.problems()).isEmpty();
-                assertThat(cluster.healthy()).isTrue();
-                assertThat(cluster.isCaughtUp()).isTrue();
-                assertThat(cluster.nodeId()).isEqualTo(2);
-                assertThat(cluster.nodes()).hasSize(3).allMatch(node -> node.reachable());
-                assertThat(cluster.raftGroups())
-                    .hasSize(4)
-                    .allSatisfy(
-                        group -> {
-                          assertThat(group.leader()).isNotNull();
-                          assertThat(group.replicas()).hasSize(3);
-                        });
-              });
+          .untilAsserted(() -> {
+            ClusterDescription cluster = admin.describeCluster();
+            assertThat(cluster.problems()).isEmpty();
+            assertThat(cluster.healthy()).isTrue();
+            assertThat(cluster.isCaughtUp()).isTrue();
+            assertThat(cluster.nodeId()).isEqualTo(2);
+            assertThat(cluster.nodes()).hasSize(3).allMatch(node -> node.reachable());
+            assertThat(cluster.raftGroups())
+                .hasSize(4)
+                .allSatisfy(group -> {
+                  assertThat(group.leader()).isNotNull();
+                  assertThat(group.replicas()).hasSize(3);
+                });
+          });
     }
   }
 

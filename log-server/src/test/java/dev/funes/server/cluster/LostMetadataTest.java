@@ -77,11 +77,10 @@ class LostMetadataTest {
       await()
           .atMost(WAIT_MAX)
           .ignoreExceptionsInstanceOf(FunesException.class)
-          .untilAsserted(
-              () ->
-                  assertThat(admin.committedOffsets(GROUP))
-                      .extracting(CommittedOffset::offset)
-                      .containsExactly(2L));
+          .untilAsserted(() ->
+              assertThat(admin.committedOffsets(GROUP))
+                  .extracting(CommittedOffset::offset)
+                  .containsExactly(2L));
     }
   }
 

@@ -76,13 +76,12 @@ class MetadataListenersTest {
 
   private static void awaitRoles(Admin admin, List<Integer> voters, List<Integer> listeners) {
     patiently()
-        .untilAsserted(
-            () -> {
-              ClusterDetails details = admin.describeClusterWithDetails();
-              assertThat(details.description().raftGroups().getFirst().placement())
-                  .isEqualTo(new RaftGroupPlacement(voters, voters, ""));
-              assertThat(details.metadataListeners()).isEqualTo(listeners);
-            });
+        .untilAsserted(() -> {
+          ClusterDetails details = admin.describeClusterWithDetails();
+          assertThat(details.description().raftGroups().getFirst().placement())
+              .isEqualTo(new RaftGroupPlacement(voters, voters, ""));
+          assertThat(details.metadataListeners()).isEqualTo(listeners);
+        });
   }
 
   private static ConditionFactory patiently() {

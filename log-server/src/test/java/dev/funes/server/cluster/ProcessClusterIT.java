@@ -97,13 +97,12 @@ class ProcessClusterIT {
 
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              Map<String, ContentDigest> first = digests(1);
-              assertThat(first).hasSize(PARTITIONS);
-              assertThat(digests(2)).isEqualTo(first);
-              assertThat(digests(3)).isEqualTo(first);
-            });
+        .untilAsserted(() -> {
+          Map<String, ContentDigest> first = digests(1);
+          assertThat(first).hasSize(PARTITIONS);
+          assertThat(digests(2)).isEqualTo(first);
+          assertThat(digests(3)).isEqualTo(first);
+        });
   }
 
   /** The response must not wait for the connection to time out, which takes at least 15 s. */
@@ -217,18 +216,17 @@ class ProcessClusterIT {
     await()
         .atMost(Duration.ofSeconds(90))
         .ignoreExceptions()
-        .until(
-            () -> {
-              boolean settled = true;
-              for (RaftGroupDescription group : admin.describeCluster().raftGroups()) {
-                int preferred = group.placement().wished().getFirst();
-                if (group.leader() == null || group.leader().nodeId() != preferred) {
-                  settled = false;
-                  admin.transferLeader(group.raftGroup(), preferred);
-                }
-              }
-              return settled;
-            });
+        .until(() -> {
+          boolean settled = true;
+          for (RaftGroupDescription group : admin.describeCluster().raftGroups()) {
+            int preferred = group.placement().wished().getFirst();
+            if (group.leader() == null || group.leader().nodeId() != preferred) {
+              settled = false;
+              admin.transferLeader(group.raftGroup(), preferred);
+            }
+          }
+          return settled;
+        });
   }
 
   private static ProduceRequest request(String topic, long id) {

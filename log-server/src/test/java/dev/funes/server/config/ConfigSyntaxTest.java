@@ -70,7 +70,8 @@ class ConfigSyntaxTest {
                   - id: 2
                     <<: *first
                     host: b
-                limits:""");
+                limits:\
+                """);
 
     assertThat(load(text)).isEqualTo(load(CLEAN));
   }

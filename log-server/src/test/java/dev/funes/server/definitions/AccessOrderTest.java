@@ -237,16 +237,15 @@ final class AccessOrderTest {
   private static Role role(String name, String users, String rules) {
     List<Acl> parsed =
         Stream.of(rules.split(" ", -1))
-            .map(
-                word ->
-                    new Acl(
-                        "*",
-                        "*",
-                        ResourceType.TOPIC,
-                        word.substring(1),
-                        Pattern.LITERAL,
-                        Operation.READ,
-                        word.startsWith("+") ? Effect.ALLOW : Effect.DENY))
+            .map(word ->
+                new Acl(
+                    "*",
+                    "*",
+                    ResourceType.TOPIC,
+                    word.substring(1),
+                    Pattern.LITERAL,
+                    Operation.READ,
+                    word.startsWith("+") ? Effect.ALLOW : Effect.DENY))
             .toList();
     return new Role(
         name,

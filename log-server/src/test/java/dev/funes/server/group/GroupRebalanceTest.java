@@ -96,15 +96,14 @@ class GroupRebalanceTest {
   private void awaitShared(GroupWorker... sharers) {
     await()
         .atMost(LONG)
-        .untilAsserted(
-            () -> {
-              Set<TopicPartition> all = new HashSet<>();
-              for (GroupWorker sharer : sharers) {
-                assertThat(sharer.held).hasSize(PARTITIONS / sharers.length);
-                all.addAll(sharer.held);
-              }
-              assertThat(all).hasSize(PARTITIONS);
-            });
+        .untilAsserted(() -> {
+          Set<TopicPartition> all = new HashSet<>();
+          for (GroupWorker sharer : sharers) {
+            assertThat(sharer.held).hasSize(PARTITIONS / sharers.length);
+            all.addAll(sharer.held);
+          }
+          assertThat(all).hasSize(PARTITIONS);
+        });
   }
 
   private void assertAllIsProcessed(PacedLoad load) throws InterruptedException {
@@ -231,11 +230,10 @@ class GroupRebalanceTest {
     await()
         .atMost(LONG)
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              records.addAll(consumer.poll(SHORT));
-              return records.size() >= count;
-            });
+        .until(() -> {
+          records.addAll(consumer.poll(SHORT));
+          return records.size() >= count;
+        });
     return records;
   }
 
@@ -253,13 +251,12 @@ class GroupRebalanceTest {
           .containsExactly(GroupState.PAUSED);
       await()
           .atMost(LONG)
-          .untilAsserted(
-              () -> {
-                long before = checker.deliveries.get();
-                await()
-                    .pollDelay(Duration.ofMillis(500))
-                    .untilAsserted(() -> assertThat(checker.deliveries).hasValue(before));
-              });
+          .untilAsserted(() -> {
+            long before = checker.deliveries.get();
+            await()
+                .pollDelay(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(checker.deliveries).hasValue(before));
+          });
       assertThat(first.held).hasSize(PARTITIONS);
 
       admin.resumeGroup(group);
@@ -297,10 +294,9 @@ class GroupRebalanceTest {
       read(consumer, 3);
       await()
           .atMost(LONG)
-          .until(
-              () ->
-                  consumer.poll(SHORT).isEmpty()
-                      && Long.valueOf(3).equals(consumer.committed().get(partition)));
+          .until(() ->
+              consumer.poll(SHORT).isEmpty()
+                  && Long.valueOf(3).equals(consumer.committed().get(partition)));
 
       Thread reset =
           Thread.ofPlatform()

@@ -216,10 +216,9 @@ class OffsetMemoryTest {
     admin.deleteTopic("gone");
 
     await() // The coordinator learns of the deletion slightly later.
-        .untilAsserted(
-            () ->
-                assertThat(history(group).getLast().changes().getFirst().topic())
-                    .startsWith("(deleted topic "));
+        .untilAsserted(() ->
+            assertThat(history(group).getLast().changes().getFirst().topic())
+                .startsWith("(deleted topic "));
     assertThat(admin.bookmarks(group).getFirst().offsets()).hasSize(1);
     assertFails(ErrorCode.NOTHING_TO_UNDO, () -> admin.undoReset(group, false));
   }

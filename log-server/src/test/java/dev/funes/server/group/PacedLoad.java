@@ -50,15 +50,14 @@ final class PacedLoad implements AutoCloseable {
       var _ =
           producer
               .send(TestClients.record(topic, partition, value))
-              .whenComplete(
-                  (_, failure) -> {
-                    inFlight.decrementAndGet();
-                    if (failure == null) {
-                      acknowledged.add(value);
-                    } else {
-                      failures.add(failure);
-                    }
-                  });
+              .whenComplete((_, failure) -> {
+                inFlight.decrementAndGet();
+                if (failure == null) {
+                  acknowledged.add(value);
+                } else {
+                  failures.add(failure);
+                }
+              });
     }
   }
 

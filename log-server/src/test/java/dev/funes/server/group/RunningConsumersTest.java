@@ -87,12 +87,11 @@ class RunningConsumersTest {
     consumer.subscribe(Subscription.to(TOPIC));
     consumers.add(consumer);
     Thread thread =
-        new Thread(
-            () -> {
-              try (consumer) {
-                consumer.listen(records -> records.forEach(this::deliver));
-              }
-            });
+        new Thread(() -> {
+          try (consumer) {
+            consumer.listen(records -> records.forEach(this::deliver));
+          }
+        });
     threads.add(thread);
     thread.start();
   }
@@ -106,9 +105,8 @@ class RunningConsumersTest {
   /** Asserts that each partition delivered exactly these offsets, in order, to any member. */
   private void assertDelivered(List<Long> expected) {
     assertThat(delivered).hasSize(PARTITIONS);
-    delivered.forEach(
-        (partition, offsets) ->
-            assertThat(offsets).as(partition.toString()).containsExactlyElementsOf(expected));
+    delivered.forEach((partition, offsets) ->
+        assertThat(offsets).as(partition.toString()).containsExactlyElementsOf(expected));
   }
 
   private static void produce() {

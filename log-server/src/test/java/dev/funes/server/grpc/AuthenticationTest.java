@@ -130,11 +130,10 @@ final class AuthenticationTest {
                 .issueNode(clusterName(), 1, List.of("localhost"), tomorrow()))) {
       // Even the health checks fail. The status depends on when the client sees the TLS alert.
       assertThat(call(_ -> true, channel(certificate), new Metadata()))
-          .allSatisfy(
-              (rpc, status) ->
-                  assertThat(status.getCode())
-                      .as(rpc)
-                      .isIn(Code.UNAVAILABLE, Code.UNKNOWN, Code.INTERNAL));
+          .allSatisfy((rpc, status) ->
+              assertThat(status.getCode())
+                  .as(rpc)
+                  .isIn(Code.UNAVAILABLE, Code.UNKNOWN, Code.INTERNAL));
     }
   }
 
@@ -275,11 +274,10 @@ final class AuthenticationTest {
     assertThat(call(rpc -> access(rpc) == RpcAccess.NODES, node, headers))
         .hasEntrySatisfying(
             "funes.v1.DiskService/DiskState", status -> assertThat(status.isOk()).isTrue())
-        .allSatisfy(
-            (rpc, status) ->
-                assertThat(status.getCode())
-                    .as(rpc)
-                    .isNotIn(Code.PERMISSION_DENIED, Code.UNAUTHENTICATED));
+        .allSatisfy((rpc, status) ->
+            assertThat(status.getCode())
+                .as(rpc)
+                .isNotIn(Code.PERMISSION_DENIED, Code.UNAUTHENTICATED));
   }
 
   private static void assertNodesOnly(Map<String, Status> results) {
@@ -294,11 +292,10 @@ final class AuthenticationTest {
   private static void assertRejected(Map<String, Status> results, Code code, String reason) {
     assertThat(results)
         .isNotEmpty()
-        .allSatisfy(
-            (rpc, status) -> {
-              assertThat(status.getCode()).as("%s: %s", rpc, status).isEqualTo(code);
-              assertThat(status.getDescription()).as(rpc).contains(reason);
-            });
+        .allSatisfy((rpc, status) -> {
+          assertThat(status.getCode()).as("%s: %s", rpc, status).isEqualTo(code);
+          assertThat(status.getDescription()).as(rpc).contains(reason);
+        });
   }
 
   private static Map<String, Status> call(

@@ -371,12 +371,11 @@ class BadInputTest {
             TopicSettings.newBuilder().setRetentionMillis(-2).build(),
             "settings.retention_bytes",
             TopicSettings.newBuilder().setRetentionBytes(-2).build());
-    wrong.forEach(
-        (field, settings) ->
-            assertStatus(
-                () -> topics.createTopic(create("t").setSettings(settings).build()),
-                ErrorCode.INVALID_ARGUMENT,
-                field));
+    wrong.forEach((field, settings) ->
+        assertStatus(
+            () -> topics.createTopic(create("t").setSettings(settings).build()),
+            ErrorCode.INVALID_ARGUMENT,
+            field));
     assertThat(topics.listTopics(ListTopicsRequest.getDefaultInstance()).getTopicsList())
         .hasSize(1);
   }

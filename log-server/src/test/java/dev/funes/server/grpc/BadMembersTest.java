@@ -94,9 +94,8 @@ class BadMembersTest {
     assertRejected(
         group("bad", TOPIC).setRebalanceTimeoutMillis(3_600_001), "rebalance_timeout_millis");
     assertThatThrownBy(() -> describe("bad"))
-        .satisfies(
-            failure ->
-                assertThat(Statuses.error(failure).getCode()).isEqualTo(ErrorCode.UNKNOWN_GROUP));
+        .satisfies(failure ->
+            assertThat(Statuses.error(failure).getCode()).isEqualTo(ErrorCode.UNKNOWN_GROUP));
 
     RawMember member = RawMember.open(channel);
     member.send(group("bad", TOPIC).setMemberId("never-seen"));
@@ -132,9 +131,8 @@ class BadMembersTest {
         ErrorCode.INVALID_ARGUMENT);
     assertCode(member.commit(TOPIC, 0, 0, generation - 1), ErrorCode.NOT_OWNER);
     assertThatThrownBy(this::commitFromOutside)
-        .satisfies(
-            failure ->
-                assertThat(Statuses.error(failure).getCode()).isEqualTo(ErrorCode.NOT_OWNER));
+        .satisfies(failure ->
+            assertThat(Statuses.error(failure).getCode()).isEqualTo(ErrorCode.NOT_OWNER));
     assertThat(
             OffsetServiceGrpc.newBlockingStub(channel)
                 .fetchOffsets(FetchOffsetsRequest.newBuilder().setGroup("commits").build())

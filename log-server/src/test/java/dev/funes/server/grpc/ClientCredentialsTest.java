@@ -90,10 +90,9 @@ class ClientCredentialsTest {
             client().token(() -> "planted token"),
             client().token(() -> token(foreign, TestTokens.inSeconds(3_600))), // new every time
             client()
-                .token(
-                    () -> {
-                      throw new IllegalStateException("planted");
-                    }));
+                .token(() -> {
+                  throw new IllegalStateException("planted");
+                }));
 
     for (ClientConfig.Builder config : clients) {
       try (Admin admin = Admin.open(config.build())) {
@@ -126,13 +125,10 @@ class ClientCredentialsTest {
     AtomicInteger issued = new AtomicInteger();
     ClientConfig config =
         client()
-            .token(
-                () -> {
-                  issued.incrementAndGet();
-                  return frozen.get().isEmpty()
-                      ? token(KEY, TestTokens.inSeconds(3))
-                      : frozen.get();
-                })
+            .token(() -> {
+              issued.incrementAndGet();
+              return frozen.get().isEmpty() ? token(KEY, TestTokens.inSeconds(3)) : frozen.get();
+            })
             .build();
     try (Producer producer = Producer.open(config);
         Consumer member = Consumer.open(config, "renewed")) {
@@ -146,11 +142,10 @@ class ClientCredentialsTest {
                 .atMost(WAIT_MAX)
                 .pollDelay(Duration.ZERO)
                 .pollInSameThread()
-                .until(
-                    () -> {
-                      member.poll(Duration.ofMillis(100)).forEach(r -> received.add(r.offset()));
-                      return received.contains(sent.getLast());
-                    });
+                .until(() -> {
+                  member.poll(Duration.ofMillis(100)).forEach(r -> received.add(r.offset()));
+                  return received.contains(sent.getLast());
+                });
           };
       exchange.run();
       int issuedBefore = issued.get();

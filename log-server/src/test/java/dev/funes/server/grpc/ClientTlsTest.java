@@ -306,12 +306,11 @@ class ClientTlsTest {
             write(key.replace("PRIVATE", "ENCRYPTED PRIVATE").getBytes(UTF_8)),
             "encrypted key");
 
-    causes.forEach(
-        (file, cause) ->
-            assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClientConfig.builder().certificate(certificate, file))
-                .withMessageStartingWith(file.toString())
-                .withMessageContaining(cause));
+    causes.forEach((file, cause) ->
+        assertThatIllegalArgumentException()
+            .isThrownBy(() -> ClientConfig.builder().certificate(certificate, file))
+            .withMessageStartingWith(file.toString())
+            .withMessageContaining(cause));
   }
 
   private static String traditional(Object value) throws IOException {

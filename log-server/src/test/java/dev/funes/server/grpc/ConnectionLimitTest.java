@@ -57,13 +57,12 @@ class ConnectionLimitTest {
     assertThat(error.getLimit()).isEqualTo(1);
     assertThat(error.getMessage()).contains("1 connections");
     await()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        HealthGrpc.newBlockingStub(second)
-                            .check(HealthCheckRequest.getDefaultInstance())
-                            .getStatus())
-                    .isEqualTo(ServingStatus.SERVING));
+        .untilAsserted(() ->
+            assertThat(
+                    HealthGrpc.newBlockingStub(second)
+                        .check(HealthCheckRequest.getDefaultInstance())
+                        .getStatus())
+                .isEqualTo(ServingStatus.SERVING));
 
     first.shutdownNow();
 

@@ -171,13 +171,12 @@ class CoordinatorChangeTest {
     AtomicReference<@Nullable RawMember> joined = new AtomicReference<>();
     Awaitility.await()
         .atMost(60, TimeUnit.SECONDS)
-        .until(
-            () -> {
-              int node = coordinator();
-              RawMember member = node == 0 ? null : RawMember.tryJoin(channel(node), join);
-              joined.set(member);
-              return member != null;
-            });
+        .until(() -> {
+          int node = coordinator();
+          RawMember member = node == 0 ? null : RawMember.tryJoin(channel(node), join);
+          joined.set(member);
+          return member != null;
+        });
     return Objects.requireNonNull(joined.get());
   }
 

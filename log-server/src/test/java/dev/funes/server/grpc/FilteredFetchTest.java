@@ -182,12 +182,11 @@ class FilteredFetchTest {
     assertThat(read.offsets).containsExactly(0L, 1L, 2L);
     assertThat(read.errors)
         .singleElement()
-        .satisfies(
-            error -> {
-              assertThat(error.getCode()).isEqualTo(ErrorCode.LIMIT_EXCEEDED);
-              assertThat(error.getField()).isEqualTo("filter");
-              assertThat(error.getMessage()).contains("offset 3 of costly-0");
-            });
+        .satisfies(error -> {
+          assertThat(error.getCode()).isEqualTo(ErrorCode.LIMIT_EXCEEDED);
+          assertThat(error.getField()).isEqualTo("filter");
+          assertThat(error.getMessage()).contains("offset 3 of costly-0");
+        });
   }
 
   @Test
@@ -211,12 +210,11 @@ class FilteredFetchTest {
     assertThat(read.next).isEqualTo(10);
     assertThat(read.errors)
         .singleElement()
-        .satisfies(
-            error -> {
-              // No replica has an intact copy. The error is retriable, because a repair may follow.
-              assertThat(error.getCode()).isEqualTo(ErrorCode.UNAVAILABLE);
-              assertThat(error.getMessage()).contains("corrupt at offset 10");
-            });
+        .satisfies(error -> {
+          // No replica has an intact copy. The error is retriable, because a repair may follow.
+          assertThat(error.getCode()).isEqualTo(ErrorCode.UNAVAILABLE);
+          assertThat(error.getMessage()).contains("corrupt at offset 10");
+        });
   }
 
   private static long logBytes(String topic) throws IOException {
@@ -295,29 +293,28 @@ class FilteredFetchTest {
     Read read = new Read();
     LogServiceGrpc.newBlockingStub(channel)
         .fetch(request.build())
-        .forEachRemaining(
-            response -> {
-              switch (response.getOutcomeCase()) {
-                case RECORDS -> {
-                  assertThat(response.getSerializedSize()).isLessThan(3 * MIB);
-                  response.getRecords().getRecordsList().stream()
-                      .map(Record::getOffset)
-                      .forEach(read.offsets::add);
-                  read.next = response.getNextOffset();
-                }
-                case PROGRESS -> {
-                  read.progress.add(response.getNextOffset());
-                  read.next = response.getNextOffset();
-                }
-                case END_REACHED -> {
-                  assertThat(response.getEndReached().getNextOffset()).isEqualTo(read.next);
-                  read.ends++;
-                }
-                case ERROR -> read.errors.add(response.getError());
-                case TOPIC_RECREATED, BATCHES, OUT_OF_RANGE, OUTCOME_NOT_SET ->
-                    throw new AssertionError(response);
-              }
-            });
+        .forEachRemaining(response -> {
+          switch (response.getOutcomeCase()) {
+            case RECORDS -> {
+              assertThat(response.getSerializedSize()).isLessThan(3 * MIB);
+              response.getRecords().getRecordsList().stream()
+                  .map(Record::getOffset)
+                  .forEach(read.offsets::add);
+              read.next = response.getNextOffset();
+            }
+            case PROGRESS -> {
+              read.progress.add(response.getNextOffset());
+              read.next = response.getNextOffset();
+            }
+            case END_REACHED -> {
+              assertThat(response.getEndReached().getNextOffset()).isEqualTo(read.next);
+              read.ends++;
+            }
+            case ERROR -> read.errors.add(response.getError());
+            case TOPIC_RECREATED, BATCHES, OUT_OF_RANGE, OUTCOME_NOT_SET ->
+                throw new AssertionError(response);
+          }
+        });
     return read;
   }
 

@@ -50,11 +50,10 @@ class FollowerFetchTest {
     // Just after the start leaders may still move.
     Awaitility.await()
         .atMost(60, TimeUnit.SECONDS)
-        .untilAsserted(
-            () ->
-                assertThat(channels)
-                    .extracting(each -> first(each).getFromFollower())
-                    .containsExactlyInAnyOrder(true, true, false));
+        .untilAsserted(() ->
+            assertThat(channels)
+                .extracting(each -> first(each).getFromFollower())
+                .containsExactlyInAnyOrder(true, true, false));
   }
 
   private static FetchResponse first(ManagedChannel channel) {

@@ -54,11 +54,10 @@ class ForwardedPartsTest {
             .withMaxInboundMessageSize(16 * MIB)
             .withDeadlineAfter(Duration.ofMinutes(1))
             .fetch(request)
-            .forEachRemaining(
-                each ->
-                    each.getRecords()
-                        .getRecordsList()
-                        .forEach(record -> read.add(record.getValue().size())));
+            .forEachRemaining(each ->
+                each.getRecords()
+                    .getRecordsList()
+                    .forEach(record -> read.add(record.getValue().size())));
         assertThat(read).isEqualTo(sizes);
       } finally {
         channel.shutdownNow();

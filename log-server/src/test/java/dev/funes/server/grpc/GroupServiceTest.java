@@ -86,14 +86,13 @@ class GroupServiceTest {
     assertThat(found.getCoordinator().getNodeId()).isEqualTo(1);
     assertThat(found.getMembersList())
         .singleElement()
-        .satisfies(
-            each -> {
-              assertThat(each.getMemberId()).isEqualTo(member.memberId()).startsWith("here-");
-              assertThat(each.getConnected()).isTrue();
-              assertThat(each.getHost()).isEqualTo("127.0.0.1");
-              assertThat(each.getZone()).isEqualTo("z");
-              assertThat(each.getTopicsList()).containsExactly(topic);
-            });
+        .satisfies(each -> {
+          assertThat(each.getMemberId()).isEqualTo(member.memberId()).startsWith("here-");
+          assertThat(each.getConnected()).isTrue();
+          assertThat(each.getHost()).isEqualTo("127.0.0.1");
+          assertThat(each.getZone()).isEqualTo("z");
+          assertThat(each.getTopicsList()).containsExactly(topic);
+        });
     assertThat(found.getPartitionsList())
         .hasSize(4)
         .allMatch(each -> each.getMemberId().equals(member.memberId()));

@@ -83,10 +83,9 @@ class HostileConnectionTest {
   void malformedProtobufIsRejectedAndTheConnectionLives() {
     MethodDescriptor<byte[], byte[]> createTopic = raw(TopicServiceGrpc.getCreateTopicMethod());
 
-    assertThatThrownBy(
-            () ->
-                ClientCalls.blockingUnaryCall(
-                    channel, createTopic, CallOptions.DEFAULT, new byte[] {10, 127, 1}))
+    assertThatThrownBy(() ->
+            ClientCalls.blockingUnaryCall(
+                channel, createTopic, CallOptions.DEFAULT, new byte[] {10, 127, 1}))
         .isInstanceOfSatisfying(
             StatusRuntimeException.class,
             e -> {
@@ -215,11 +214,10 @@ class HostileConnectionTest {
   private void assertServes() {
     await()
         .atMost(Duration.ofSeconds(20))
-        .until(
-            () ->
-                HealthGrpc.newBlockingStub(channel)
-                        .check(HealthCheckRequest.getDefaultInstance())
-                        .getStatus()
-                    == ServingStatus.SERVING);
+        .until(() ->
+            HealthGrpc.newBlockingStub(channel)
+                    .check(HealthCheckRequest.getDefaultInstance())
+                    .getStatus()
+                == ServingStatus.SERVING);
   }
 }

@@ -231,11 +231,10 @@ class OverloadTest {
     unread.halfClose();
 
     await()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(
-                        () -> reader.withDeadlineAfter(Duration.ofSeconds(1)).fetch(request).next())
-                    .hasMessageStartingWith("DEADLINE_EXCEEDED"));
+        .untilAsserted(() ->
+            assertThatThrownBy(
+                    () -> reader.withDeadlineAfter(Duration.ofSeconds(1)).fetch(request).next())
+                .hasMessageStartingWith("DEADLINE_EXCEEDED"));
     unread.cancel("done", null);
 
     assertThat(reader.fetch(request).next().getRecords().getRecords(0).getValue().size())

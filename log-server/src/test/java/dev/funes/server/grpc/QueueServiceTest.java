@@ -217,15 +217,13 @@ final class QueueServiceTest {
             .newBuilderForType();
     TextFormat.merge(text, request);
 
-    eventually(
-        () -> {
-          Throwable failure =
-              catchThrowable(
-                  () ->
-                      ClientCalls.blockingUnaryCall(
-                          channel(1), method, CallOptions.DEFAULT, request.build()));
-          assertThat(Statuses.error(failure).getField()).isEqualTo(field);
-        });
+    eventually(() -> {
+      Throwable failure =
+          catchThrowable(() ->
+              ClientCalls.blockingUnaryCall(
+                  channel(1), method, CallOptions.DEFAULT, request.build()));
+      assertThat(Statuses.error(failure).getField()).isEqualTo(field);
+    });
   }
 
   @Test
@@ -237,10 +235,9 @@ final class QueueServiceTest {
     try {
       List<RawQueueConsumer> consumers =
           IntStream.range(0, 110)
-              .mapToObj(
-                  i ->
-                      new RawQueueConsumer(i < 50 ? channel(via) : second, open("crowded", "c" + i))
-                          .grant(1))
+              .mapToObj(i ->
+                  new RawQueueConsumer(i < 50 ? channel(via) : second, open("crowded", "c" + i))
+                      .grant(1))
               .toList();
       awaitSummary(via, "crowded", summary -> summary.getConsumerCount() == consumers.size());
 
@@ -284,30 +281,27 @@ final class QueueServiceTest {
 
     CLUSTER.kill(via % 3 + 1);
     ListQueuesRequest list = ListQueuesRequest.newBuilder().setTopic("failover").build();
-    eventually(
-        () ->
-            assertThat(stub(via).listQueues(list).getQueuesList())
-                .singleElement()
-                .matches(QueueSummary::getIncomplete));
+    eventually(() ->
+        assertThat(stub(via).listQueues(list).getQueuesList())
+            .singleElement()
+            .matches(QueueSummary::getIncomplete));
   }
 
   private static void create(String name, int partitionCount) {
-    eventually(
-        () -> {
-          var _ =
-              catchThrowable(
-                  () -> admin.queues().create(NewQueue.named(name).withPartitions(partitionCount)));
-          assertThat(catchThrowable(() -> admin.queues().describe(name))).isNull();
-        });
+    eventually(() -> {
+      var _ =
+          catchThrowable(
+              () -> admin.queues().create(NewQueue.named(name).withPartitions(partitionCount)));
+      assertThat(catchThrowable(() -> admin.queues().describe(name))).isNull();
+    });
   }
 
   private static void produce(String topic, int... partitions) {
     Arrays.stream(partitions)
-        .mapToObj(
-            partition ->
-                producer.send(
-                    new ProducerRecord(
-                        topic, partition, null, new byte[1], List.of(), ProducerRecord.NOW)))
+        .mapToObj(partition ->
+            producer.send(
+                new ProducerRecord(
+                    topic, partition, null, new byte[1], List.of(), ProducerRecord.NOW)))
         .toList()
         .forEach(CompletableFuture::join);
   }
@@ -328,13 +322,12 @@ final class QueueServiceTest {
             .setRecordsMax(count)
             .setWaitMillis(5_000)
             .build();
-    eventually(
-        () -> {
-          for (Delivery each : stub(1).receive(request).getDeliveriesList()) {
-            found.put(each.getReceipt().getPartition() + "/" + each.getReceipt().getOffset(), each);
-          }
-          assertThat(found).hasSize(count);
-        });
+    eventually(() -> {
+      for (Delivery each : stub(1).receive(request).getDeliveriesList()) {
+        found.put(each.getReceipt().getPartition() + "/" + each.getReceipt().getOffset(), each);
+      }
+      assertThat(found).hasSize(count);
+    });
     return List.copyOf(found.values());
   }
 

@@ -111,30 +111,25 @@ class RandomRebalancesTest {
   private void kick(WatchedMember member) {
     member.die();
     var _ =
-        FutureObserver.<KickMemberResponse>call(
-            response ->
-                GroupServiceGrpc.newStub(channel(1 + random.nextInt(3)))
-                    .kickMember(
-                        KickMemberRequest.newBuilder()
-                            .setGroup(GROUP)
-                            .setMemberId(member.id())
-                            .build(),
-                        response));
+        FutureObserver.<KickMemberResponse>call(response ->
+            GroupServiceGrpc.newStub(channel(1 + random.nextInt(3)))
+                .kickMember(
+                    KickMemberRequest.newBuilder().setGroup(GROUP).setMemberId(member.id()).build(),
+                    response));
   }
 
   /** Does not wait, because the reset completes only after all members release their partitions. */
   private void reset() {
     var _ =
-        FutureObserver.<ResetOffsetsResponse>call(
-            response ->
-                OffsetServiceGrpc.newStub(channel(1 + random.nextInt(3)))
-                    .resetOffsets(
-                        ResetOffsetsRequest.newBuilder()
-                            .setGroup(GROUP)
-                            .addTopics(ResetTopic.newBuilder().setTopic(TOPIC))
-                            .setStart(true)
-                            .build(),
-                        response));
+        FutureObserver.<ResetOffsetsResponse>call(response ->
+            OffsetServiceGrpc.newStub(channel(1 + random.nextInt(3)))
+                .resetOffsets(
+                    ResetOffsetsRequest.newBuilder()
+                        .setGroup(GROUP)
+                        .addTopics(ResetTopic.newBuilder().setTopic(TOPIC))
+                        .setStart(true)
+                        .build(),
+                    response));
   }
 
   /** Does not wait, because this thread must keep sending heartbeats. */

@@ -99,16 +99,15 @@ public final class RawTransactions {
         ProduceCalls.batch(topic, batch(id, producer, value))
             .setPartition(partition)
             .setTransactionalId(id);
-    retry(
-        () -> {
-          try (ProduceCalls calls = new ProduceCalls(channel)) {
-            ProduceResponse response = calls.ask(request);
-            if (response.hasError()) {
-              throw new Rejected(response.getError());
-            }
-            return response;
-          }
-        });
+    retry(() -> {
+      try (ProduceCalls calls = new ProduceCalls(channel)) {
+        ProduceResponse response = calls.ask(request);
+        if (response.hasError()) {
+          throw new Rejected(response.getError());
+        }
+        return response;
+      }
+    });
   }
 
   /** Stages an offset for partition 0. */
@@ -145,10 +144,9 @@ public final class RawTransactions {
   }
 
   public DescribeTransactionResponse describe(String id) {
-    return retry(
-        () ->
-            stub.describeTransaction(
-                DescribeTransactionRequest.newBuilder().setTransactionalId(id).build()));
+    return retry(() ->
+        stub.describeTransaction(
+            DescribeTransactionRequest.newBuilder().setTransactionalId(id).build()));
   }
 
   /** Returns the listed ids, followed by "..." if there are more. */
@@ -169,23 +167,21 @@ public final class RawTransactions {
             .addPartitions(FetchPartition.newBuilder().setTopic(topic).setPartition(partition))
             .setFormat(FetchFormat.FETCH_FORMAT_RECORDS)
             .build();
-    return retry(
-        () -> {
-          List<String> values = new ArrayList<>();
-          LogServiceGrpc.newBlockingStub(channel)
-              .fetch(request)
-              .forEachRemaining(
-                  response -> {
-                    if (response.hasError()) {
-                      throw new Rejected(response.getError());
-                    }
-                    response
-                        .getRecords()
-                        .getRecordsList()
-                        .forEach(each -> values.add(each.getValue().toStringUtf8()));
-                  });
-          return values;
-        });
+    return retry(() -> {
+      List<String> values = new ArrayList<>();
+      LogServiceGrpc.newBlockingStub(channel)
+          .fetch(request)
+          .forEachRemaining(response -> {
+            if (response.hasError()) {
+              throw new Rejected(response.getError());
+            }
+            response
+                .getRecords()
+                .getRecordsList()
+                .forEach(each -> values.add(each.getValue().toStringUtf8()));
+          });
+      return values;
+    });
   }
 
   public List<Long> committedOffsets(String group) {

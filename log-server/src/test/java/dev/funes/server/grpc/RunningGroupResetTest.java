@@ -141,10 +141,9 @@ class RunningGroupResetTest {
     var _ = member.settle(2);
 
     StoredOffset stored = StoredOffset.newBuilder().setTopic(name).setOffset(1).build();
-    assertThatThrownBy(
-            () ->
-                offsets.commitOffsets(
-                    CommitOffsetsRequest.newBuilder().setGroup(name).addOffsets(stored).build()))
+    assertThatThrownBy(() ->
+            offsets.commitOffsets(
+                CommitOffsetsRequest.newBuilder().setGroup(name).addOffsets(stored).build()))
         .satisfies(failure -> assertThat(code(failure)).isEqualTo(ErrorCode.NOT_OWNER));
     member.leave();
   }

@@ -119,13 +119,12 @@ final class SeveralIssuersTest {
   void aProviderThatDoesNotRespondAffectsNoOther() throws Exception {
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(checks("security"))
-                    .singleElement()
-                    .extracting(Finding::text)
-                    .asString()
-                    .contains("did not respond", "(issuer silent)"));
+        .untilAsserted(() ->
+            assertThat(checks("security"))
+                .singleElement()
+                .extracting(Finding::text)
+                .asString()
+                .contains("did not respond", "(issuer silent)"));
 
     assertDenied(withToken(STAFF_KEY, "staff", "ann"), "staff:ann");
     assertThat(admin.describeCluster().problems()).isEmpty();
@@ -183,11 +182,10 @@ final class SeveralIssuersTest {
   void eachIssuerHasItsOwnMetrics() throws Exception {
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () -> {
-              assertThat(gauges("funes.token.issuer.keys")).containsExactly(1.0, 0.0, 1.0);
-              assertThat(gauges("funes.token.issuer.failing")).containsExactly(0.0, 1.0, 0.0);
-            });
+        .untilAsserted(() -> {
+          assertThat(gauges("funes.token.issuer.keys")).containsExactly(1.0, 0.0, 1.0);
+          assertThat(gauges("funes.token.issuer.failing")).containsExactly(0.0, 1.0, 0.0);
+        });
     List<Double> accepted = logins("accepted");
     List<Double> rejected = logins("rejected");
 

@@ -17,24 +17,20 @@ final class TestTopics {
         CreateTopicRequest.newBuilder().setName(name).setPartitionCount(partitionCount).build();
     Awaitility.await()
         .atMost(30, TimeUnit.SECONDS)
-        .ignoreExceptionsMatching(
-            failure ->
-                switch (Statuses.error(failure).getCode()) {
-                  case UNAVAILABLE, UNKNOWN_OUTCOME, NOT_LEADER, RETRY -> true;
-                  default -> false;
-                })
-        .until(
-            () -> {
-              try {
-                return TopicServiceGrpc.newBlockingStub(channel)
-                    .createTopic(request)
-                    .isInitialized();
-              } catch (StatusRuntimeException e) {
-                if (Statuses.error(e).getCode() == ErrorCode.TOPIC_EXISTS) {
-                  return true; // Created by an attempt whose response was lost.
-                }
-                throw e;
-              }
-            });
+        .ignoreExceptionsMatching(failure ->
+            switch (Statuses.error(failure).getCode()) {
+              case UNAVAILABLE, UNKNOWN_OUTCOME, NOT_LEADER, RETRY -> true;
+              default -> false;
+            })
+        .until(() -> {
+          try {
+            return TopicServiceGrpc.newBlockingStub(channel).createTopic(request).isInitialized();
+          } catch (StatusRuntimeException e) {
+            if (Statuses.error(e).getCode() == ErrorCode.TOPIC_EXISTS) {
+              return true; // Created by an attempt whose response was lost.
+            }
+            throw e;
+          }
+        });
   }
 }

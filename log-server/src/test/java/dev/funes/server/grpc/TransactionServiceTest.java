@@ -130,24 +130,21 @@ class TransactionServiceTest {
     RaftGroupId raftGroup =
         CLUSTER.node(1).replica().placement().raftGroupOfConsumerGroup("readers");
     patiently()
-        .until(
-            () ->
-                CLUSTER.nodes().stream()
-                    .map(node -> node.replica().dataGroup(raftGroup))
-                    .anyMatch(
-                        group ->
-                            group != null && group.propose(close).join() instanceof Outcome.Done));
+        .until(() ->
+            CLUSTER.nodes().stream()
+                .map(node -> node.replica().dataGroup(raftGroup))
+                .anyMatch(
+                    group -> group != null && group.propose(close).join() instanceof Outcome.Done));
 
     StageOffsetsRequest late = RawTransactions.staging("late", producer, "readers", "overtaken", 0);
     var offsets = OffsetServiceGrpc.newBlockingStub(CHANNELS.getFirst());
     patiently()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> offsets.stageOffsets(late))
-                    .hasMessageContaining("not open in the group")
-                    .isInstanceOfSatisfying(
-                        StatusRuntimeException.class,
-                        e -> assertThat(Statuses.error(e).getCode()).isEqualTo(ErrorCode.RETRY)));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> offsets.stageOffsets(late))
+                .hasMessageContaining("not open in the group")
+                .isInstanceOfSatisfying(
+                    StatusRuntimeException.class,
+                    e -> assertThat(Statuses.error(e).getCode()).isEqualTo(ErrorCode.RETRY)));
 
     via(1).abort("late", 1);
     assertRejected(
@@ -185,11 +182,10 @@ class TransactionServiceTest {
     DeleteTopicRequest deletion = DeleteTopicRequest.newBuilder().setName("deleted").build();
     patiently()
         .ignoreException(StatusRuntimeException.class)
-        .until(
-            () ->
-                via(2).describe("stuck").getTopicsCount() == 0
-                    || TopicServiceGrpc.newBlockingStub(CHANNELS.getFirst()).deleteTopic(deletion)
-                        == null);
+        .until(() ->
+            via(2).describe("stuck").getTopicsCount() == 0
+                || TopicServiceGrpc.newBlockingStub(CHANNELS.getFirst()).deleteTopic(deletion)
+                    == null);
     assertRejected(() -> via(2).abort("stuck", 2), "INVALID_TRANSACTION_STATE", "another number");
 
     via(3).abort("stuck", 1);
@@ -268,10 +264,9 @@ class TransactionServiceTest {
 
     CHANNELS.forEach(ManagedChannel::resetConnectBackoff);
     patiently()
-        .until(
-            () ->
-                CHANNELS.stream()
-                    .allMatch(channel -> channel.getState(true) == ConnectivityState.READY));
+        .until(() ->
+            CHANNELS.stream()
+                .allMatch(channel -> channel.getState(true) == ConnectivityState.READY));
     awaitEverywhere("torn", "decided");
     awaitState("survivor", TRANSACTION_STATE_COMMITTED);
     assertThat(calls.end("survivor", producer, true)).isEqualTo(next);
@@ -303,11 +298,10 @@ class TransactionServiceTest {
 
   private static void awaitEverywhere(String topic, String value) {
     IntStream.range(0, PARTITIONS)
-        .forEach(
-            partition ->
-                patiently()
-                    .untilAsserted(
-                        () -> assertThat(via(1).read(topic, partition)).containsExactly(value)));
+        .forEach(partition ->
+            patiently()
+                .untilAsserted(
+                    () -> assertThat(via(1).read(topic, partition)).containsExactly(value)));
   }
 
   private static void awaitState(String id, TransactionState state) {

@@ -45,23 +45,21 @@ final class HeldMove {
     // Both listeners run during apply, so the next step cannot have been proposed.
     sourceLeader
         .replica()
-        .addPartitionListener(
-            id -> {
-              MoveState state = source.moves().of(id);
-              if (id.equals(partition.id()) && state != null) {
-                reached(state.role() == MoveState.Role.OPEN ? Step.COPYING : Step.SEALED);
-              }
-            });
+        .addPartitionListener(id -> {
+          MoveState state = source.moves().of(id);
+          if (id.equals(partition.id()) && state != null) {
+            reached(state.role() == MoveState.Role.OPEN ? Step.COPYING : Step.SEALED);
+          }
+        });
     sourceLeader
         .replica()
         .metadata()
-        .addListener(
-            view -> {
-              PartitionMove move = view.placement().moves().of(partition.id());
-              if (move != null && move.phase() == PartitionMove.Phase.SWITCHED) {
-                reached(Step.SWITCHED);
-              }
-            });
+        .addListener(view -> {
+          PartitionMove move = view.placement().moves().of(partition.id());
+          if (move != null && move.phase() == PartitionMove.Phase.SWITCHED) {
+            reached(Step.SWITCHED);
+          }
+        });
     partition.start(to, 0);
     assertThat(paused).succeedsWithin(MovedPartition.WAIT_MAX);
     if (step == Step.COPYING) {

@@ -124,15 +124,14 @@ class MoveFailureTest {
 
       await()
           .atMost(WAIT_MAX)
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          NodeInternals.broker(sourceLeader)
-                              .cluster()
-                              .movePeers()
-                              .reportHere(report)
-                              .getProblem())
-                      .contains("lacks the disk space"));
+          .untilAsserted(() ->
+              assertThat(
+                      NodeInternals.broker(sourceLeader)
+                          .cluster()
+                          .movePeers()
+                          .reportHere(report)
+                          .getProblem())
+                  .contains("lacks the disk space"));
       write("no-space", 2, 3, LARGE);
       assertThat(partition.copiedOffset(to)).isZero();
     } finally {

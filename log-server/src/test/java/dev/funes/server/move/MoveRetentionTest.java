@@ -64,11 +64,10 @@ class MoveRetentionTest {
     await()
         .atMost(WAIT_MAX)
         .pollInterval(Duration.ofMillis(200))
-        .until(
-            () -> {
-              last[0] = write("logs", 900_000);
-              return partition.placement().moves().of(partition.id()) == null;
-            });
+        .until(() -> {
+          last[0] = write("logs", 900_000);
+          return partition.placement().moves().of(partition.id()) == null;
+        });
 
     assertThat(partition.raftGroup()).isEqualTo(target);
     assertThat(partition.log().endOffset()).isEqualTo(last[0] + 1);

@@ -93,10 +93,9 @@ record MovedPartition(Supplier<List<FunesNode>> nodes, PartitionId id) {
         .until(
             () ->
                 nodes.get().stream()
-                    .filter(
-                        node ->
-                            node.replica().dataGroup(group) != null
-                                && node.replica().dataGroup(group).leads())
+                    .filter(node ->
+                        node.replica().dataGroup(group) != null
+                            && node.replica().dataGroup(group).leads())
                     .findAny(),
             Optional::isPresent)
         .orElseThrow();
@@ -111,12 +110,10 @@ record MovedPartition(Supplier<List<FunesNode>> nodes, PartitionId id) {
     await()
         .atMost(WAIT_MAX)
         .pollDelay(Duration.ZERO)
-        .until(
-            () ->
-                nodes.get().stream()
-                    .anyMatch(
-                        node ->
-                            node.replica().metadata().changeMoves(command).join()
-                                instanceof PlacementOutcome.Done));
+        .until(() ->
+            nodes.get().stream()
+                .anyMatch(node ->
+                    node.replica().metadata().changeMoves(command).join()
+                        instanceof PlacementOutcome.Done));
   }
 }

@@ -133,11 +133,10 @@ class PartitionMoveAdminTest {
     partitions.forEach(each -> write(each, 5, 1_000));
     assertThat(moves.planFor(6))
         .hasSize(6)
-        .allSatisfy(
-            move -> {
-              assertThat(move.phase()).isEqualTo(Phase.PLANNED);
-              assertThat(move.totalBytes()).isGreaterThan(5_000);
-            });
+        .allSatisfy(move -> {
+          assertThat(move.phase()).isEqualTo(Phase.PLANNED);
+          assertThat(move.totalBytes()).isGreaterThan(5_000);
+        });
     admin.addRaftGroups(6, false);
     await().atMost(WAIT_MAX).until(() -> admin.describeCluster().movesLeft() == 0);
 

@@ -245,12 +245,10 @@ class PartitionMoveTest {
     partition.awaitEnd();
     await()
         .atMost(WAIT_MAX)
-        .until(
-            () ->
-                groups()
-                    .noneMatch(
-                        group ->
-                            has(group, partition) || group.moves().of(partition.id()) != null));
+        .until(() ->
+            groups()
+                .noneMatch(
+                    group -> has(group, partition) || group.moves().of(partition.id()) != null));
   }
 
   @Test
@@ -282,16 +280,14 @@ class PartitionMoveTest {
     await()
         .atMost(WAIT_MAX)
         .ignoreExceptions()
-        .untilAsserted(
-            () ->
-                assertThat(groups().filter(group -> has(group, partition)))
-                    .hasSize(3)
-                    .allSatisfy(
-                        group -> {
-                          assertThat(group.id()).isEqualTo(partition.raftGroup());
-                          assertThat(group.log(partition.id()).digest())
-                              .isEqualTo(partition.log().digest());
-                        }));
+        .untilAsserted(() ->
+            assertThat(groups().filter(group -> has(group, partition)))
+                .hasSize(3)
+                .allSatisfy(group -> {
+                  assertThat(group.id()).isEqualTo(partition.raftGroup());
+                  assertThat(group.log(partition.id()).digest())
+                      .isEqualTo(partition.log().digest());
+                }));
   }
 
   private static boolean has(DataGroup group, MovedPartition partition) {

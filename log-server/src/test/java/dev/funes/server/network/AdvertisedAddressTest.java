@@ -154,14 +154,13 @@ class AdvertisedAddressTest {
     await()
         .atMost(WAIT_MAX)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              ClusterDescription cluster = admin.describeCluster();
-              assertThat(cluster.nodeId()).isEqualTo(1);
-              assertThat(cluster.raftGroups().getFirst().replicas())
-                  .extracting(replica -> replica.address())
-                  .contains(expected);
-            });
+        .untilAsserted(() -> {
+          ClusterDescription cluster = admin.describeCluster();
+          assertThat(cluster.nodeId()).isEqualTo(1);
+          assertThat(cluster.raftGroups().getFirst().replicas())
+              .extracting(replica -> replica.address())
+              .contains(expected);
+        });
   }
 
   private void assertNotLeaderErrorNamesAnAdvertisedAddress() throws IOException {
@@ -216,10 +215,9 @@ class AdvertisedAddressTest {
 
   private String entries(int count) {
     return IntStream.rangeClosed(1, count)
-        .mapToObj(
-            id ->
-                "  - {id: %d, host: 127.0.1.%d, bind: 127.0.2.%d, port: %d, raft-port: %d, entries-port: %d%s}\n"
-                    .formatted(id, id, id, port, raftPort, entriesPort, advertisedKeys(id)))
+        .mapToObj(id ->
+            "  - {id: %d, host: 127.0.1.%d, bind: 127.0.2.%d, port: %d, raft-port: %d, entries-port: %d%s}\n"
+                .formatted(id, id, id, port, raftPort, entriesPort, advertisedKeys(id)))
         .collect(Collectors.joining());
   }
 

@@ -92,11 +92,10 @@ class StreamResetTest {
   void aRotatingChannelKeepsProxiedCallsOpenAndClosesUnusedConnections() {
     List<ManagedChannel> connections = new CopyOnWriteArrayList<>();
     ManagedChannel channel =
-        new RotatingChannel(
-            () -> {
-              connections.add(connect());
-              return connections.getLast();
-            });
+        new RotatingChannel(() -> {
+          connections.add(connect());
+          return connections.getLast();
+        });
     try {
       Iterator<FetchResponse> bystander = follow(channel);
 
@@ -133,12 +132,11 @@ class StreamResetTest {
   private static void cancelFetches(Channel channel) {
     for (int i = 0; i < CANCELS; i++) {
       try (Context.CancellableContext context = Context.current().withCancellation()) {
-        context.run(
-            () -> {
-              Iterator<FetchResponse> responses = follow(channel);
-              context.cancel(null);
-              assertThatThrownBy(responses::next).hasMessageContaining("CANCELLED");
-            });
+        context.run(() -> {
+          Iterator<FetchResponse> responses = follow(channel);
+          context.cancel(null);
+          assertThatThrownBy(responses::next).hasMessageContaining("CANCELLED");
+        });
       }
     }
   }

@@ -173,9 +173,8 @@ class TunnelTest {
     Placement placement = cluster.placement();
     return IntStream.range(0, 100)
         .mapToObj(i -> prefix + i)
-        .filter(
-            name ->
-                !placement.replicas(placement.raftGroupOfConsumerGroup(name)).contains(BOOTSTRAP))
+        .filter(name ->
+            !placement.replicas(placement.raftGroupOfConsumerGroup(name)).contains(BOOTSTRAP))
         .findFirst()
         .orElseThrow();
   }

@@ -62,13 +62,12 @@ class RecreatedTopicTest {
     await()
         .atMost(WAIT_MAX)
         .ignoreException(StatusRuntimeException.class)
-        .until(
-            () -> {
-              if (leader.view().topic(kind) == null) {
-                create(kind, leader);
-              }
-              return true;
-            });
+        .until(() -> {
+          if (leader.view().topic(kind) == null) {
+            create(kind, leader);
+          }
+          return true;
+        });
     assertThat(acceptsRecords(stale, old)).isFalse();
   }
 
@@ -85,10 +84,8 @@ class RecreatedTopicTest {
       metadata.syncedView().join();
       await()
           .atMost(WAIT_MAX)
-          .until(
-              () ->
-                  metadata.catalog().entries().stream()
-                      .noneMatch(each -> each.name().equals("again")));
+          .until(() ->
+              metadata.catalog().entries().stream().noneMatch(each -> each.name().equals("again")));
     } finally {
       CLUSTER.restart(3);
     }
@@ -116,14 +113,12 @@ class RecreatedTopicTest {
   private static boolean acceptsRecords(Replica node, Topic topic) {
     return topic
         .partitions()
-        .anyMatch(
-            id -> {
-              var batch = new RecordBatchBuilder(Compression.NONE, 1_000);
-              batch.append(1, null, new byte[1], List.of());
-              return node.append(
-                          topic, id.partition(), batch.build(), Command.Append.ANY_OFFSET, false)
-                      .join()
-                  instanceof Outcome.Appended;
-            });
+        .anyMatch(id -> {
+          var batch = new RecordBatchBuilder(Compression.NONE, 1_000);
+          batch.append(1, null, new byte[1], List.of());
+          return node.append(topic, id.partition(), batch.build(), Command.Append.ANY_OFFSET, false)
+                  .join()
+              instanceof Outcome.Appended;
+        });
   }
 }

@@ -178,11 +178,10 @@ class RequestReplyTest {
       AtomicInteger more = new AtomicInteger();
       await()
           .atMost(LONG)
-          .until(
-              () -> {
-                any.request(topic, bytes("key" + more.incrementAndGet()), bytes("x"), LONG).get();
-                return repliers.stream().allMatch(replier -> replier.answered.get() > 0);
-              });
+          .until(() -> {
+            any.request(topic, bytes("key" + more.incrementAndGet()), bytes("x"), LONG).get();
+            return repliers.stream().allMatch(replier -> replier.answered.get() > 0);
+          });
     } finally {
       requesters.forEach(Requester::close);
     }
@@ -193,12 +192,11 @@ class RequestReplyTest {
     CountDownLatch hangs = new CountDownLatch(1);
     CountDownLatch never = new CountDownLatch(1);
     RunningReplier first =
-        replier(
-            request -> {
-              hangs.countDown();
-              never.await();
-              return null;
-            });
+        replier(request -> {
+          hangs.countDown();
+          never.await();
+          return null;
+        });
     try (Requester requester = Requester.open(config)) {
       CompletableFuture<Reply> reply = requester.request(topic, null, bytes("hello"), LONG);
       assertThat(hangs.await(60, TimeUnit.SECONDS)).isTrue();
@@ -220,12 +218,11 @@ class RequestReplyTest {
       for (int i = 0; i < 24; i++) {
         replies.add(requester.request(topic, bytes("key" + i), bytes("" + i), LONG));
       }
-      replier(
-          request -> {
-            begun.countDown();
-            // Simulates a slow handler.
-            return never.await(200, TimeUnit.MILLISECONDS) ? null : request.value();
-          });
+      replier(request -> {
+        begun.countDown();
+        // Simulates a slow handler.
+        return never.await(200, TimeUnit.MILLISECONDS) ? null : request.value();
+      });
       assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();
 
       RunningReplier second = replier(shout());
@@ -334,13 +331,12 @@ class RequestReplyTest {
   @Test
   void aHandlerFailureBecomesAReply() throws Exception {
     RunningReplier replier =
-        replier(
-            request -> {
-              if (text(request.value()).equals("bad")) {
-                throw new IllegalStateException("no answer to that");
-              }
-              return text(request.value()).equals("huge") ? new byte[33 << 20] : bytes("fine");
-            });
+        replier(request -> {
+          if (text(request.value()).equals("bad")) {
+            throw new IllegalStateException("no answer to that");
+          }
+          return text(request.value()).equals("huge") ? new byte[33 << 20] : bytes("fine");
+        });
     try (Requester requester = Requester.open(config)) {
       Reply bad = requester.request(topic, null, bytes("bad"), LONG).get();
       Reply huge = requester.request(topic, null, bytes("huge"), LONG).get();

@@ -70,9 +70,8 @@ final class DeletingCluster implements AutoCloseable {
     nodes =
         new CopyOnWriteArrayList<>(
             IntStream.rangeClosed(1, 3)
-                .mapToObj(
-                    id ->
-                        CompletableFuture.supplyAsync(() -> start(id), Thread::startVirtualThread))
+                .mapToObj(id ->
+                    CompletableFuture.supplyAsync(() -> start(id), Thread::startVirtualThread))
                 .toList()
                 .stream()
                 .map(CompletableFuture::join)
@@ -203,10 +202,9 @@ final class DeletingCluster implements AutoCloseable {
   void awaitEqualReplicas(String topic) {
     PartitionId id = partition(topic);
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(nodes.stream().map(node -> node.replica().log(id).digest()).distinct())
-                    .hasSize(1));
+        .untilAsserted(() ->
+            assertThat(nodes.stream().map(node -> node.replica().log(id).digest()).distinct())
+                .hasSize(1));
   }
 
   @Override

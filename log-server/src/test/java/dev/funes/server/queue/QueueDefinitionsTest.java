@@ -130,30 +130,27 @@ class QueueDefinitionsTest {
     List<String> changes = new CopyOnWriteArrayList<>();
     queues(1)
         .lookup()
-        .addListener(
-            (before, after) -> {
-              if ((after != null ? after : before).getName().equals("jobs")) {
-                changes.add(
-                    after == null ? "deleted" : "lease " + after.getSettings().getLeaseMillis());
-              }
-            });
+        .addListener((before, after) -> {
+          if ((after != null ? after : before).getName().equals("jobs")) {
+            changes.add(
+                after == null ? "deleted" : "lease " + after.getSettings().getLeaseMillis());
+          }
+        });
     Queue altered =
-        done(
-            () ->
-                queues(2)
-                    .alter(
-                        alter("jobs", QueueSettings.newBuilder().setLeaseMillis(500)),
-                        _ -> true,
-                        NOBODY));
+        done(() ->
+            queues(2)
+                .alter(
+                    alter("jobs", QueueSettings.newBuilder().setLeaseMillis(500)),
+                    _ -> true,
+                    NOBODY));
     assertThat(altered.getQueueId()).isEqualTo(queue.getQueueId());
     assertThat(
-            error(
-                    () ->
-                        queues(2)
-                            .alter(
-                                alter("jobs", QueueSettings.newBuilder().setOrderedByKey(true)),
-                                _ -> true,
-                                NOBODY))
+            error(() ->
+                    queues(2)
+                        .alter(
+                            alter("jobs", QueueSettings.newBuilder().setOrderedByKey(true)),
+                            _ -> true,
+                            NOBODY))
                 .field())
         .isEqualTo("ordered_by_key");
 
@@ -214,14 +211,13 @@ class QueueDefinitionsTest {
         .returns(false, Queue::getOwnsTopic)
         .returns(List.of(0L, 1L), Queue::getStartOffsetsList);
     assertThat(
-            error(
-                    () ->
-                        queues(2)
-                            .create(
-                                request("wide").setTopic("orders").setPartitionCount(5).build(),
-                                true,
-                                _ -> true,
-                                NOBODY))
+            error(() ->
+                    queues(2)
+                        .create(
+                            request("wide").setTopic("orders").setPartitionCount(5).build(),
+                            true,
+                            _ -> true,
+                            NOBODY))
                 .message())
         .contains("partition count of 2, not 5");
     assertThat(delete(3, "orders")).as("another queue reads the topic").isFalse();
@@ -239,28 +235,24 @@ class QueueDefinitionsTest {
   void aRejectedCreationLeavesNoTopic() {
     create(1, request("shared"));
     assertThat(
-            error(
-                    () ->
-                        queues(2)
-                            .create(withTarget("self", "self").build(), true, _ -> true, NOBODY))
+            error(() ->
+                    queues(2).create(withTarget("self", "self").build(), true, _ -> true, NOBODY))
                 .message())
         .contains("cannot be its own dead-letter target");
     assertThat(
-            error(
-                    () ->
-                        queues(2)
-                            .create(withTarget("self", "missing").build(), true, _ -> true, NOBODY))
+            error(() ->
+                    queues(2)
+                        .create(withTarget("self", "missing").build(), true, _ -> true, NOBODY))
                 .message())
         .contains("queue missing, does not exist");
     assertThat(
-            error(
-                    () ->
-                        queues(2)
-                            .create(
-                                withTarget("self", "shared").setTopic("shared").build(),
-                                true,
-                                _ -> true,
-                                NOBODY))
+            error(() ->
+                    queues(2)
+                        .create(
+                            withTarget("self", "shared").setTopic("shared").build(),
+                            true,
+                            _ -> true,
+                            NOBODY))
                 .message())
         .contains("would receive its own dead letters");
     CreateQueueRequest unwritable = withTarget("self", "shared").build();
@@ -270,14 +262,13 @@ class QueueDefinitionsTest {
             error(() -> queues(2).create(request("self").build(), false, _ -> true, NOBODY)).code())
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC);
     assertThat(
-            error(
-                    () ->
-                        queues(2)
-                            .create(
-                                request("self").setPartitionCount(Integer.MAX_VALUE).build(),
-                                true,
-                                _ -> true,
-                                NOBODY))
+            error(() ->
+                    queues(2)
+                        .create(
+                            request("self").setPartitionCount(Integer.MAX_VALUE).build(),
+                            true,
+                            _ -> true,
+                            NOBODY))
                 .code())
         .isEqualTo(ErrorCode.LIMIT_EXCEEDED);
     CatalogChange large = CatalogChange.NONE.put(CatalogKind.TAP.key("t"), 0, new byte[1 << 20]);
@@ -337,8 +328,8 @@ class QueueDefinitionsTest {
   }
 
   private static boolean delete(int node, String name) {
-    return done(() ->
-            queues(node).delete(DeleteQueueRequest.newBuilder().setName(name).build(), true))
+    return done(
+            () -> queues(node).delete(DeleteQueueRequest.newBuilder().setName(name).build(), true))
         .getTopicDeleted();
   }
 
@@ -359,11 +350,10 @@ class QueueDefinitionsTest {
             call::get,
             result ->
                 result
-                    .handle(
-                        (_, failure) ->
-                            failure == null
-                                || !Set.of(ErrorCode.UNAVAILABLE, ErrorCode.RETRY)
-                                    .contains(BrokerErrors.from(failure).code()))
+                    .handle((_, failure) ->
+                        failure == null
+                            || !Set.of(ErrorCode.UNAVAILABLE, ErrorCode.RETRY)
+                                .contains(BrokerErrors.from(failure).code()))
                     .join());
   }
 }

@@ -241,9 +241,8 @@ class QueueEngineTest {
             engine.lease(lease.setWaitMillis(Duration.ofHours(1).toMillis()).build()));
     for (CompletableFuture<?> call : calls) {
       assertThat(
-              call.handle(
-                  (response, failure) ->
-                      failure == null ? response : BrokerErrors.from(failure).code()))
+              call.handle((response, failure) ->
+                  failure == null ? response : BrokerErrors.from(failure).code()))
           .succeedsWithin(WAIT_MAX)
           .isIn(ErrorCode.UNAVAILABLE, ErrorCode.NOT_LEADER);
     }

@@ -96,9 +96,8 @@ public final class QueueOnLeader {
   /** Returns the offset and the value of each record. */
   static List<String> describe(List<Delivery> deliveries) {
     return deliveries.stream()
-        .map(
-            each ->
-                each.getReceipt().getOffset() + ":" + each.getRecord().getValue().toStringUtf8())
+        .map(each ->
+            each.getReceipt().getOffset() + ":" + each.getRecord().getValue().toStringUtf8())
         .toList();
   }
 }

@@ -85,17 +85,16 @@ class QueueRateTest {
         .atMost(WAIT_MAX)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              for (QueueConsumer consumer : consumers) {
-                for (QueueRecord record : consumer.poll(Duration.ZERO)) {
-                  received.add(new String(record.value(), UTF_8));
-                  var _ = record.ack();
-                }
-              }
-              long allowed = beyondRate + RATE * (System.nanoTime() - start) / 1_000_000_000;
-              assertThat((long) received.size()).isLessThanOrEqualTo(allowed);
-              return received.size() >= count;
-            });
+        .until(() -> {
+          for (QueueConsumer consumer : consumers) {
+            for (QueueRecord record : consumer.poll(Duration.ZERO)) {
+              received.add(new String(record.value(), UTF_8));
+              var _ = record.ack();
+            }
+          }
+          long allowed = beyondRate + RATE * (System.nanoTime() - start) / 1_000_000_000;
+          assertThat((long) received.size()).isLessThanOrEqualTo(allowed);
+          return received.size() >= count;
+        });
   }
 }

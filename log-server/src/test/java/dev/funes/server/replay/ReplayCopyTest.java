@@ -109,17 +109,16 @@ class ReplayCopyTest {
     fill("shared", 600);
     create("shared-copy", PARTITIONS);
     CompletableFuture<Void> other =
-        CompletableFuture.runAsync(
-            () -> {
-              try (Producer producer = Producer.open(config())) {
-                for (int i = 0; i < 200; i++) {
-                  var _ =
-                      producer
-                          .send(TestClients.record("shared-copy", i % PARTITIONS, "foreign"))
-                          .join();
-                }
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          try (Producer producer = Producer.open(config())) {
+            for (int i = 0; i < 200; i++) {
+              var _ =
+                  producer
+                      .send(TestClients.record("shared-copy", i % PARTITIONS, "foreign"))
+                      .join();
+            }
+          }
+        });
 
     copy("shared", "shared-copy");
     other.join();

@@ -266,11 +266,10 @@ class ReplayTest {
     Map<TopicPartition, Deque<ConsumedRecord>> partitions = new TreeMap<>();
     records.stream()
         .sorted(Comparator.comparingLong(ConsumedRecord::offset))
-        .forEach(
-            record ->
-                partitions
-                    .computeIfAbsent(record.topicPartition(), _ -> new ArrayDeque<>())
-                    .add(record));
+        .forEach(record ->
+            partitions
+                .computeIfAbsent(record.topicPartition(), _ -> new ArrayDeque<>())
+                .add(record));
     List<ConsumedRecord> merged = new ArrayList<>();
     while (merged.size() < records.size()) {
       Deque<ConsumedRecord> least =

@@ -86,11 +86,10 @@ class CertificateRenewalTest {
     nodes.issueAll(authority, expiry);
     await()
         .atMost(WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(admin.describeClusterWithDetails().nodes())
-                    .extracting(NodeDetails::certificateExpiry)
-                    .containsExactly(expiry, expiry));
+        .untilAsserted(() ->
+            assertThat(admin.describeClusterWithDetails().nodes())
+                .extracting(NodeDetails::certificateExpiry)
+                .containsExactly(expiry, expiry));
   }
 
   /** Whether a node accepts a new connection with the certificate in the named files. */

@@ -164,12 +164,11 @@ public final class SecureNodes implements AutoCloseable {
     try (Admin admin = Admin.open(config)) {
       await()
           .atMost(Duration.ofSeconds(90))
-          .untilAsserted(
-              () -> {
-                var cluster = admin.describeCluster();
-                assertThat(cluster.problems()).isEmpty();
-                assertThat(cluster.isCaughtUp()).isTrue();
-              });
+          .untilAsserted(() -> {
+            var cluster = admin.describeCluster();
+            assertThat(cluster.problems()).isEmpty();
+            assertThat(cluster.isCaughtUp()).isTrue();
+          });
     }
   }
 

@@ -72,14 +72,13 @@ class TlsMigrationTest {
     try (Admin admin = Admin.open(operator)) {
       await() // A node that responds late is described without its details.
           .atMost(WAIT)
-          .untilAsserted(
-              () -> {
-                var described = admin.describeClusterWithDetails().nodes();
-                assertThat(described).extracting(NodeDetails::tlsMode).containsOnly(mode);
-                assertThat(described)
-                    .flatExtracting(NodeDetails::warnings)
-                    .hasSize(mode.equals("required") ? 0 : NODES);
-              });
+          .untilAsserted(() -> {
+            var described = admin.describeClusterWithDetails().nodes();
+            assertThat(described).extracting(NodeDetails::tlsMode).containsOnly(mode);
+            assertThat(described)
+                .flatExtracting(NodeDetails::warnings)
+                .hasSize(mode.equals("required") ? 0 : NODES);
+          });
     }
   }
 

@@ -95,10 +95,8 @@ class TlsPortTest {
                 "127.0.0.1", nodes.port(1), InsecureChannelCredentials.create())
             .build();
     try (Admin admin = Admin.open(nodes.plaintext().build())) {
-      assertThatThrownBy(
-              () ->
-                  HealthGrpc.newBlockingStub(channel)
-                      .check(HealthCheckRequest.getDefaultInstance()))
+      assertThatThrownBy(() ->
+              HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance()))
           .hasMessage("UNAUTHENTICATED: the node requires TLS, but the connection is plaintext");
       assertThatThrownBy(admin::describeCluster)
           .isInstanceOf(FunesException.class)
@@ -231,10 +229,9 @@ class TlsPortTest {
       // The lifetime must not be what closes them.
       await()
           .atMost(LOGIN_LIFETIME.minusSeconds(5))
-          .until(
-              () ->
-                  idle.stream().filter(TlsPortTest::isClosed).count() >= 50
-                      && stranger.getState(false) != ConnectivityState.READY);
+          .until(() ->
+              idle.stream().filter(TlsPortTest::isClosed).count() >= 50
+                  && stranger.getState(false) != ConnectivityState.READY);
       SecureNodes.awaitHealthy(nodes.admin());
       assertThat(admin.getState(false)).isEqualTo(ConnectivityState.READY);
     } finally {

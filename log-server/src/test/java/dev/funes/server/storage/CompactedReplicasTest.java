@@ -68,13 +68,12 @@ class CompactedReplicasTest {
 
     CLUSTER.kill(AWAY);
     write(1, 6);
-    eventually(
-        () -> {
-          for (int node = 1; node < AWAY; node++) {
-            assertCompacted(node, 6);
-            assertThat(files(node)).as("old files").hasSize(log(node).segmentCount());
-          }
-        });
+    eventually(() -> {
+      for (int node = 1; node < AWAY; node++) {
+        assertCompacted(node, 6);
+        assertThat(files(node)).as("old files").hasSize(log(node).segmentCount());
+      }
+    });
     CLUSTER.restart(AWAY);
     awaitEqualReplicas();
 
@@ -111,13 +110,12 @@ class CompactedReplicasTest {
   private static void write(int firstRound, int endRound) {
     try (Producer producer = Producer.open(TestClients.config(CLUSTER.addresses()))) {
       IntStream.range(firstRound * KEYS, endRound * KEYS)
-          .mapToObj(
-              i -> {
-                byte[] key = ("key " + i % KEYS).getBytes(UTF_8);
-                byte[] value = (i / KEYS + PADDING).getBytes(UTF_8);
-                return producer.send(
-                    new ProducerRecord(TOPIC, 0, key, value, List.of(), ProducerRecord.NOW));
-              })
+          .mapToObj(i -> {
+            byte[] key = ("key " + i % KEYS).getBytes(UTF_8);
+            byte[] value = (i / KEYS + PADDING).getBytes(UTF_8);
+            return producer.send(
+                new ProducerRecord(TOPIC, 0, key, value, List.of(), ProducerRecord.NOW));
+          })
           .toList()
           .forEach(sent -> sent.join());
     }
@@ -162,14 +160,13 @@ class CompactedReplicasTest {
   }
 
   private static void awaitEqualReplicas() {
-    eventually(
-        () -> {
-          for (int node = 2; node <= 3; node++) {
-            assertThat(log(node).endOffset()).isEqualTo(log(1).endOffset());
-            assertThat(log(node).digest()).isEqualTo(log(1).digest());
-          }
-          assertThat(scrubStatus().damagedSegments()).isZero();
-        });
+    eventually(() -> {
+      for (int node = 2; node <= 3; node++) {
+        assertThat(log(node).endOffset()).isEqualTo(log(1).endOffset());
+        assertThat(log(node).digest()).isEqualTo(log(1).digest());
+      }
+      assertThat(scrubStatus().damagedSegments()).isZero();
+    });
   }
 
   /** A log is closed while a copied checkpoint replaces it. */

@@ -90,18 +90,17 @@ class CorruptionRepairTest {
       node.replica().scrubber().startNow();
       await(what)
           .atMost(WAIT_MAX)
-          .untilAsserted(
-              () -> {
-                ScrubStatus now = node.replica().scrubber().status();
-                assertThat(now.passes()).isGreaterThan(before.passes());
-                assertThat(now.running()).isFalse();
-                assertThat(now.problem()).isEmpty();
-                assertThat(now.damagedSegments()).isZero();
-                if (log) {
-                  assertThat(now.corruptBatches()).isGreaterThan(before.corruptBatches());
-                  assertThat(now.repairedBatches()).isEqualTo(now.corruptBatches());
-                }
-              });
+          .untilAsserted(() -> {
+            ScrubStatus now = node.replica().scrubber().status();
+            assertThat(now.passes()).isGreaterThan(before.passes());
+            assertThat(now.running()).isFalse();
+            assertThat(now.problem()).isEmpty();
+            assertThat(now.damagedSegments()).isZero();
+            if (log) {
+              assertThat(now.corruptBatches()).isGreaterThan(before.corruptBatches());
+              assertThat(now.repairedBatches()).isEqualTo(now.corruptBatches());
+            }
+          });
       assertFilesAreIntact(node, what);
       assertReplicasAreEqual(what);
     }

@@ -75,25 +75,22 @@ class DiskReserveRejectionTest {
       PartitionId partition = createDespiteTheReserve("earlier");
       ProducerEpoch producer = transactions.init("app");
       patiently()
-          .untilAsserted(
-              () -> {
-                // The rejected batch opens the slot.
-                assertThatThrownBy(
-                        () -> transactions.write("app", producer, "earlier", 0, "rejected"))
-                    .hasMessageStartingWith("DISK_FULL");
-                assertThat(appendDespiteTheReserve(partition, producer, "stored")).isTrue();
-              });
+          .untilAsserted(() -> {
+            // The rejected batch opens the slot.
+            assertThatThrownBy(() -> transactions.write("app", producer, "earlier", 0, "rejected"))
+                .hasMessageStartingWith("DISK_FULL");
+            assertThat(appendDespiteTheReserve(partition, producer, "stored")).isTrue();
+          });
       transactions.stage("app", producer, "readers", "earlier", 0);
       assertThat(transactions.read("earlier", 0)).isEmpty();
 
       transactions.end("app", producer, true);
 
       patiently()
-          .untilAsserted(
-              () -> {
-                assertThat(transactions.read("earlier", 0)).containsExactly("stored");
-                assertThat(transactions.committedOffsets("readers")).containsExactly(0L);
-              });
+          .untilAsserted(() -> {
+            assertThat(transactions.read("earlier", 0)).containsExactly("stored");
+            assertThat(transactions.committedOffsets("readers")).containsExactly(0L);
+          });
     } finally {
       channel.shutdownNow();
     }
@@ -106,12 +103,11 @@ class DiskReserveRejectionTest {
                 () -> {
                   CLUSTER
                       .nodes()
-                      .forEach(
-                          node ->
-                              node.replica()
-                                  .metadata()
-                                  .createTopic(name, 1, LogSettings.DEFAULTS)
-                                  .join());
+                      .forEach(node ->
+                          node.replica()
+                              .metadata()
+                              .createTopic(name, 1, LogSettings.DEFAULTS)
+                              .join());
                   return CLUSTER.node(1).replica().view().topic(name);
                 },
                 Objects::nonNull);
@@ -125,8 +121,7 @@ class DiskReserveRejectionTest {
         new Append(partition, RawTransactions.batch("app", producer, value), Append.ANY_OFFSET);
     return CLUSTER.nodes().stream()
         .map(node -> node.replica().dataGroup(node.replica().placement().raftGroupOf(partition)))
-        .anyMatch(
-            group ->
-                group != null && group.append(append, false).join() instanceof Outcome.Appended);
+        .anyMatch(group ->
+            group != null && group.append(append, false).join() instanceof Outcome.Appended);
   }
 }

@@ -86,12 +86,11 @@ class MirrorStorageTest {
         .hasFieldOrPropertyWithValue("code", ErrorCode.OFFSET_CONFLICT);
     assertThatThrownBy(() -> mirrors.create("fenced", "", "other", List.of(0L)))
         .hasFieldOrPropertyWithValue("code", ErrorCode.TOPIC_EXISTS);
-    assertThatThrownBy(
-            () ->
-                mirrors.copyOffsets(
-                    "a",
-                    List.of(CommittedOffset.of(new TopicPartition("fenced", 0), START + 21)),
-                    false))
+    assertThatThrownBy(() ->
+            mirrors.copyOffsets(
+                "a",
+                List.of(CommittedOffset.of(new TopicPartition("fenced", 0), START + 21)),
+                false))
         .hasMessageContaining("beyond the end");
 
     mirrors.fence(mirror);
@@ -171,14 +170,13 @@ class MirrorStorageTest {
       member.subscribe(Subscription.to("elsewhere"));
       member.awaitJoined(WAIT_MAX);
 
-      assertThatThrownBy(
-              () ->
-                  admin
-                      .mirrors()
-                      .copyOffsets(
-                          "running",
-                          List.of(CommittedOffset.of(new TopicPartition("joined", 0), 0)),
-                          false))
+      assertThatThrownBy(() ->
+              admin
+                  .mirrors()
+                  .copyOffsets(
+                      "running",
+                      List.of(CommittedOffset.of(new TopicPartition("joined", 0), 0)),
+                      false))
           .hasFieldOrPropertyWithValue("code", ErrorCode.GROUP_NOT_EMPTY);
     }
   }
@@ -247,12 +245,11 @@ class MirrorStorageTest {
         .until(() -> log(tiered).localStartOffset() == 2 && log(plain).endOffset() == 3);
     await()
         .atMost(WAIT_MAX)
-        .until(
-            () ->
-                admin.countRecords(
-                        cut("aged-compacted", new LogPosition.Start()),
-                        cut("aged-compacted", new LogPosition.End()))
-                    == 2);
+        .until(() ->
+            admin.countRecords(
+                    cut("aged-compacted", new LogPosition.Start()),
+                    cut("aged-compacted", new LogPosition.End()))
+                == 2);
     assertThat(log(plain).segments().getFirst().lastAppendMillis()).isEqualTo(old);
     List<Long> times = new ArrayList<>();
     admin

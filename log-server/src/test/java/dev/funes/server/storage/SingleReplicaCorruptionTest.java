@@ -80,12 +80,11 @@ class SingleReplicaCorruptionTest {
 
       await()
           .atMost(WAIT_MAX)
-          .untilAsserted(
-              () -> {
-                assertThat(scrub(admin).running()).isFalse();
-                assertThat(scrub(admin).damagedSegments()).isZero();
-                assertThat(admin.describeCluster().healthy()).isTrue();
-              });
+          .untilAsserted(() -> {
+            assertThat(scrub(admin).running()).isFalse();
+            assertThat(scrub(admin).damagedSegments()).isZero();
+            assertThat(admin.describeCluster().healthy()).isTrue();
+          });
       assertThat(TestClients.consume(CLUSTER.addresses(), List.of(partition))).hasSize(3);
       assertThat(catchThrowableOfType(FunesException.class, () -> admin.startScrub(7)).code())
           .isEqualTo(ErrorCode.INVALID_ARGUMENT);

@@ -47,11 +47,10 @@ class TopicRetentionTest {
     try (Producer producer = Producer.open(TestClients.config(CLUSTER.addresses()))) {
       await()
           .atMost(WAIT_MAX)
-          .until(
-              () -> {
-                producer.send(TestClients.record("trickle", 0, "a")).join();
-                return logs("trickle").stream().allMatch(log -> log.logStartOffset() > 0);
-              });
+          .until(() -> {
+            producer.send(TestClients.record("trickle", 0, "a")).join();
+            return logs("trickle").stream().allMatch(log -> log.logStartOffset() > 0);
+          });
     }
   }
 
@@ -73,15 +72,12 @@ class TopicRetentionTest {
 
     await()
         .atMost(WAIT_MAX)
-        .untilAsserted(
-            () -> {
-              List<PartitionLog> logs = logs("sized");
-              assertThat(logs).extracting(PartitionLog::endOffset).containsOnly(50L);
-              assertThat(logs.getFirst().sizeBytes()).isBetween(1L << 20, 2L << 20);
-              assertThat(logs)
-                  .extracting(PartitionLog::digest)
-                  .containsOnly(logs.getFirst().digest());
-            });
+        .untilAsserted(() -> {
+          List<PartitionLog> logs = logs("sized");
+          assertThat(logs).extracting(PartitionLog::endOffset).containsOnly(50L);
+          assertThat(logs.getFirst().sizeBytes()).isBetween(1L << 20, 2L << 20);
+          assertThat(logs).extracting(PartitionLog::digest).containsOnly(logs.getFirst().digest());
+        });
   }
 
   private static void create(String name, TopicSettings settings) {

@@ -40,11 +40,10 @@ class ClosedNodesTest {
     await()
         .atMost(WAIT_MAX)
         .pollInterval(Duration.ofMillis(500))
-        .untilAsserted(
-            () -> {
-              System.gc();
-              assertThat(closed).allMatch(replica -> replica.refersTo(null));
-            });
+        .untilAsserted(() -> {
+          System.gc();
+          assertThat(closed).allMatch(replica -> replica.refersTo(null));
+        });
   }
 
   // A separate method, so that its local variables are unreachable after it returns.
@@ -60,10 +59,9 @@ class ClosedNodesTest {
             Placement.of("test", endpoints),
             directory,
             new DevOptions()
-                .fatal(
-                    (message, cause) -> {
-                      throw new AssertionError(message, cause);
-                    }))) {
+                .fatal((message, cause) -> {
+                  throw new AssertionError(message, cause);
+                }))) {
       String servers = String.join(",", cluster.addresses());
       try (Admin admin = Admin.open(ClientConfig.builder().servers(servers).build())) {
         admin.createTopic("orders", 1, TopicSettings.DEFAULTS);

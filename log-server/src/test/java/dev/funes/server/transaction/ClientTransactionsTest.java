@@ -269,9 +269,8 @@ class ClientTransactionsTest {
           seen.add(TestClients.value(record));
           if (seen.size() == 2) {
             await()
-                .until(
-                    () ->
-                        admin.transactions().describe(id).info().state() == TransactionState.OPEN);
+                .until(() ->
+                    admin.transactions().describe(id).info().state() == TransactionState.OPEN);
             admin.transactions().abort(id);
           }
           return RunningPipeline.copy(record, out);

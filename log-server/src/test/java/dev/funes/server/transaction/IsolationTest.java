@@ -192,20 +192,18 @@ class IsolationTest {
         .containsExactly(9L, 0L, 9L, 11L);
 
     eventually()
-        .untilAsserted(
-            () -> {
-              var activity = admin.activity().latest();
-              assertThat(activity.groups())
-                  .flatMap(
-                      group ->
-                          group.topics().stream()
-                              .map(lag -> group.group() + " " + lag.lagRecords())
-                              .toList())
-                  .contains("behind 2", "done 0");
-              assertThat(activity.topics())
-                  .map(topic -> topic.topic() + " " + topic.recordCount())
-                  .contains("mixed 8");
-            });
+        .untilAsserted(() -> {
+          var activity = admin.activity().latest();
+          assertThat(activity.groups())
+              .flatMap(group ->
+                  group.topics().stream()
+                      .map(lag -> group.group() + " " + lag.lagRecords())
+                      .toList())
+              .contains("behind 2", "done 0");
+          assertThat(activity.topics())
+              .map(topic -> topic.topic() + " " + topic.recordCount())
+              .contains("mixed 8");
+        });
   }
 
   @Test

@@ -45,15 +45,14 @@ class PipelineFailoverTest {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(20))
         .atMost(WAIT)
-        .until(
-            () -> {
-              for (int partition = 0; partition < PARTITIONS; partition++) {
-                String value = "%d/%06d".formatted(partition, written.size());
-                written.add(value);
-                var _ = producer.send(TestClients.record("in", partition, value));
-              }
-              return condition.call();
-            });
+        .until(() -> {
+          for (int partition = 0; partition < PARTITIONS; partition++) {
+            String value = "%d/%06d".formatted(partition, written.size());
+            written.add(value);
+            var _ = producer.send(TestClients.record("in", partition, value));
+          }
+          return condition.call();
+        });
   }
 
   private void feedUntilCommits(Producer producer, RunningPipeline pipeline) {
@@ -65,10 +64,8 @@ class PipelineFailoverTest {
     List<String> values = new ArrayList<>();
     IntStream.range(0, PARTITIONS)
         .mapToObj(partition -> List.of(new TopicPartition("out", partition)))
-        .forEach(
-            one ->
-                TestClients.consume(config, one)
-                    .forEach(each -> values.add(TestClients.value(each))));
+        .forEach(one ->
+            TestClients.consume(config, one).forEach(each -> values.add(TestClients.value(each))));
     return values;
   }
 

@@ -77,18 +77,17 @@ final class AvailabilityCheck implements Check {
     }
     verdict.count("waits", gaps.size());
     ExtraWriters.progress(history)
-        .forEach(
-            (writer, times) -> {
-              for (int i = 1; i < times.size(); i++) {
-                long before = times.get(i - 1);
-                evaluate(
-                    new Gap(writer, before, before, times.get(i)),
-                    "extra workloads: ",
-                    faults,
-                    history,
-                    verdict);
-              }
-            });
+        .forEach((writer, times) -> {
+          for (int i = 1; i < times.size(); i++) {
+            long before = times.get(i - 1);
+            evaluate(
+                new Gap(writer, before, before, times.get(i)),
+                "extra workloads: ",
+                faults,
+                history,
+                verdict);
+          }
+        });
     reportFailovers("fault", _ -> true, gaps, faults, verdict);
     long afterKills =
         reportFailovers("kill", fault -> fault.name().startsWith("kill"), gaps, faults, verdict);

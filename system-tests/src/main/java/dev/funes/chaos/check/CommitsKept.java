@@ -51,14 +51,12 @@ final class CommitsKept implements Check {
         }
       }
     }
-    places.forEach(
-        (place, events) ->
-            new Sweep(
-                    "group %s, %s"
-                        .formatted(place.group(), history.info().partitionName(place.part())),
-                    logs.startOffset(place.part()),
-                    verdict)
-                .run(events));
+    places.forEach((place, events) ->
+        new Sweep(
+                "group %s, %s".formatted(place.group(), history.info().partitionName(place.part())),
+                logs.startOffset(place.part()),
+                verdict)
+            .run(events));
     return verdict.require("commits").done("looks");
   }
 
@@ -79,11 +77,10 @@ final class CommitsKept implements Check {
     }
 
     void run(List<Event> events) {
-      events.sort(
-          (a, b) ->
-              a.nanos != b.nanos
-                  ? Long.compare(a.nanos, b.nanos)
-                  : Boolean.compare(b.begins, a.begins));
+      events.sort((a, b) ->
+          a.nanos != b.nanos
+              ? Long.compare(a.nanos, b.nanos)
+              : Boolean.compare(b.begins, a.begins));
       for (Event event : events) {
         if (event.op instanceof Op.Reset reset && event.begins) {
           reset(reset);

@@ -90,11 +90,10 @@ final class ConnectionsEndInTime implements Check {
   /** Without a majority elsewhere, clients gain nothing by moving. */
   private static boolean leavesAMajority(Op.Fault cut, List<Op.Fault> faults) {
     return faults.stream()
-        .noneMatch(
-            other ->
-                other.impact() == FaultImpact.MAJORITY
-                    && other.invokedNanos() < cut.endedNanos()
-                    && other.endedNanos() > cut.invokedNanos());
+        .noneMatch(other ->
+            other.impact() == FaultImpact.MAJORITY
+                && other.invokedNanos() < cut.endedNanos()
+                && other.endedNanos() > cut.invokedNanos());
   }
 
   /** Nodes of release 1.1.0 publish such wills. Returns the time from which on none of them ran. */

@@ -77,32 +77,31 @@ final class GroupDelivery implements Check {
       }
     }
     FinalLogs logs = FinalLogs.of(history);
-    furthest.forEach(
-        (place, commit) -> {
-          long logStart = logs.startOffset(place.part());
-          long covered = 0;
-          for (Map.Entry<Long, Long> range : read.getOrDefault(place, new TreeMap<>()).entrySet()) {
-            long from = range.getKey();
-            // A member without a committed offset starts after what retention has deleted.
-            boolean contiguous =
-                from <= covered
-                    || (from <= logStart && begun.getOrDefault(place, Set.of()).contains(from));
-            if (!contiguous) {
-              break;
-            }
-            covered = Math.max(covered, range.getValue());
-          }
-          if (covered < commit.offset()) {
-            verdict.red(
-                commit.endedNanos(),
-                "group %s committed offset %d of %s, but no member received offset %d"
-                    .formatted(
-                        place.group(),
-                        commit.offset(),
-                        history.info().partitionName(place.part()),
-                        covered));
-          }
-        });
+    furthest.forEach((place, commit) -> {
+      long logStart = logs.startOffset(place.part());
+      long covered = 0;
+      for (Map.Entry<Long, Long> range : read.getOrDefault(place, new TreeMap<>()).entrySet()) {
+        long from = range.getKey();
+        // A member without a committed offset starts after what retention has deleted.
+        boolean contiguous =
+            from <= covered
+                || (from <= logStart && begun.getOrDefault(place, Set.of()).contains(from));
+        if (!contiguous) {
+          break;
+        }
+        covered = Math.max(covered, range.getValue());
+      }
+      if (covered < commit.offset()) {
+        verdict.red(
+            commit.endedNanos(),
+            "group %s committed offset %d of %s, but no member received offset %d"
+                .formatted(
+                    place.group(),
+                    commit.offset(),
+                    history.info().partitionName(place.part()),
+                    covered));
+      }
+    });
   }
 
   private static Map<Place, List<Tenure>> tenures(History history) {
@@ -131,19 +130,13 @@ final class GroupDelivery implements Check {
                     own.change() == Op.Change.RELEASED));
       }
     }
-    open.forEach(
-        (place, held) ->
-            held.forEach(
-                (member, gained) ->
-                    tenures
-                        .computeIfAbsent(place, _ -> new ArrayList<>())
-                        .add(
-                            new Tenure(
-                                member,
-                                gained.generation(),
-                                gained.invokedNanos(),
-                                Op.NEVER,
-                                false))));
+    open.forEach((place, held) ->
+        held.forEach((member, gained) ->
+            tenures
+                .computeIfAbsent(place, _ -> new ArrayList<>())
+                .add(
+                    new Tenure(
+                        member, gained.generation(), gained.invokedNanos(), Op.NEVER, false))));
     tenures.values().forEach(list -> list.sort((a, b) -> Long.compare(a.fromNanos, b.fromNanos)));
     return tenures;
   }

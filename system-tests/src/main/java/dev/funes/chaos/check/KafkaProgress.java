@@ -62,14 +62,13 @@ final class KafkaProgress {
   }
 
   private void requireCaughtUp(String consumer, String verb) {
-    acknowledgedEnds.forEach(
-        (part, end) -> {
-          long offset = reached.getOrDefault(new Position(consumer, part), 0L);
-          if (offset < end) {
-            verdict.red(
-                "%s %s %s only up to offset %d; Kafka producers wrote up to %d"
-                    .formatted(consumer, verb, history.info().partitionName(part), offset, end));
-          }
-        });
+    acknowledgedEnds.forEach((part, end) -> {
+      long offset = reached.getOrDefault(new Position(consumer, part), 0L);
+      if (offset < end) {
+        verdict.red(
+            "%s %s %s only up to offset %d; Kafka producers wrote up to %d"
+                .formatted(consumer, verb, history.info().partitionName(part), offset, end));
+      }
+    });
   }
 }

@@ -96,11 +96,10 @@ final class LatestValues implements Check {
     return sameKey.stream()
         .filter(other -> facts.offset(other) < 0 || facts.offset(other) > facts.offset(send))
         .filter(other -> facts.visibleFromNanos(other) < read.nanos())
-        .anyMatch(
-            other ->
-                read.scope() == Scope.LIVE
-                    || other.tombstone()
-                    || facts.fate(other) == KeyedFacts.Fate.COMMITTED);
+        .anyMatch(other ->
+            read.scope() == Scope.LIVE
+                || other.tombstone()
+                || facts.fate(other) == KeyedFacts.Fate.COMMITTED);
   }
 
   private static void requireOnlyLatest(KeyedFacts facts, Read read, Verdict.Builder verdict) {

@@ -51,13 +51,12 @@ final class MessageFacts {
         red(id, "was accepted, but never delivered", verdict);
       }
     }
-    deliveries.forEach(
-        (id, all) -> {
-          verdict.count("deliveries", all.size()).count("redeliveries", all.size() - 1L);
-          if (!sent.containsKey(id)) {
-            red(id, "is corrupt or was never sent", verdict);
-          }
-        });
+    deliveries.forEach((id, all) -> {
+      verdict.count("deliveries", all.size()).count("redeliveries", all.size() - 1L);
+      if (!sent.containsKey(id)) {
+        red(id, "is corrupt or was never sent", verdict);
+      }
+    });
   }
 
   /** The accepted messages of a group first arrive in the order in which they were sent. */

@@ -32,12 +32,11 @@ final class MqttDelivery implements Check {
       facts.checkDelivered(verdict);
       facts.checkOrder(verdict);
     }
-    once.deliveries.forEach(
-        (id, all) -> {
-          if (all.size() > 1) {
-            once.red(id, "arrived %d times".formatted(all.size()), verdict);
-          }
-        });
+    once.deliveries.forEach((id, all) -> {
+      if (all.size() > 1) {
+        once.red(id, "arrived %d times".formatted(all.size()), verdict);
+      }
+    });
     for (Resumed resumed : history.all(Resumed.class)) {
       verdict.count("sessions resumed", 1);
       if (!resumed.sessionPresent()) {

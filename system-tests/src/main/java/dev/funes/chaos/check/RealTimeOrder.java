@@ -91,11 +91,10 @@ final class RealTimeOrder implements Check {
         }
       }
       // Operations with equal end and start times may have overlapped, so starts sort first.
-      events.sort(
-          (a, b) ->
-              a.nanos != b.nanos
-                  ? Long.compare(a.nanos, b.nanos)
-                  : Boolean.compare(b.begins, a.begins));
+      events.sort((a, b) ->
+          a.nanos != b.nanos
+              ? Long.compare(a.nanos, b.nanos)
+              : Boolean.compare(b.begins, a.begins));
       for (Event event : events) {
         switch (event.op) {
           case Op.Write write -> write(write, event.begins);

@@ -68,9 +68,8 @@ final class RecordsUnchanged implements Check {
     }
     history.all(Failed.class).stream()
         .collect(Collectors.groupingBy(Failed::error, TreeMap::new, Collectors.counting()))
-        .forEach(
-            (error, count) ->
-                verdict.note("clients recovered from %d x %s".formatted(count, error)));
+        .forEach((error, count) ->
+            verdict.note("clients recovered from %d x %s".formatted(count, error)));
     return verdict.count("records sent", facts.sends.size()).done("records read");
   }
 

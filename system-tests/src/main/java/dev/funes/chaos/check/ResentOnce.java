@@ -63,9 +63,8 @@ final class ResentOnce implements Check {
     }
     stored
         .keySet()
-        .forEach(
-            copy ->
-                verdict.red("message %d was never sent to %s".formatted(copy.id(), copy.queue())));
+        .forEach(copy ->
+            verdict.red("message %d was never sent to %s".formatted(copy.id(), copy.queue())));
     List<String> emptied =
         history.all(ResendOp.Emptied.class).stream().map(ResendOp.Emptied::queue).toList();
     ResendOp.QUEUES.stream()

@@ -168,12 +168,11 @@ final class ResourceLeakCheck implements Check {
       }
     }
     if (processes.size() > 1) {
-      processes.forEach(
-          (pid, own) -> {
-            if (isLong(own) && windows(name + ", process " + pid, own, own, growth)) {
-              verdict.count("processes compared", 1);
-            }
-          });
+      processes.forEach((pid, own) -> {
+        if (isLong(own) && windows(name + ", process " + pid, own, own, growth)) {
+          verdict.count("processes compared", 1);
+        }
+      });
     }
   }
 

@@ -78,12 +78,11 @@ final class RestoredBackup {
     }
     contents
         .groupOffsets()
-        .forEach(
-            (group, offset) -> {
-              if (offset > contents.endOffset()) {
-                red("has group %s beyond the end of %s".formatted(group, name));
-              }
-            });
+        .forEach((group, offset) -> {
+          if (offset > contents.endOffset()) {
+            red("has group %s beyond the end of %s".formatted(group, name));
+          }
+        });
   }
 
   /** Retention cannot have removed more from the backup than from its source. */

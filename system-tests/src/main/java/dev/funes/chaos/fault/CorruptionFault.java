@@ -108,13 +108,11 @@ public record CorruptionFault(FileKind kind, FileCorruption corruption) implemen
       return files;
     }
     return files.stream()
-        .filter(
-            file ->
-                files.stream()
-                    .anyMatch(
-                        other ->
-                            Objects.equals(other.getParent(), file.getParent())
-                                && firstEntry(other) < firstEntry(file)))
+        .filter(file ->
+            files.stream()
+                .anyMatch(other ->
+                    Objects.equals(other.getParent(), file.getParent())
+                        && firstEntry(other) < firstEntry(file)))
         .toList();
   }
 
@@ -200,12 +198,11 @@ public record CorruptionFault(FileKind kind, FileCorruption corruption) implemen
         .matcher(output)
         .results()
         .map(line -> line.group().strip())
-        .filter(
-            line ->
-                REBUILT_INDEX
-                    .matcher(line)
-                    .results()
-                    .allMatch(index -> file.toString().contains(index.group(1))))
+        .filter(line ->
+            REBUILT_INDEX
+                .matcher(line)
+                .results()
+                .allMatch(index -> file.toString().contains(index.group(1))))
         .findFirst();
   }
 

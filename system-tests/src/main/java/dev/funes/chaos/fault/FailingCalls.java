@@ -39,9 +39,8 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
       Path placeholder = Path.of("").toAbsolutePath();
       LibcShim.build(placeholder)
           .environment()
-          .forEach(
-              (key, value) ->
-                  environment.put(key, value.replace(placeholder.toString() + "/", "{home}/")));
+          .forEach((key, value) ->
+              environment.put(key, value.replace(placeholder.toString() + "/", "{home}/")));
       return environment;
     } catch (IOException e) {
       return Map.of();

@@ -119,10 +119,9 @@ record OverlapPlan(List<Step> steps) {
   /** Returns a line such as "kill-one of [2] after 0 ms, pause of [1] after 3100 ms". */
   String describe() {
     return steps.stream()
-        .map(
-            step ->
-                "%s of %s after %d ms"
-                    .formatted(step.fault().name(), step.targets(), step.startMillis()))
+        .map(step ->
+            "%s of %s after %d ms"
+                .formatted(step.fault().name(), step.targets(), step.startMillis()))
         .collect(Collectors.joining(", "));
   }
 

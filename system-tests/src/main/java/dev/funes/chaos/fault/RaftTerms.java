@@ -27,17 +27,16 @@ final class RaftTerms {
   static void compare(FaultContext context, ChaosNode node, Map<String, Long> before)
       throws IOException {
     Map<String, Long> after = read(node.disk().data(), Long.MAX_VALUE);
-    before.forEach(
-        (raftGroup, term) -> {
-          long now = after.getOrDefault(raftGroup, -1L);
-          if (now < term) {
-            String what =
-                "node %d, raft group %s: term %d before the power loss, %d after it"
-                    .formatted(node.id(), raftGroup, term, now);
-            context.say(what);
-            context.history().mark("red", what);
-          }
-        });
+    before.forEach((raftGroup, term) -> {
+      long now = after.getOrDefault(raftGroup, -1L);
+      if (now < term) {
+        String what =
+            "node %d, raft group %s: term %d before the power loss, %d after it"
+                .formatted(node.id(), raftGroup, term, now);
+        context.say(what);
+        context.history().mark("red", what);
+      }
+    });
   }
 
   private static Map<String, Long> read(Path data, long writtenBeforeMillis) throws IOException {

@@ -46,23 +46,22 @@ public final class WallClocks {
     return LIBRARIES.stream()
         .filter(Files::exists)
         .findFirst()
-        .map(
-            library ->
-                Map.of(
-                    "LD_PRELOAD",
-                    library.toString(),
-                    "FAKETIME_TIMESTAMP_FILE",
-                    "{home}/clock",
-                    // Otherwise every clock call reads the file, hundreds of thousands of times a
-                    // second.
-                    CACHE_SECONDS,
-                    "1",
-                    // Real monotonic clocks do not jump.
-                    "FAKETIME_DONT_FAKE_MONOTONIC",
-                    "1",
-                    // Otherwise the JVM's timed waits return at once and its timers spin.
-                    "FAKETIME_FORCE_MONOTONIC_FIX",
-                    "0"))
+        .map(library ->
+            Map.of(
+                "LD_PRELOAD",
+                library.toString(),
+                "FAKETIME_TIMESTAMP_FILE",
+                "{home}/clock",
+                // Otherwise every clock call reads the file, hundreds of thousands of times a
+                // second.
+                CACHE_SECONDS,
+                "1",
+                // Real monotonic clocks do not jump.
+                "FAKETIME_DONT_FAKE_MONOTONIC",
+                "1",
+                // Otherwise the JVM's timed waits return at once and its timers spin.
+                "FAKETIME_FORCE_MONOTONIC_FIX",
+                "0"))
         .orElse(Map.of());
   }
 

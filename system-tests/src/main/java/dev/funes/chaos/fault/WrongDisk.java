@@ -91,9 +91,8 @@ public record WrongDisk(Kind kind) implements Fault {
       while (System.nanoTime() - end < 0) {
         missing
             .entrySet()
-            .removeIf(
-                topic ->
-                    System.nanoTime() - end < 0 && create(admin, topic.getKey(), topic.getValue()));
+            .removeIf(topic ->
+                System.nanoTime() - end < 0 && create(admin, topic.getKey(), topic.getValue()));
         Shell.pause(200);
       }
     }

@@ -97,16 +97,15 @@ final class SendLoop {
     var _ =
         producer
             .send(new ProducerRecord(topic, partition, null, value, List.of(), ProducerRecord.NOW))
-            .whenComplete(
-                (position, failure) -> {
-                  inFlight.decrementAndGet(partition);
-                  if (failure == null) {
-                    ledger.acknowledged(seq, position.offset());
-                    acknowledged.incrementAndGet();
-                  } else {
-                    ledger.failed(seq);
-                    failed.accept(failure);
-                  }
-                });
+            .whenComplete((position, failure) -> {
+              inFlight.decrementAndGet(partition);
+              if (failure == null) {
+                ledger.acknowledged(seq, position.offset());
+                acknowledged.incrementAndGet();
+              } else {
+                ledger.failed(seq);
+                failed.accept(failure);
+              }
+            });
   }
 }

@@ -83,15 +83,12 @@ public final class KnownBadCommand implements Callable<Integer> {
       return List.copyOf(EnumSet.complementOf(EnumSet.of(KnownBad.NATIVE_LEAK)));
     }
     return names.stream()
-        .map(
-            name ->
-                Arrays.stream(KnownBad.values())
-                    .filter(bad -> bad.command().equals(name))
-                    .findFirst()
-                    .orElseThrow(
-                        () ->
-                            new ParameterException(
-                                spec.commandLine(), "unknown known-bad build " + name)))
+        .map(name ->
+            Arrays.stream(KnownBad.values())
+                .filter(bad -> bad.command().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                    new ParameterException(spec.commandLine(), "unknown known-bad build " + name)))
         .toList();
   }
 

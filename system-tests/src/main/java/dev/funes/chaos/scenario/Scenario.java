@@ -69,12 +69,11 @@ public record Scenario(
   /** Whether a fault adds or removes nodes. */
   boolean changesMembership() {
     return faults.stream()
-        .anyMatch(
-            fault ->
-                fault instanceof ResizeFault
-                    || fault instanceof ReplaceNode
-                    || fault instanceof AddNodes
-                    || fault instanceof ScaleOut);
+        .anyMatch(fault ->
+            fault instanceof ResizeFault
+                || fault instanceof ReplaceNode
+                || fault instanceof AddNodes
+                || fault instanceof ScaleOut);
   }
 
   Scenario withSecurity() {

@@ -204,15 +204,14 @@ final class ScenarioRun {
     boolean isFinal = WorkloadTurns.of(plan.extras()).size() <= 1;
     LoadCalibration.Result found =
         new LoadCalibration(cpuPercent, ScenarioLoads.calibratedShareMin(plan.extras()), isFinal)
-            .find(
-                share -> {
-                  load.setWriteShare(share);
-                  MachineCpu cpu = new MachineCpu();
-                  Shell.pause(LoadCalibration.ROUND_MILLIS);
-                  double busy = cpu.busyPercent();
-                  journal.say("  " + LoadCalibration.describe(share, busy));
-                  return busy;
-                });
+            .find(share -> {
+              load.setWriteShare(share);
+              MachineCpu cpu = new MachineCpu();
+              Shell.pause(LoadCalibration.ROUND_MILLIS);
+              double busy = cpu.busyPercent();
+              journal.say("  " + LoadCalibration.describe(share, busy));
+              return busy;
+            });
     if (found.isCalibrated()) {
       journal.say("calibrated: " + found.text());
       nemesis.mark(LoadMarks.CALIBRATED, found.text());

@@ -25,11 +25,10 @@ final class Amqp10Worker extends Amqp10Client {
         .consumerBuilder()
         .queue(QUEUE)
         .initialCredits(CREDIT)
-        .listeners(
-            change ->
-                open.set(
-                    change.currentState() == Resource.State.OPENING
-                        || change.currentState() == Resource.State.OPEN))
+        .listeners(change ->
+            open.set(
+                change.currentState() == Resource.State.OPENING
+                    || change.currentState() == Resource.State.OPEN))
         .messageHandler(this::handle)
         .build();
     while (!isStopped() && open.get()) {

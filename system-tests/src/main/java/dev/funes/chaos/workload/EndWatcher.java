@@ -57,16 +57,14 @@ final class EndWatcher extends WorkloadClient {
               .listOffsets(request.build());
       response
           .getOffsetsList()
-          .forEach(
-              listed -> {
-                reportIfFatal(listed.getError().getCode());
-                Integer part =
-                    shared.numbers.get(
-                        new TopicPartition(listed.getTopic(), listed.getPartition()));
-                if (part != null && listed.hasOffset()) {
-                  log.end(invoked, node.nodeId(), part, listed.getOffset());
-                }
-              });
+          .forEach(listed -> {
+            reportIfFatal(listed.getError().getCode());
+            Integer part =
+                shared.numbers.get(new TopicPartition(listed.getTopic(), listed.getPartition()));
+            if (part != null && listed.hasOffset()) {
+              log.end(invoked, node.nodeId(), part, listed.getOffset());
+            }
+          });
     } catch (StatusRuntimeException e) {
       reportIfFatal(e);
       LockSupport.parkNanos(PAUSE_NANOS); // no result to record

@@ -110,11 +110,10 @@ final class IdempotentWriter extends WorkloadClient {
         values.stream().map(value -> open.send(partition, value)).toList();
     var _ =
         CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new))
-            .whenComplete(
-                (_, _) -> {
-                  inFlight.decrementAndGet(part);
-                  note(id, part, first, sent);
-                });
+            .whenComplete((_, _) -> {
+              inFlight.decrementAndGet(part);
+              note(id, part, first, sent);
+            });
   }
 
   /** Records a burst's results, merging adjacent records with the same outcome. */

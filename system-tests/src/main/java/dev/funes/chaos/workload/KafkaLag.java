@@ -42,9 +42,8 @@ final class KafkaLag {
 
   synchronized boolean isCaughtUp() {
     return consumers.values().stream()
-        .allMatch(
-            offsets ->
-                ends.entrySet().stream()
-                    .allMatch(end -> offsets.getOrDefault(end.getKey(), 0L) >= end.getValue()));
+        .allMatch(offsets ->
+            ends.entrySet().stream()
+                .allMatch(end -> offsets.getOrDefault(end.getKey(), 0L) >= end.getValue()));
   }
 }

@@ -39,9 +39,8 @@ final class KafkaReader extends WorkloadClient {
       var _ = positions.poll(source);
       positions
           .all()
-          .forEach(
-              (partition, offset) ->
-                  shared.kafkaLag.reached(NAME, shared.number(partition), offset));
+          .forEach((partition, offset) ->
+              shared.kafkaLag.reached(NAME, shared.number(partition), offset));
       if (log.now() >= endsDue) {
         requestEnds(source);
         endsDue = log.now() + ENDS_EVERY_NANOS;

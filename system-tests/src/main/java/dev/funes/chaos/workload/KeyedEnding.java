@@ -75,20 +75,19 @@ final class KeyedEnding implements AutoCloseable {
             .withDeadlineAfter(TIMEOUT)
             .fetchOffsets(FetchOffsetsRequest.newBuilder().setGroup(group).build());
     return run.plan.numbers(Kind.INPUT).stream()
-        .map(
-            part -> {
-              int partition = run.name(part).partition();
-              return new GroupOffset(
-                  group,
-                  part,
-                  response.getOffsetsList().stream()
-                      .filter(each -> each.getPartition() == partition)
-                      .mapToLong(each -> each.getOffset())
-                      .findAny()
-                      .orElse(-1),
-                  response.getPendingList().stream()
-                      .anyMatch(each -> each.getPartition() == partition));
-            });
+        .map(part -> {
+          int partition = run.name(part).partition();
+          return new GroupOffset(
+              group,
+              part,
+              response.getOffsetsList().stream()
+                  .filter(each -> each.getPartition() == partition)
+                  .mapToLong(each -> each.getOffset())
+                  .findAny()
+                  .orElse(-1),
+              response.getPendingList().stream()
+                  .anyMatch(each -> each.getPartition() == partition));
+        });
   }
 
   boolean haveTransactionsEnded() {

@@ -57,14 +57,12 @@ final class KeyedTopics {
   static void create(Admin admin, List<Part> parts) {
     parts.stream()
         .collect(Collectors.groupingBy(Part::topic, TreeMap::new, Collectors.toList()))
-        .forEach(
-            (topic, own) -> {
-              if (own.getFirst().kind() == Kind.COMPACTED) {
-                admin.createTopic(topic, own.size(), SMALL_SEGMENTS, EAGER);
-              } else {
-                admin.createTopic(
-                    topic, own.size(), TopicSettings.DEFAULTS.withSegmentBytes(1 << 20));
-              }
-            });
+        .forEach((topic, own) -> {
+          if (own.getFirst().kind() == Kind.COMPACTED) {
+            admin.createTopic(topic, own.size(), SMALL_SEGMENTS, EAGER);
+          } else {
+            admin.createTopic(topic, own.size(), TopicSettings.DEFAULTS.withSegmentBytes(1 << 20));
+          }
+        });
   }
 }

@@ -126,13 +126,12 @@ public final class KeyedWorkload implements ExtraWorkload {
     waits.stop(List.of(scanner));
     waits.stop(readers);
     var _ =
-        await(
-            () -> {
-              Ending state = ending.state();
-              run.log.add(state);
-              ends = state.ends();
-              return true;
-            });
+        await(() -> {
+          Ending state = ending.state();
+          run.log.add(state);
+          ends = state.ends();
+          return true;
+        });
     transactionWriters.forEach(TransactionWriter::closeAbandoned);
   }
 
@@ -174,15 +173,14 @@ public final class KeyedWorkload implements ExtraWorkload {
   }
 
   private boolean await(BooleanSupplier condition) {
-    return waits.until(
-        () -> {
-          try {
-            return condition.getAsBoolean();
-          } catch (FunesException | StatusRuntimeException e) {
-            scanner.failed(e);
-            return false;
-          }
-        });
+    return waits.until(() -> {
+      try {
+        return condition.getAsBoolean();
+      } catch (FunesException | StatusRuntimeException e) {
+        scanner.failed(e);
+        return false;
+      }
+    });
   }
 
   private long healNanos() {

@@ -117,11 +117,9 @@ final class MemberClient extends WorkloadClient {
       return false;
     }
     List<Long> ids = new ArrayList<>();
-    offsets.forEach(
-        (partition, offset) ->
-            ids.add(
-                log.committing(
-                    group, member, source.generation(), shared.number(partition), offset)));
+    offsets.forEach((partition, offset) ->
+        ids.add(
+            log.committing(group, member, source.generation(), shared.number(partition), offset)));
     try {
       source.commit(offsets);
     } catch (FunesException | KafkaException e) {

@@ -73,15 +73,14 @@ public final class MoveWorkload implements ExtraWorkload {
     cluster.nodes().forEach(node -> stored.put(node.id(), directories(node)));
     for (TopicPartition partition : MoveClient.partitions(admin)) {
       int expected = mover.raftGroup(partition);
-      stored.forEach(
-          (node, directories) -> {
-            List<Integer> actual = directories.getOrDefault(partition, List.of());
-            if (!actual.equals(List.of(expected))) {
-              found.add(
-                  "%s belongs in %d, but node %d has it in %s"
-                      .formatted(partition, expected, node, actual));
-            }
-          });
+      stored.forEach((node, directories) -> {
+        List<Integer> actual = directories.getOrDefault(partition, List.of());
+        if (!actual.equals(List.of(expected))) {
+          found.add(
+              "%s belongs in %d, but node %d has it in %s"
+                  .formatted(partition, expected, node, actual));
+        }
+      });
     }
     misplaced = found;
     return found.isEmpty();

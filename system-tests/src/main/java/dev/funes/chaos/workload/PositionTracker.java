@@ -79,16 +79,15 @@ final class PositionTracker {
       return;
     }
     Map<TopicPartition, Long> starts = source.startOffsets(firsts.keySet());
-    firsts.forEach(
-        (partition, first) -> {
-          Long expected = next.get(partition);
-          long deletedTo = Math.min(first, starts.getOrDefault(partition, 0L));
-          if (expected != null && deletedTo > expected) {
-            ReadNote note = note(partition, expected);
-            note.skipTo(deletedTo);
-            write(partition, note, begun);
-          }
-        });
+    firsts.forEach((partition, first) -> {
+      Long expected = next.get(partition);
+      long deletedTo = Math.min(first, starts.getOrDefault(partition, 0L));
+      if (expected != null && deletedTo > expected) {
+        ReadNote note = note(partition, expected);
+        note.skipTo(deletedTo);
+        write(partition, note, begun);
+      }
+    });
   }
 
   private ReadNote note(TopicPartition partition, long fromOffset) {

@@ -43,16 +43,15 @@ record RestoredReads(WorkloadContext shared) {
       Map<TopicPartition, Long> starts = consumer.startOffsets();
       Map<TopicPartition, Map<String, Long>> offsets = groupOffsets(admin);
       List<Contents> all = new ArrayList<>();
-      ends.forEach(
-          (name, end) ->
-              all.add(
-                  new Contents(
-                      name.topic(),
-                      name.partition(),
-                      starts.getOrDefault(name, 0L),
-                      end,
-                      records.getOrDefault(name, List.of()),
-                      offsets.getOrDefault(name, Map.of()))));
+      ends.forEach((name, end) ->
+          all.add(
+              new Contents(
+                  name.topic(),
+                  name.partition(),
+                  starts.getOrDefault(name, 0L),
+                  end,
+                  records.getOrDefault(name, List.of()),
+                  offsets.getOrDefault(name, Map.of()))));
       return all;
     }
   }

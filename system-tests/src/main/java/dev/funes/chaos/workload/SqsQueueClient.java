@@ -80,16 +80,14 @@ abstract class SqsQueueClient extends WorkloadClient {
         .defaultsMode(DefaultsMode.LEGACY)
         .credentialsProvider(
             StaticCredentialsProvider.create(AwsBasicCredentials.create("chaos", "chaos")))
-        .overrideConfiguration(
-            config ->
-                config
-                    .defaultProfileFile(ProfileFile.aggregator().build())
-                    .retryStrategy(AwsRetryStrategy.doNotRetry()))
+        .overrideConfiguration(config ->
+            config
+                .defaultProfileFile(ProfileFile.aggregator().build())
+                .retryStrategy(AwsRetryStrategy.doNotRetry()))
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
-                .proxyConfiguration(
-                    proxy ->
-                        proxy.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
+                .proxyConfiguration(proxy ->
+                    proxy.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
                 .connectionTimeout(Duration.ofMillis(NodeRotation.CONNECT_MILLIS))
                 .socketTimeout(Duration.ofMillis(NodeRotation.TIMEOUT_MILLIS)))
         .build();

@@ -26,13 +26,12 @@ final class SqsWorker extends SqsQueueClient {
   void step(SqsClient sqs, String queueUrl) {
     long requestedNanos = run.now();
     List<Message> messages =
-        sqs.receiveMessage(
-                request ->
-                    request
-                        .queueUrl(queueUrl)
-                        .maxNumberOfMessages(BATCH_MAX)
-                        .waitTimeSeconds(1)
-                        .messageSystemAttributeNames(COUNT))
+        sqs.receiveMessage(request ->
+                request
+                    .queueUrl(queueUrl)
+                    .maxNumberOfMessages(BATCH_MAX)
+                    .waitTimeSeconds(1)
+                    .messageSystemAttributeNames(COUNT))
             .messages();
     for (Message message : messages) {
       int count = Integer.parseInt(message.attributes().getOrDefault(COUNT, "0"));

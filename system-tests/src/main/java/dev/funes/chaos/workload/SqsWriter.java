@@ -33,17 +33,16 @@ final class SqsWriter extends SqsQueueClient {
     if (delaySeconds > 0) {
       run.log.add(new Delayed(run.now(), sent.id(), delaySeconds * 1_000L));
     }
-    sqs.sendMessage(
-        request -> {
-          request.queueUrl(queueUrl).messageBody(IdValues.SMALL.text(sent.id()));
-          if (fifo) {
-            request
-                .messageGroupId("group-" + sent.group())
-                .messageDeduplicationId(Long.toString(sent.id()));
-          } else if (delaySeconds > 0) {
-            request.delaySeconds(delaySeconds);
-          }
-        });
+    sqs.sendMessage(request -> {
+      request.queueUrl(queueUrl).messageBody(IdValues.SMALL.text(sent.id()));
+      if (fifo) {
+        request
+            .messageGroupId("group-" + sent.group())
+            .messageDeduplicationId(Long.toString(sent.id()));
+      } else if (delaySeconds > 0) {
+        request.delaySeconds(delaySeconds);
+      }
+    });
     run.accepted(sent.id());
     if (random.nextInt(REPEAT_ONE_IN) > 0) {
       repeated = null;

@@ -43,9 +43,8 @@ final class StoredWatcher extends WorkloadClient {
       Map<TopicPartition, Long> stored = new HashMap<>();
       admin.committedOffsets(group).forEach(each -> stored.put(each.partition(), each.offset()));
       // Record missing offsets too: one that disappears has moved backwards.
-      shared.numbers.forEach(
-          (partition, part) ->
-              log.stored(invoked, group, part, stored.getOrDefault(partition, NONE)));
+      shared.numbers.forEach((partition, part) ->
+          log.stored(invoked, group, part, stored.getOrDefault(partition, NONE)));
     } catch (FunesException e) {
       reportIfFatal(e);
       LockSupport.parkNanos(PAUSE_NANOS); // no result to record

@@ -61,10 +61,9 @@ final class TierWriter extends WorkloadClient {
     var _ =
         producer
             .send(record)
-            .thenAccept(
-                at -> {
-                  sentNanos.put(new Position(partition, at.offset()), now);
-                  run.log().add(new Appended(run.now(), partition, at.offset(), id));
-                });
+            .thenAccept(at -> {
+              sentNanos.put(new Position(partition, at.offset()), now);
+              run.log().add(new Appended(run.now(), partition, at.offset(), id));
+            });
   }
 }

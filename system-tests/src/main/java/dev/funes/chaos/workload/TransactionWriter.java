@@ -51,10 +51,9 @@ final class TransactionWriter extends KeyedClient {
     this.admin = admin;
     this.parts =
         IntStream.range(0, run.plan.parts().size())
-            .filter(
-                part ->
-                    List.of(KeyedTopics.INPUT, KeyedTopics.COMPACTED_IN_TRANSACTIONS)
-                        .contains(run.name(part).topic()))
+            .filter(part ->
+                List.of(KeyedTopics.INPUT, KeyedTopics.COMPACTED_IN_TRANSACTIONS)
+                    .contains(run.name(part).topic()))
             .boxed()
             .toList();
   }

@@ -142,14 +142,13 @@ public final class TransferWorkload implements ExtraWorkload {
                 .send(
                     ProducerRecord.of(
                         TransferOp.SOURCE, new byte[] {(byte) id}, IdValues.SMALL.bytes(id)))
-                .whenComplete(
-                    (_, failure) -> {
-                      if (failure == null) {
-                        events.add(new TransferOp.Stored(shared.clock.nanos(), id));
-                      } else {
-                        backlog.remove(id);
-                      }
-                    });
+                .whenComplete((_, failure) -> {
+                  if (failure == null) {
+                    events.add(new TransferOp.Stored(shared.clock.nanos(), id));
+                  } else {
+                    backlog.remove(id);
+                  }
+                });
       }
     }
   }

@@ -16,7 +16,8 @@ public final class AwsRequestTarget implements FuzzTarget {
   public List<byte[]> seeds(Path node) {
     return List.of(
         """
-        {"Names":["a"],"Tags":{"k":"v"},"E":[{"A":{"n":{"DataType":"Number","StringValue":"1e3"}}}]}"""
+        {"Names":["a"],"Tags":{"k":"v"},"E":[{"A":{"n":{"DataType":"Number","StringValue":"1e3"}}}]}\
+        """
             .getBytes(UTF_8),
         "Name.1=a+%C3%A9&Tag.1.K=k&Tag.1.V=v&E.1.A.1.K=n&E.1.A.1.V.DataType=Binary&E.1.A.1.V.BinaryValue=AA%3D%3D"
             .getBytes(UTF_8));

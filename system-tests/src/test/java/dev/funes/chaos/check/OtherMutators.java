@@ -341,13 +341,12 @@ final class OtherMutators {
   private static boolean wasAcknowledgedBefore(History good, Op.Write later, long sinceNanos) {
     return later.outcome() == OpOutcome.OK
         && good.all(Op.Write.class).stream()
-            .anyMatch(
-                each ->
-                    each.outcome() == OpOutcome.OK
-                        && each.part() == later.part()
-                        && each.producer() == later.producer()
-                        && each.invokedNanos() > sinceNanos
-                        && each.endedNanos() < later.invokedNanos());
+            .anyMatch(each ->
+                each.outcome() == OpOutcome.OK
+                    && each.part() == later.part()
+                    && each.producer() == later.producer()
+                    && each.invokedNanos() > sinceNanos
+                    && each.endedNanos() < later.invokedNanos());
   }
 
   /** A hundred kills overlap one stall that would be acceptable for a single kill. */

@@ -130,13 +130,11 @@ class BrokenPathsTest {
     try (Connection client = amqp(1);
         var _ = nodes.drop(routes(_ -> true), "tcp dport 7081 tcp flags & (syn | ack) == syn")) {
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(nodes.admin.describeClusterWithDetails().nodes())
-                      .flatMap(NodeDetails::brokenPaths)
-                      .hasSize(6)
-                      .allMatch(
-                          path -> path.portName().equals("entries-port") && path.port() == 7081));
+          .untilAsserted(() ->
+              assertThat(nodes.admin.describeClusterWithDetails().nodes())
+                  .flatMap(NodeDetails::brokenPaths)
+                  .hasSize(6)
+                  .allMatch(path -> path.portName().equals("entries-port") && path.port() == 7081));
       eventually().during(UNCHANGED).until(() -> client.isOpen() && nodes.terms().equals(terms));
       assertThat(nodes.admin.describeCluster().healthy()).isFalse();
       assertWritesAndReads(2, "queue-new-connections");

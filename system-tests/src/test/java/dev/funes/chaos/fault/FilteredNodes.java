@@ -90,24 +90,22 @@ final class FilteredNodes implements AutoCloseable {
     eventually()
         .atMost(BALANCE_WAIT)
         .ignoreExceptions()
-        .until(
-            () -> {
-              ClusterDescription now = admin.describeCluster();
-              return now.healthy()
-                  && now.raftGroups().stream()
-                      .allMatch(group -> leader(group) == group.placement().wished().getFirst());
-            });
+        .until(() -> {
+          ClusterDescription now = admin.describeCluster();
+          return now.healthy()
+              && now.raftGroups().stream()
+                  .allMatch(group -> leader(group) == group.placement().wished().getFirst());
+        });
   }
 
   /** Waits until the other nodes lead all Raft groups, and the status has a problem. */
   void awaitLeadersOtherThanNode1(String problem) {
     eventually()
-        .untilAsserted(
-            () -> {
-              ClusterDescription now = admin.describeCluster();
-              assertThat(now.problems()).anyMatch(each -> each.startsWith(problem));
-              assertThat(now.raftGroups()).map(FilteredNodes::leader).isSubsetOf(2, 3);
-            });
+        .untilAsserted(() -> {
+          ClusterDescription now = admin.describeCluster();
+          assertThat(now.problems()).anyMatch(each -> each.startsWith(problem));
+          assertThat(now.raftGroups()).map(FilteredNodes::leader).isSubsetOf(2, 3);
+        });
   }
 
   List<Long> terms() {

@@ -37,12 +37,11 @@ class LibcShimTest {
     assertThat(run("force", "force", "write")).containsExactly("Input/output error", "ok", "ok");
     assertThat(shim.fired())
         .singleElement()
-        .satisfies(
-            call -> {
-              assertThat(call.operation()).isEqualTo("fdatasync");
-              assertThat(call.error()).isEqualTo(ShimRule.EIO);
-              assertThat(call.path()).endsWith("/victim");
-            });
+        .satisfies(call -> {
+          assertThat(call.operation()).isEqualTo("fdatasync");
+          assertThat(call.error()).isEqualTo(ShimRule.EIO);
+          assertThat(call.path()).endsWith("/victim");
+        });
   }
 
   @Test

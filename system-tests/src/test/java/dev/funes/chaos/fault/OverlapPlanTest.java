@@ -79,9 +79,8 @@ final class OverlapPlanTest {
   void atMostOneNodeRestartsWhileAllClocksAreWrong() {
     assertThat(
             PLANS.stream()
-                .filter(
-                    plan ->
-                        plan.steps().stream().anyMatch(step -> step.choice().equals(ALL_CLOCKS)))
+                .filter(plan ->
+                    plan.steps().stream().anyMatch(step -> step.choice().equals(ALL_CLOCKS)))
                 .map(plan -> stopped(plan).size())
                 .distinct())
         .containsExactlyInAnyOrder(0, 1);

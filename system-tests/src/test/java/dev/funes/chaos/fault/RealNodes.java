@@ -249,16 +249,14 @@ public final class RealNodes implements AutoCloseable {
       await()
           .atMost(Duration.ofSeconds(90))
           .ignoreExceptions()
-          .until(
-              () ->
-                  admin.describeCluster().raftGroups().stream()
-                      .allMatch(
-                          raftGroup ->
-                              raftGroup.replicas().stream()
-                                      .map(RaftReplicaDescription::appliedIndex)
-                                      .distinct()
-                                      .count()
-                                  == 1));
+          .until(() ->
+              admin.describeCluster().raftGroups().stream()
+                  .allMatch(raftGroup ->
+                      raftGroup.replicas().stream()
+                              .map(RaftReplicaDescription::appliedIndex)
+                              .distinct()
+                              .count()
+                          == 1));
     }
   }
 

@@ -47,18 +47,14 @@ class SlowDiskTest {
 
           await()
               .atMost(WAIT)
-              .untilAsserted(
-                  () -> {
-                    ClusterDescription cluster = admin.describeCluster();
-                    assertThat(cluster.problems())
-                        .anyMatch(each -> each.startsWith("node 2 is slow: an fsync"));
-                    assertThat(cluster.raftGroups())
-                        .allSatisfy(
-                            each ->
-                                assertThat(each.leader())
-                                    .isNotNull()
-                                    .matches(at -> at.nodeId() != 2));
-                  });
+              .untilAsserted(() -> {
+                ClusterDescription cluster = admin.describeCluster();
+                assertThat(cluster.problems())
+                    .anyMatch(each -> each.startsWith("node 2 is slow: an fsync"));
+                assertThat(cluster.raftGroups())
+                    .allSatisfy(each ->
+                        assertThat(each.leader()).isNotNull().matches(at -> at.nodeId() != 2));
+              });
           load.awaitMore(100);
           String[] address = nodes.addresses("kafka").get(1).split(":", -1);
           try (Socket client = new Socket(address[0], Integer.parseInt(address[1]))) {

@@ -43,12 +43,11 @@ class SmallHeapTest {
         channel.queueDeclare("temporary", true, false, true, null);
         admin.createTopic("wide", 100, TopicSettings.DEFAULTS);
 
-        assertFull(
-            () -> {
-              for (int i = 0; i < ATTEMPTS_MAX; i++) {
-                admin.queues().create(NewQueue.named("wide-" + i).withTopic("wide"));
-              }
-            });
+        assertFull(() -> {
+          for (int i = 0; i < ATTEMPTS_MAX; i++) {
+            admin.queues().create(NewQueue.named("wide-" + i).withTopic("wide"));
+          }
+        });
         assertFull(() -> admin.createTopic("more", 1_000, TopicSettings.DEFAULTS));
         assertFull(() -> admin.addPartitions("wide", 110));
       }
@@ -58,13 +57,12 @@ class SmallHeapTest {
       nodes.awaitHealthy();
       try (Admin admin = Admin.open(nodes.clients().build());
           Connection connection = connect(nodes, 2)) {
-        assertFull(
-            () -> {
-              Channel rejected = connection.createChannel();
-              for (int i = 0; i < ATTEMPTS_MAX; i++) {
-                rejected.queueDeclare("new-" + i, true, false, false, null);
-              }
-            });
+        assertFull(() -> {
+          Channel rejected = connection.createChannel();
+          for (int i = 0; i < ATTEMPTS_MAX; i++) {
+            rejected.queueDeclare("new-" + i, true, false, false, null);
+          }
+        });
         Channel channel = connection.createChannel();
         channel.queueDeclare("orders", true, false, false, null);
         channel.basicPublish("amq.topic", "first.use", null, new byte[1]);
@@ -76,17 +74,16 @@ class SmallHeapTest {
             (_, message) -> received.complete(new String(message.getBody(), UTF_8)),
             _ -> {});
         assertThat(received).succeedsWithin(WAIT).isEqualTo("kept");
-        assertFull(
-            () -> {
-              Channel rejected = connect(nodes, 2).createChannel();
-              try {
-                for (int i = 0; i < ATTEMPTS_MAX; i++) {
-                  rejected.basicConsume("orders", (_, _) -> {}, _ -> {});
-                }
-              } finally {
-                rejected.getConnection().abort();
-              }
-            });
+        assertFull(() -> {
+          Channel rejected = connect(nodes, 2).createChannel();
+          try {
+            for (int i = 0; i < ATTEMPTS_MAX; i++) {
+              rejected.basicConsume("orders", (_, _) -> {}, _ -> {});
+            }
+          } finally {
+            rejected.getConnection().abort();
+          }
+        });
 
         channel.queueDelete("temporary");
         channel.queueDelete("orders");
@@ -98,12 +95,11 @@ class SmallHeapTest {
       }
       await()
           .atMost(WAIT)
-          .untilAsserted(
-              () ->
-                  assertThat(Files.readString(nodes.log(1)) + Files.readString(nodes.log(2)))
-                      .contains("node 1 is ready", "node 2 is ready", "deleted topic more")
-                      .containsOnlyOnce("deleted queue orders and topic orders")
-                      .doesNotContain("deleted queue temporary"));
+          .untilAsserted(() ->
+              assertThat(Files.readString(nodes.log(1)) + Files.readString(nodes.log(2)))
+                  .contains("node 1 is ready", "node 2 is ready", "deleted topic more")
+                  .containsOnlyOnce("deleted queue orders and topic orders")
+                  .doesNotContain("deleted queue temporary"));
     }
   }
 

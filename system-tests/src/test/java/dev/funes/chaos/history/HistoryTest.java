@@ -94,13 +94,12 @@ final class HistoryTest {
     assertThat(history.all(Op.Write.class))
         .filteredOn(write -> write.outcome() == OpOutcome.OK)
         .singleElement()
-        .satisfies(
-            write -> {
-              assertThat(write.firstSeq()).isEqualTo(10);
-              assertThat(write.count()).isEqualTo(2);
-              assertThat(write.firstOffset()).isEqualTo(100);
-              assertThat(write.epoch()).isEqualTo(3);
-            });
+        .satisfies(write -> {
+          assertThat(write.firstSeq()).isEqualTo(10);
+          assertThat(write.count()).isEqualTo(2);
+          assertThat(write.firstOffset()).isEqualTo(100);
+          assertThat(write.epoch()).isEqualTo(3);
+        });
     assertThat(history.all(Op.Write.class))
         .filteredOn(write -> write.outcome() == OpOutcome.UNKNOWN)
         .singleElement()
@@ -114,19 +113,17 @@ final class HistoryTest {
     assertThat(history.all(Op.Files.class).getFirst().report()).isEqualTo("t-0 is \"damaged\"");
     assertThat(history.all(Op.Read.class))
         .singleElement()
-        .satisfies(
-            read -> {
-              assertThat(read.runs()).containsExactly(100, 5, 2, 103, 9, 1);
-              assertThat(read.bad()).containsExactly(new Op.BadRecord(102, "has a wrong checksum"));
-              assertThat(read.endOffset()).isEqualTo(110);
-            });
+        .satisfies(read -> {
+          assertThat(read.runs()).containsExactly(100, 5, 2, 103, 9, 1);
+          assertThat(read.bad()).containsExactly(new Op.BadRecord(102, "has a wrong checksum"));
+          assertThat(read.endOffset()).isEqualTo(110);
+        });
     assertThat(history.all(Op.Fault.class))
         .singleElement()
-        .satisfies(
-            fault -> {
-              assertThat(fault.targets()).containsExactly("node 1", "node 2");
-              assertThat(fault.evidence()).isEqualTo("pid 9 is gone");
-            });
+        .satisfies(fault -> {
+          assertThat(fault.targets()).containsExactly("node 1", "node 2");
+          assertThat(fault.evidence()).isEqualTo("pid 9 is gone");
+        });
     assertThat(history.all(Op.Sample.class).getFirst().settled()).isTrue();
   }
 

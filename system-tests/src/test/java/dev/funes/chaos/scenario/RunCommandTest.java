@@ -84,12 +84,11 @@ class RunCommandTest {
   @Test
   void everyScenarioHasFaultsAndCanBeAskedForByName() {
     Scenarios.all()
-        .forEach(
-            (name, scenario) -> {
-              assertThat(scenario.name()).isEqualTo(name);
-              assertThat(scenario.faults()).as(name).isNotEmpty();
-              assertThat(scenario.faultCount()).as(name).isPositive();
-            });
+        .forEach((name, scenario) -> {
+          assertThat(scenario.name()).isEqualTo(name);
+          assertThat(scenario.faults()).as(name).isNotEmpty();
+          assertThat(scenario.faultCount()).as(name).isPositive();
+        });
   }
 
   private int run(String... arguments) {

@@ -55,14 +55,13 @@ final class BulkLoadTest {
       await()
           .atMost(Duration.ofSeconds(90))
           .pollInterval(Duration.ofMillis(500))
-          .untilAsserted(
-              () -> {
-                assertThat(workload.delivered()).isGreaterThan(200);
-                assertThat(batchSizes(nodes.getFirst()))
-                    .anyMatch(bytes -> bytes < 4_096)
-                    .filteredOn(bytes -> bytes >= BulkLoad.BATCH_BYTES_MIN)
-                    .hasSizeGreaterThan(5);
-              });
+          .untilAsserted(() -> {
+            assertThat(workload.delivered()).isGreaterThan(200);
+            assertThat(batchSizes(nodes.getFirst()))
+                .anyMatch(bytes -> bytes < 4_096)
+                .filteredOn(bytes -> bytes >= BulkLoad.BATCH_BYTES_MIN)
+                .hasSizeGreaterThan(5);
+          });
     }
     assertThat(Quiescence.await(nodes, ClientAccess.PLAINTEXT, 60)).isEmpty();
     FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
@@ -82,10 +81,9 @@ final class BulkLoadTest {
     try (RawChannels channels = new RawChannels(ClientAccess.PLAINTEXT.nodeChannel())) {
       LogServiceGrpc.newBlockingStub(channels.to(node))
           .fetch(request)
-          .forEachRemaining(
-              response ->
-                  RecordBatch.split(response.getBatches().asReadOnlyByteBuffer())
-                      .forEach(batch -> sizes.add(batch.sizeBytes())));
+          .forEachRemaining(response ->
+              RecordBatch.split(response.getBatches().asReadOnlyByteBuffer())
+                  .forEach(batch -> sizes.add(batch.sizeBytes())));
     }
     return sizes;
   }

@@ -163,17 +163,11 @@ final class KafkaWorkloadTest {
   @ValueSource(strings = {"kafka-eager", "kafka-cooperative", "kafka-consumer"})
   void aLostCommitIsFound(String group) {
     History changed =
-        map(
-            op ->
-                op instanceof Op.Committed read && read.group().equals(group)
-                    ? new Op.Committed(
-                        read.process(),
-                        read.invokedNanos(),
-                        read.endedNanos(),
-                        group,
-                        read.part(),
-                        -1)
-                    : op);
+        map(op ->
+            op instanceof Op.Committed read && read.group().equals(group)
+                ? new Op.Committed(
+                    read.process(), read.invokedNanos(), read.endedNanos(), group, read.part(), -1)
+                : op);
 
     assertFails(changed, "C11", "had already been committed");
   }
@@ -182,22 +176,21 @@ final class KafkaWorkloadTest {
   void nativeAcknowledgementsDoNotHideAKafkaStall() {
     long delay = Duration.ofMinutes(1).toNanos();
     History changed =
-        map(
-            op ->
-                op instanceof Op.Write w && PLAN.performed(w)
-                    ? new Op.Write(
-                        w.process(),
-                        w.invokedNanos(),
-                        w.endedNanos() + delay,
-                        w.outcome(),
-                        w.part(),
-                        w.producer(),
-                        w.epoch(),
-                        w.firstSeq(),
-                        w.count(),
-                        w.firstOffset(),
-                        w.error())
-                    : op);
+        map(op ->
+            op instanceof Op.Write w && PLAN.performed(w)
+                ? new Op.Write(
+                    w.process(),
+                    w.invokedNanos(),
+                    w.endedNanos() + delay,
+                    w.outcome(),
+                    w.part(),
+                    w.producer(),
+                    w.epoch(),
+                    w.firstSeq(),
+                    w.count(),
+                    w.firstOffset(),
+                    w.error())
+                : op);
 
     assertFails(changed, "C12", "Kafka: kafka");
   }
@@ -222,11 +215,10 @@ final class KafkaWorkloadTest {
 
   /** Changes which records the final logs hold. */
   private static History withFinalKeys(LongUnaryOperator change) {
-    return map(
-        op ->
-            op instanceof Op.Read read && read.reader() == Op.Reader.FINAL
-                ? withKeys(read, change)
-                : op);
+    return map(op ->
+        op instanceof Op.Read read && read.reader() == Op.Reader.FINAL
+            ? withKeys(read, change)
+            : op);
   }
 
   private static Op.Read withKeys(Op.Read read, LongUnaryOperator change) {

@@ -89,11 +89,10 @@ final class LiesTest {
         Workload workload = Workload.start(proxy.addresses(), settings, info, dir, clock)) {
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  workload.acknowledged() > 300
-                      && workload.delivered() > 300
-                      && lies.count() >= liesMin);
+          .until(() ->
+              workload.acknowledged() > 300
+                  && workload.delivered() > 300
+                  && lies.count() >= liesMin);
     }
     FinalReads.fromNodes(nodes, ClientAccess.PLAINTEXT, Duration.ofMinutes(1), info, dir, clock);
     return Runs.check(History.load(dir));

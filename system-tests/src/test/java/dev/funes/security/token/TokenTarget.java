@@ -26,7 +26,8 @@ public final class TokenTarget implements FuzzTarget {
     String token =
         """
         {"alg":"ES256","kid":"k","typ":"JWT","crit":[],"jwk":{"kty":"EC"},"x5c":[],"b64":true}
-        {"iss":"https://login.example.net","sub":"alice","aud":["funes"],"exp":4000000000,"nbf":1}""";
+        {"iss":"https://login.example.net","sub":"alice","aud":["funes"],"exp":4000000000,"nbf":1}\
+        """;
     return List.of(token.getBytes(StandardCharsets.UTF_8));
   }
 
@@ -42,11 +43,10 @@ public final class TokenTarget implements FuzzTarget {
     }
     token.append("A".repeat(86)); // A signature of the right length, which is all zeros.
 
-    assertThatThrownBy(
-            () ->
-                issuers
-                    .select(token.toString())
-                    .verify(token.toString(), Instant.EPOCH.plusSeconds(10)))
+    assertThatThrownBy(() ->
+            issuers
+                .select(token.toString())
+                .verify(token.toString(), Instant.EPOCH.plusSeconds(10)))
         .isInstanceOf(InvalidTokenException.class);
   }
 

@@ -55,10 +55,8 @@ final class AmqpArguments {
   /** Returns the fields that are not void, with the types of JSON. */
   static Map<String, Object> values(Map<String, FieldValue> table) {
     Map<String, Object> values = new LinkedHashMap<>();
-    table.forEach(
-        (name, field) ->
-            Optional.ofNullable(FieldText.value(field))
-                .ifPresent(value -> values.put(name, value)));
+    table.forEach((name, field) ->
+        Optional.ofNullable(FieldText.value(field)).ifPresent(value -> values.put(name, value)));
     return values;
   }
 }

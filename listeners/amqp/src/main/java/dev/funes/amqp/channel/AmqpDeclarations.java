@@ -26,10 +26,9 @@ public final class AmqpDeclarations {
     return type.equals(ExchangeTypes.DELAYED)
         ? null
         : ExchangeTypes.parse(type)
-            .orElseThrow(
-                () ->
-                    new GatewayException(
-                        GatewayException.Kind.INVALID, "unknown exchange type '" + type + "'"));
+            .orElseThrow(() ->
+                new GatewayException(
+                    GatewayException.Kind.INVALID, "unknown exchange type '" + type + "'"));
   }
 
   public static BindingSpec binding(
@@ -40,14 +39,13 @@ public final class AmqpDeclarations {
       Map<String, FieldValue> table) {
     Map<String, String> values = new HashMap<>();
     Set<String> present = new HashSet<>();
-    table.forEach(
-        (name, field) -> {
-          if (field.equals(FieldValue.VOID)) {
-            present.add(name);
-          } else {
-            values.put(name, FieldText.text(field));
-          }
-        });
+    table.forEach((name, field) -> {
+      if (field.equals(FieldValue.VOID)) {
+        present.add(name);
+      } else {
+        values.put(name, FieldText.text(field));
+      }
+    });
     return new BindingSpec(exchange, destination, toExchange, routingKey, values, present)
         .withTypes(AmqpArguments.values(table));
   }

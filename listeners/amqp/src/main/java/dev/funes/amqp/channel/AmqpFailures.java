@@ -34,14 +34,13 @@ public final class AmqpFailures {
 
   /** Also explains an inequivalent declaration of the subject in the terms of AMQP. */
   static <T> CompletableFuture<T> ofDeclaration(CompletableFuture<T> declaration, String subject) {
-    return declaration.exceptionally(
-        failure -> {
-          GatewayException cause = GatewayException.from(failure);
-          throw cause
-              .difference()
-              .map(each -> ReplyCode.PRECONDITION_FAILED.error(inequivalent(each, subject)))
-              .orElse(of(cause));
-        });
+    return declaration.exceptionally(failure -> {
+      GatewayException cause = GatewayException.from(failure);
+      throw cause
+          .difference()
+          .map(each -> ReplyCode.PRECONDITION_FAILED.error(inequivalent(each, subject)))
+          .orElse(of(cause));
+    });
   }
 
   public static String inequivalent(GatewayException.Difference difference, String subject) {
@@ -79,11 +78,10 @@ public final class AmqpFailures {
   /** The gateway counts deliveries, and {@code x-delivery-limit} counts redeliveries. */
   private static String shown(String argument, Optional<String> value) {
     return value
-        .map(
-            text ->
-                argument.equals(DeclarationArguments.DELIVERY_LIMIT) && text.matches("\\d{1,18}")
-                    ? Long.toString(Long.parseLong(text) - 1)
-                    : text)
+        .map(text ->
+            argument.equals(DeclarationArguments.DELIVERY_LIMIT) && text.matches("\\d{1,18}")
+                ? Long.toString(Long.parseLong(text) - 1)
+                : text)
         .map(text -> "'" + text + "'")
         .orElse("none");
   }

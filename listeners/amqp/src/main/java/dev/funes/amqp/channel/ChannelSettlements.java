@@ -66,10 +66,9 @@ public final class ChannelSettlements {
   }
 
   private void flush() {
-    collected.forEach(
-        (disposition, messages) -> {
-          var _ = settle(messages, disposition);
-        });
+    collected.forEach((disposition, messages) -> {
+      var _ = settle(messages, disposition);
+    });
     collected.clear();
   }
 

@@ -40,10 +40,9 @@ final class ChannelTransaction {
             .bit(publish.returnable() != null);
     publishes
         .add(head.toBytes(), content.body())
-        .ifPresent(
-            limit -> {
-              throw ReplyCode.PRECONDITION_FAILED.error(limit);
-            });
+        .ifPresent(limit -> {
+          throw ReplyCode.PRECONDITION_FAILED.error(limit);
+        });
   }
 
   static AmqpCommand command(UncommittedMessages.Loaded stored) {

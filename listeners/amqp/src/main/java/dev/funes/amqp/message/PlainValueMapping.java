@@ -53,9 +53,8 @@ public final class PlainValueMapping implements AmqpMapping {
     Map<String, Object> properties = new LinkedHashMap<>();
     ContentHeader.read(frame)
         .properties()
-        .forEach(
-            (property, field) ->
-                properties.put(name(property), Objects.requireNonNull(FieldText.value(field))));
+        .forEach((property, field) ->
+            properties.put(name(property), Objects.requireNonNull(FieldText.value(field))));
     return properties;
   }
 

@@ -200,23 +200,22 @@ final class AmqpHandshake {
         .gateway()
         .connect(RequestContext.ofClient(user.principal(), client.connection()), virtualHost)
         .exceptionally(AmqpHandshake::rejectVirtualHost)
-        .thenApply(
-            gateway ->
-                new AmqpSession(
-                    gateway,
-                    output,
-                    loop,
-                    user.user(),
-                    AccountRoles.userIds(server.broker(), user.user()),
-                    virtualHost,
-                    traits,
-                    server.broker().limits(),
-                    server.meters(),
-                    server.clock(),
-                    server.ignoresDelay(),
-                    server.commitsAtomically(),
-                    server.holding(),
-                    client.connection().identity()));
+        .thenApply(gateway ->
+            new AmqpSession(
+                gateway,
+                output,
+                loop,
+                user.user(),
+                AccountRoles.userIds(server.broker(), user.user()),
+                virtualHost,
+                traits,
+                server.broker().limits(),
+                server.meters(),
+                server.clock(),
+                server.ignoresDelay(),
+                server.commitsAtomically(),
+                server.holding(),
+                client.connection().identity()));
   }
 
   private static GatewayClient rejectVirtualHost(Throwable failure) {

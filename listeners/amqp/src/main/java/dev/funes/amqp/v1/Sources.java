@@ -140,18 +140,16 @@ final class Sources {
   private CompletableFuture<LinkSource> dynamic(
       Source source, ConsumerOptions options, MessageSink sink) {
     return DynamicQueue.create(connection, QueueArguments.NONE, source.getDynamicNodeProperties())
-        .thenCompose(
-            queue -> {
-              source.setAddress(queue.address().toString());
-              return connection
-                  .gateway()
-                  .subscribe(queue.name(), options, sink)
-                  .exceptionallyCompose(
-                      failure -> queue.delete().thenCompose(_ -> failedFuture(failure)))
-                  .thenApply(
-                      subscription ->
-                          new QueueSource(subscription, Disposition.RETURN, false, queue));
-            });
+        .thenCompose(queue -> {
+          source.setAddress(queue.address().toString());
+          return connection
+              .gateway()
+              .subscribe(queue.name(), options, sink)
+              .exceptionallyCompose(
+                  failure -> queue.delete().thenCompose(_ -> failedFuture(failure)))
+              .thenApply(
+                  subscription -> new QueueSource(subscription, Disposition.RETURN, false, queue));
+        });
   }
 
   private CompletableFuture<LinkSource> directReplies(Sender sender, MessageSink sink) {

@@ -48,14 +48,13 @@ final class Targets {
               ? JmsDestination.exclusiveArguments(connection)
               : QueueArguments.NONE;
       return DynamicQueue.create(connection, arguments, target.getDynamicNodeProperties())
-          .thenApply(
-              queue -> {
-                target.setAddress(queue.address().toString());
-                return new PublishTarget(
-                    connection,
-                    JmsDestination.of(connection, target.getAddress(), kind),
-                    queue::delete);
-              });
+          .thenApply(queue -> {
+            target.setAddress(queue.address().toString());
+            return new PublishTarget(
+                connection,
+                JmsDestination.of(connection, target.getAddress(), kind),
+                queue::delete);
+          });
     }
     JmsDestination to =
         target.getAddress() == null

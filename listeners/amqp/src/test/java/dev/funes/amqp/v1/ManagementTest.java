@@ -93,10 +93,9 @@ class ManagementTest {
         .hasMessageContainingAll("400", "exclusive");
     owner.close();
     Amqp.eventually()
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> management.queueInfo(queue.name()))
-                    .isInstanceOf(AmqpException.AmqpEntityDoesNotExistException.class));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> management.queueInfo(queue.name()))
+                .isInstanceOf(AmqpException.AmqpEntityDoesNotExistException.class));
   }
 
   @Test

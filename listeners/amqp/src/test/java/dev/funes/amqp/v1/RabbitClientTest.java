@@ -117,11 +117,10 @@ class RabbitClientTest {
         .connect()
         .responderBuilder()
         .requestQueue(queue)
-        .handler(
-            (context, request) -> {
-              checks.add(() -> context.isRequesterAlive(request));
-              return context.message(new byte[1]);
-            })
+        .handler((context, request) -> {
+          checks.add(() -> context.isRequesterAlive(request));
+          return context.message(new byte[1]);
+        })
         .build();
     Requester requester =
         connection.requesterBuilder().requestAddress().queue(queue).requester().build();
@@ -138,11 +137,10 @@ class RabbitClientTest {
     queue = Amqp.queue(BROKER.channel(), Map.of("x-queue-type", "quorum", "x-delivery-limit", 2));
     Amqp.send(BROKER.channel(), queue, "a");
     consumer()
-        .messageHandler(
-            (context, message) -> {
-              received.add(message);
-              context.requeue();
-            })
+        .messageHandler((context, message) -> {
+          received.add(message);
+          context.requeue();
+        })
         .build();
 
     assertThat(next(received).annotation("x-delivery-count")).isNull();
@@ -152,16 +150,10 @@ class RabbitClientTest {
   @Test
   void anInvalidArgumentIsAConflict() {
     Map.of("x-max-age", "1h", "x-expires", "soon")
-        .forEach(
-            (name, value) ->
-                assertThatThrownBy(
-                        () ->
-                            connection
-                                .management()
-                                .queue(Amqp.name())
-                                .argument(name, value)
-                                .declare())
-                    .hasMessageContainingAll("409", name));
+        .forEach((name, value) ->
+            assertThatThrownBy(() ->
+                    connection.management().queue(Amqp.name()).argument(name, value).declare())
+                .hasMessageContainingAll("409", name));
   }
 
   @Test
@@ -190,12 +182,11 @@ class RabbitClientTest {
           .anyMatch(each -> each.software().matches("RabbitMQ.* \\(AMQP 1.0\\)"));
       TraceQuery query = TraceQuery.byMessageId(queue, "urn:uuid:" + id);
       Amqp.eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(admin.diagnostics().trace(query).matches())
-                      .singleElement()
-                      .asString()
-                      .contains("state=DONE"));
+          .untilAsserted(() ->
+              assertThat(admin.diagnostics().trace(query).matches())
+                  .singleElement()
+                  .asString()
+                  .contains("state=DONE"));
     }
   }
 
@@ -203,11 +194,10 @@ class RabbitClientTest {
     return connection
         .consumerBuilder()
         .queue(queue)
-        .messageHandler(
-            (context, message) -> {
-              context.accept();
-              received.add(message);
-            });
+        .messageHandler((context, message) -> {
+          context.accept();
+          received.add(message);
+        });
   }
 
   private Message message(String text) {

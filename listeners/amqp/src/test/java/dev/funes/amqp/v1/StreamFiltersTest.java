@@ -107,9 +107,8 @@ class StreamFiltersTest {
     assertThat(first(filter -> filter.property("s", "&s:nd"))).isEqualTo("last");
     assertThat(first(filter -> filter.subject("&p:").property("n", 8L))).isEqualTo("last");
     assertThat(
-            first(
-                filter ->
-                    filter.creationTime(1_000).messageId(new byte[] {1, 2}).property("a-b", "&&x")))
+            first(filter ->
+                filter.creationTime(1_000).messageId(new byte[] {1, 2}).property("a-b", "&&x")))
         .isEqualTo("order.new");
   }
 

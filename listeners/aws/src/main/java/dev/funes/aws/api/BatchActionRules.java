@@ -90,27 +90,26 @@ public final class BatchActionRules {
       CollectionShape failed,
       Function<Throwable, AwsException> explain) {
     return Futures.ended(Futures.all(outcomes))
-        .thenApply(
-            _ -> {
-              List<ActionResult> successes = new ArrayList<>();
-              List<ActionResult> failures = new ArrayList<>();
-              for (int i = 0; i < entries.size(); i++) {
-                String id = entries.get(i).required("Id");
-                CompletableFuture<ActionResult> outcome = outcomes.get(i);
-                if (outcome.isCompletedExceptionally()) {
-                  AwsException error = explain.apply(outcome.exceptionNow());
-                  failures.add(
-                      new ActionResult()
-                          .put("Id", id)
-                          .put("SenderFault", error.isSenderFault())
-                          .put("Code", error.code())
-                          .put("Message", error.getMessage()));
-                } else {
-                  successes.add(outcome.resultNow().put("Id", id));
-                }
-              }
-              return new ActionResult().put(successful, successes).put(failed, failures);
-            });
+        .thenApply(_ -> {
+          List<ActionResult> successes = new ArrayList<>();
+          List<ActionResult> failures = new ArrayList<>();
+          for (int i = 0; i < entries.size(); i++) {
+            String id = entries.get(i).required("Id");
+            CompletableFuture<ActionResult> outcome = outcomes.get(i);
+            if (outcome.isCompletedExceptionally()) {
+              AwsException error = explain.apply(outcome.exceptionNow());
+              failures.add(
+                  new ActionResult()
+                      .put("Id", id)
+                      .put("SenderFault", error.isSenderFault())
+                      .put("Code", error.code())
+                      .put("Message", error.getMessage()));
+            } else {
+              successes.add(outcome.resultNow().put("Id", id));
+            }
+          }
+          return new ActionResult().put(successful, successes).put(failed, failures);
+        });
   }
 
   private static AwsException error(String codePrefix, String type, String message) {

@@ -43,13 +43,12 @@ public final class RequestAuthenticator {
     }
     try {
       return identify(tls, SignedRequest.of(request, body))
-          .handle(
-              (principal, failure) -> {
-                if (failure != null) {
-                  throw translate(BrokerErrors.from(failure));
-                }
-                return context(principal);
-              });
+          .handle((principal, failure) -> {
+            if (failure != null) {
+              throw translate(BrokerErrors.from(failure));
+            }
+            return context(principal);
+          });
     } catch (AuthenticationException e) {
       node.broker().audit().rejected(client.connection(), MECHANISM, "", e.getMessage());
       return CompletableFuture.failedFuture(e);

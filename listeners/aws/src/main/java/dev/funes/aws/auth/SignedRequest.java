@@ -108,9 +108,8 @@ final class SignedRequest {
 
   private static String query(Map<String, List<String>> parameters) {
     Map<String, List<String>> sorted = new TreeMap<>();
-    parameters.forEach(
-        (name, values) ->
-            sorted.put(escape(name), values.stream().map(SignedRequest::escape).sorted().toList()));
+    parameters.forEach((name, values) ->
+        sorted.put(escape(name), values.stream().map(SignedRequest::escape).sorted().toList()));
     sorted.remove(RequestSignature.QUERY_PARAMETER);
     StringJoiner text = new StringJoiner("&");
     sorted.forEach((name, values) -> values.forEach(value -> text.add(name + "=" + value)));

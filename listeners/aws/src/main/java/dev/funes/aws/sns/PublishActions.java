@@ -45,16 +45,15 @@ final class PublishActions {
     return call.caller()
         .requireOnExchange(Operation.WRITE, name)
         .thenCompose(_ -> call.gateway().notifications().describe(name, false))
-        .thenCompose(
-            topic ->
-                BatchActionRules.collect(
-                    entries,
-                    messages.stream()
-                        .map(each -> each.thenCompose(message -> send(call, topic, message)))
-                        .toList(),
-                    CollectionShape.members("Successful"),
-                    CollectionShape.members("Failed"),
-                    SnsErrors::explain));
+        .thenCompose(topic ->
+            BatchActionRules.collect(
+                entries,
+                messages.stream()
+                    .map(each -> each.thenCompose(message -> send(call, topic, message)))
+                    .toList(),
+                CollectionShape.members("Successful"),
+                CollectionShape.members("Failed"),
+                SnsErrors::explain));
   }
 
   private static CompletableFuture<ActionResult> send(
@@ -62,16 +61,15 @@ final class PublishActions {
     String id = AwsText.newId();
     return call.gateway()
         .publishAndLocate(message.to(topic, id, call.traceId()), List.of())
-        .thenApply(
-            published -> {
-              if (!topic.getOrdered()) {
-                return new ActionResult().put("MessageId", id);
-              }
-              PublishResult.Position position =
-                  published.position().orElseThrow(() -> call.caller().noExchange(topic.getName()));
-              return new ActionResult()
-                  .put("MessageId", position.duplicate() ? position.messageId() : id)
-                  .put("SequenceNumber", FifoIds.sequenceNumber(position.offset()));
-            });
+        .thenApply(published -> {
+          if (!topic.getOrdered()) {
+            return new ActionResult().put("MessageId", id);
+          }
+          PublishResult.Position position =
+              published.position().orElseThrow(() -> call.caller().noExchange(topic.getName()));
+          return new ActionResult()
+              .put("MessageId", position.duplicate() ? position.messageId() : id)
+              .put("SequenceNumber", FifoIds.sequenceNumber(position.offset()));
+        });
   }
 }

@@ -35,10 +35,9 @@ final class SnsArns {
 
   static String resource(String service, String parameter, String arn) {
     return Arns.resource(service, arn)
-        .orElseThrow(
-            () ->
-                SnsErrors.invalid(
-                    "%s must be an ARN such as %s, was %s"
-                        .formatted(parameter, Arns.of(service, "orders"), AwsText.quoted(arn))));
+        .orElseThrow(() ->
+            SnsErrors.invalid(
+                "%s must be an ARN such as %s, was %s"
+                    .formatted(parameter, Arns.of(service, "orders"), AwsText.quoted(arn))));
   }
 }

@@ -126,11 +126,8 @@ final class SnsNotification implements Notification {
   private Message copy(boolean raw, byte[] value) {
     List<Header> headers =
         message.headers().stream()
-            .filter(
-                each ->
-                    raw
-                        ? !each.name().startsWith(SnsPublication.BODY_FOR)
-                        : KEPT.contains(each.name()))
+            .filter(each ->
+                raw ? !each.name().startsWith(SnsPublication.BODY_FOR) : KEPT.contains(each.name()))
             .toList();
     List<Header> traced =
         TraceHeaders.read(message.headers())
@@ -143,9 +140,8 @@ final class SnsNotification implements Notification {
     ObjectNode envelope = SnsEnvelopes.start(TYPE, id, topic, timestampMillis);
     header(MessageHeaders.SEQUENCE)
         .filter(offset -> topic.getOrdered() && offset.matches("[0-9]{1,18}"))
-        .ifPresent(
-            offset ->
-                envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
+        .ifPresent(offset ->
+            envelope.put("SequenceNumber", FifoIds.sequenceNumber(Long.parseLong(offset))));
     header(SnsPublication.SUBJECT).ifPresent(subject -> envelope.put("Subject", subject));
     byte[] body = body(protocol);
     Optional<String> text = StrictUtf8.decode(body, body.length);

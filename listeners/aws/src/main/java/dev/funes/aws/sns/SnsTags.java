@@ -46,20 +46,18 @@ final class SnsTags {
     return call.gateway()
         .notifications()
         .describe(SnsArns.topicName(call.params(), "ResourceArn"), true)
-        .thenApply(
-            topic ->
-                new ActionResult()
-                    .put(
-                        TAGS,
-                        new TreeMap<>(topic.getAttributesMap())
-                            .entrySet().stream()
-                                .filter(each -> each.getKey().startsWith(PREFIX))
-                                .map(
-                                    tag ->
-                                        new ActionResult()
-                                            .put("Key", tag.getKey().substring(PREFIX.length()))
-                                            .put("Value", tag.getValue()))
-                                .toList()))
+        .thenApply(topic ->
+            new ActionResult()
+                .put(
+                    TAGS,
+                    new TreeMap<>(topic.getAttributesMap())
+                        .entrySet().stream()
+                            .filter(each -> each.getKey().startsWith(PREFIX))
+                            .map(tag ->
+                                new ActionResult()
+                                    .put("Key", tag.getKey().substring(PREFIX.length()))
+                                    .put("Value", tag.getValue()))
+                            .toList()))
         .exceptionally(SnsTags::fail);
   }
 

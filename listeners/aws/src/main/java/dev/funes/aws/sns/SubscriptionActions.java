@@ -29,29 +29,26 @@ final class SubscriptionActions {
     return call.gateway()
         .notifications()
         .describe(name, true)
-        .thenCompose(
-            topic -> {
-              if (topic.getOrdered() && wanted.hasUrl()) {
-                throw SnsErrors.invalid("Protocol must be sqs for a FIFO topic");
-              }
-              if (!topic.getOrdered() && wanted.getQueue().endsWith(".fifo")) {
-                throw SnsErrors.invalid("a FIFO queue can subscribe only to a FIFO topic");
-              }
-              return call.gateway().subscribers().subscribe(name, wanted);
-            })
-        .thenApply(
-            current -> {
-              if (!SubscriptionAttributes.has(current, given)) {
-                throw SnsErrors.invalid(
-                    "the subscription already exists with different attributes");
-              }
-              return new ActionResult()
-                  .put(
-                      ARN,
-                      current.getPending() && !alwaysArn
-                          ? "pending confirmation"
-                          : SnsArns.subscription(name, current));
-            });
+        .thenCompose(topic -> {
+          if (topic.getOrdered() && wanted.hasUrl()) {
+            throw SnsErrors.invalid("Protocol must be sqs for a FIFO topic");
+          }
+          if (!topic.getOrdered() && wanted.getQueue().endsWith(".fifo")) {
+            throw SnsErrors.invalid("a FIFO queue can subscribe only to a FIFO topic");
+          }
+          return call.gateway().subscribers().subscribe(name, wanted);
+        })
+        .thenApply(current -> {
+          if (!SubscriptionAttributes.has(current, given)) {
+            throw SnsErrors.invalid("the subscription already exists with different attributes");
+          }
+          return new ActionResult()
+              .put(
+                  ARN,
+                  current.getPending() && !alwaysArn
+                      ? "pending confirmation"
+                      : SnsArns.subscription(name, current));
+        });
   }
 
   static CompletableFuture<ActionResult> confirm(AwsCall call) {
@@ -75,12 +72,11 @@ final class SubscriptionActions {
     return call.gateway()
         .subscribers()
         .describe(name.topic(), name.id())
-        .thenApply(
-            found ->
-                new ActionResult()
-                    .put(
-                        SnsValues.ATTRIBUTES,
-                        SubscriptionAttributes.shown(found.exchange(), found.subscriber())));
+        .thenApply(found ->
+            new ActionResult()
+                .put(
+                    SnsValues.ATTRIBUTES,
+                    SubscriptionAttributes.shown(found.exchange(), found.subscriber())));
   }
 
   static CompletableFuture<ActionResult> setAttribute(AwsCall call) {
@@ -106,13 +102,12 @@ final class SubscriptionActions {
     return call.gateway()
         .subscribers()
         .list(topic, SnsPagination.after(call), SnsPagination.READ_MAX)
-        .thenApply(
-            all ->
-                SnsPagination.of(
-                    "Subscriptions",
-                    all,
-                    each -> SubscriberApi.position(each.exchange(), each.subscriber().getId()),
-                    SubscriptionActions::item));
+        .thenApply(all ->
+            SnsPagination.of(
+                "Subscriptions",
+                all,
+                each -> SubscriberApi.position(each.exchange(), each.subscriber().getId()),
+                SubscriptionActions::item));
   }
 
   private static ActionResult item(Listed listed) {

@@ -45,15 +45,14 @@ final class TopicActions {
     return call.gateway()
         .notifications()
         .create(name, fifo, configure.apply(Map.of()))
-        .thenApply(
-            topic -> {
-              if (topic.getOrdered() != fifo
-                  || !configure.apply(topic.getAttributesMap()).equals(topic.getAttributesMap())) {
-                throw SnsErrors.invalid(
-                    "topic %s already exists with different attributes or tags".formatted(name));
-              }
-              return new ActionResult().put("TopicArn", SnsArns.topic(name));
-            });
+        .thenApply(topic -> {
+          if (topic.getOrdered() != fifo
+              || !configure.apply(topic.getAttributesMap()).equals(topic.getAttributesMap())) {
+            throw SnsErrors.invalid(
+                "topic %s already exists with different attributes or tags".formatted(name));
+          }
+          return new ActionResult().put("TopicArn", SnsArns.topic(name));
+        });
   }
 
   static CompletableFuture<ActionResult> delete(AwsCall call) {
@@ -66,13 +65,12 @@ final class TopicActions {
     return call.gateway()
         .notifications()
         .list(SnsPagination.after(call) + "\0", SnsPagination.READ_MAX)
-        .thenApply(
-            topics ->
-                SnsPagination.of(
-                    "Topics",
-                    topics,
-                    Exchange::getName,
-                    topic -> new ActionResult().put("TopicArn", SnsArns.topic(topic.getName()))));
+        .thenApply(topics ->
+            SnsPagination.of(
+                "Topics",
+                topics,
+                Exchange::getName,
+                topic -> new ActionResult().put("TopicArn", SnsArns.topic(topic.getName()))));
   }
 
   static CompletableFuture<ActionResult> attributes(AwsCall call) {
@@ -80,21 +78,19 @@ final class TopicActions {
     return call.gateway()
         .subscribers()
         .list(Optional.of(name), "", Integer.MAX_VALUE)
-        .thenCompose(
-            all ->
-                call.gateway()
-                    .notifications()
-                    .describe(name, false)
-                    .thenApply(
-                        topic -> {
-                          long pending =
-                              all.stream().filter(each -> each.subscriber().getPending()).count();
-                          Map<String, String> shown = TopicAttributes.shown(topic);
-                          shown.put("SubscriptionsConfirmed", Long.toString(all.size() - pending));
-                          shown.put("SubscriptionsPending", Long.toString(pending));
-                          shown.put("SubscriptionsDeleted", "0");
-                          return new ActionResult().put(SnsValues.ATTRIBUTES, shown);
-                        }));
+        .thenCompose(all ->
+            call.gateway()
+                .notifications()
+                .describe(name, false)
+                .thenApply(topic -> {
+                  long pending =
+                      all.stream().filter(each -> each.subscriber().getPending()).count();
+                  Map<String, String> shown = TopicAttributes.shown(topic);
+                  shown.put("SubscriptionsConfirmed", Long.toString(all.size() - pending));
+                  shown.put("SubscriptionsPending", Long.toString(pending));
+                  shown.put("SubscriptionsDeleted", "0");
+                  return new ActionResult().put(SnsValues.ATTRIBUTES, shown);
+                }));
   }
 
   static CompletableFuture<ActionResult> setAttribute(AwsCall call) {

@@ -29,12 +29,11 @@ final class TopicAttributes {
       boolean fifo,
       boolean acceptsUnenforced) {
     Map<String, String> changed = new HashMap<>(stored);
-    given.forEach(
-        (name, value) -> {
-          String checked =
-              checked(name, value, stored.getOrDefault(PREFIX + name, ""), fifo, acceptsUnenforced);
-          changed.compute(PREFIX + name, (_, _) -> checked.isEmpty() ? null : checked);
-        });
+    given.forEach((name, value) -> {
+      String checked =
+          checked(name, value, stored.getOrDefault(PREFIX + name, ""), fifo, acceptsUnenforced);
+      changed.compute(PREFIX + name, (_, _) -> checked.isEmpty() ? null : checked);
+    });
     return changed;
   }
 
@@ -52,12 +51,11 @@ final class TopicAttributes {
     }
     topic
         .getAttributesMap()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(PREFIX)) {
-                shown.put(name.substring(PREFIX.length()), value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(PREFIX)) {
+            shown.put(name.substring(PREFIX.length()), value);
+          }
+        });
     return shown;
   }
 

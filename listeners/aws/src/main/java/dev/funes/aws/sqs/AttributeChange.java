@@ -53,35 +53,33 @@ final class AttributeChange {
       return completedFuture(null);
     }
     return SqsQueueLookup.findToWrite(caller, policy.target())
-        .exceptionallyCompose(
-            failure ->
-                failedFuture(
-                    SqsErrors.isNoQueue(failure)
-                        ? AwsException.invalid(
-                            "the dead-letter queue "
-                                + AwsText.quoted(policy.target())
-                                + " does not exist")
-                        : failure))
-        .thenAccept(
-            target -> {
-              if (target.isFifo() != fifo) {
-                throw AwsException.invalid(
-                    "the dead-letter queue must be a "
-                        + (fifo ? "FIFO" : "standard")
-                        + " queue, like its source");
-              }
-              if (!SqsPolicies.allowsSource(target, queue)) {
-                throw AwsException.invalid(
-                    "the RedriveAllowPolicy of the dead-letter queue does not allow this queue");
-              }
-              settings
-                  .setDeliveriesMax(policy.receivesMax())
-                  .setDeadLetters(
-                      DeadLetterPolicy.newBuilder()
-                          .setAction(DeadLetterPolicy.Action.TO_QUEUE)
-                          .setTarget(target.resource())
-                          .setDiscardExpired(true));
-            });
+        .exceptionallyCompose(failure ->
+            failedFuture(
+                SqsErrors.isNoQueue(failure)
+                    ? AwsException.invalid(
+                        "the dead-letter queue "
+                            + AwsText.quoted(policy.target())
+                            + " does not exist")
+                    : failure))
+        .thenAccept(target -> {
+          if (target.isFifo() != fifo) {
+            throw AwsException.invalid(
+                "the dead-letter queue must be a "
+                    + (fifo ? "FIFO" : "standard")
+                    + " queue, like its source");
+          }
+          if (!SqsPolicies.allowsSource(target, queue)) {
+            throw AwsException.invalid(
+                "the RedriveAllowPolicy of the dead-letter queue does not allow this queue");
+          }
+          settings
+              .setDeliveriesMax(policy.receivesMax())
+              .setDeadLetters(
+                  DeadLetterPolicy.newBuilder()
+                      .setAction(DeadLetterPolicy.Action.TO_QUEUE)
+                      .setTarget(target.resource())
+                      .setDiscardExpired(true));
+        });
   }
 
   /** Returns what the change would make of a queue. */
@@ -172,21 +170,19 @@ final class AttributeChange {
 
   private static int number(String name, String value, int min, int max) {
     return AwsText.integer(value, min, max)
-        .orElseThrow(
-            () ->
-                SqsErrors.attributeValue(
-                    "%s must be an integer from %d to %d, was %s"
-                        .formatted(name, min, max, AwsText.quoted(value))));
+        .orElseThrow(() ->
+            SqsErrors.attributeValue(
+                "%s must be an integer from %d to %d, was %s"
+                    .formatted(name, min, max, AwsText.quoted(value))));
   }
 
   private static String choice(String name, String value, String first, String second) {
     return Stream.of(first, second)
         .filter(value.strip()::equalsIgnoreCase)
         .findFirst()
-        .orElseThrow(
-            () ->
-                SqsErrors.attributeValue(
-                    "%s must be %s or %s, was %s"
-                        .formatted(name, first, second, AwsText.quoted(value))));
+        .orElseThrow(() ->
+            SqsErrors.attributeValue(
+                "%s must be %s or %s, was %s"
+                    .formatted(name, first, second, AwsText.quoted(value))));
   }
 }

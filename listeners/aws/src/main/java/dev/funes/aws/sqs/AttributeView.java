@@ -58,21 +58,20 @@ final class AttributeView {
     queue
         .deadLetterTarget()
         .filter(_ -> settings.getDeliveriesMax() > 0)
-        .ifPresent(
-            target -> {
-              Queue known = lookup.byName(target);
-              String name = known == null ? target : new SqsQueue(known).name();
-              view.put(
-                  "RedrivePolicy",
-                  JsonNodeFactory.instance
-                      .objectNode()
-                      .put(
-                          "deadLetterTargetArn",
-                          Arns.asGiven(
-                              SqsService.NAME, name, queue.stored(SqsQueue.TARGET_ARN).orElse("")))
-                      .put("maxReceiveCount", settings.getDeliveriesMax())
-                      .toString());
-            });
+        .ifPresent(target -> {
+          Queue known = lookup.byName(target);
+          String name = known == null ? target : new SqsQueue(known).name();
+          view.put(
+              "RedrivePolicy",
+              JsonNodeFactory.instance
+                  .objectNode()
+                  .put(
+                      "deadLetterTargetArn",
+                      Arns.asGiven(
+                          SqsService.NAME, name, queue.stored(SqsQueue.TARGET_ARN).orElse("")))
+                  .put("maxReceiveCount", settings.getDeliveriesMax())
+                  .toString());
+        });
     if (queue.isFifo()) {
       view.put("FifoQueue", "true");
       view.put("ContentBasedDeduplication", Boolean.toString(queue.deduplicatesByContent()));

@@ -81,10 +81,9 @@ final class MessageView {
   private static String id(SqsQueue queue, Message message, Receipt receipt) {
     return AwsHeaders.find(message.headers(), MessageHeaders.MESSAGE_ID)
         .filter(id -> !id.isEmpty() && id.length() <= ID_LENGTH_MAX)
-        .orElseGet(
-            () ->
-                DerivedMessageIds.inTopic(
-                    queue.definition().getTopicId(), receipt.getPartition(), receipt.getOffset()));
+        .orElseGet(() ->
+            DerivedMessageIds.inTopic(
+                queue.definition().getTopicId(), receipt.getPartition(), receipt.getOffset()));
   }
 
   private Map<String, String> system(
@@ -110,9 +109,8 @@ final class MessageView {
         .ifPresent(trace -> system.put(NewMessage.TRACE, trace));
     DeathHistory.of(message.headers()).deaths().stream()
         .findFirst()
-        .ifPresent(
-            death ->
-                system.put("DeadLetterQueueSourceArn", Arns.of(SqsService.NAME, death.queue())));
+        .ifPresent(death ->
+            system.put("DeadLetterQueueSourceArn", Arns.of(SqsService.NAME, death.queue())));
     if (queue.isFifo()) {
       system.put("SequenceNumber", FifoIds.sequenceNumber(delivery.getReceipt().getOffset()));
       AwsHeaders.find(message.headers(), AwsHeaders.DEDUPLICATION_ID)

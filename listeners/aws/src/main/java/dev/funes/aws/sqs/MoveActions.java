@@ -46,26 +46,24 @@ final class MoveActions {
             .setStartedMillis(clock.millis())
             .setMessagesPerSecond(call.params().integer(RATE, 1, RATE_MAX).orElse(0));
     return readable(caller, queueIn(call, "SourceArn"))
-        .thenCompose(
-            source ->
-                addDestinations(call, source, task)
-                    .thenCompose(_ -> SqsQueueActions.figures(call, source))
-                    .thenCompose(
-                        figures ->
-                            caller.audited(
-                                "StartMessageMoveTask",
-                                Operation.READ,
-                                Resource.group(source.resource()),
-                                "destination=" + task.getDestination(),
-                                tasks.start(
-                                    source.definition(),
-                                    task.setToMove(
-                                            figures.getReady()
-                                                + figures.getLeased()
-                                                + figures.getBehindTransaction())
-                                        .build())))
-                    .thenApply(
-                        _ -> new ActionResult().put("TaskHandle", handle(source, task.getId()))));
+        .thenCompose(source ->
+            addDestinations(call, source, task)
+                .thenCompose(_ -> SqsQueueActions.figures(call, source))
+                .thenCompose(figures ->
+                    caller.audited(
+                        "StartMessageMoveTask",
+                        Operation.READ,
+                        Resource.group(source.resource()),
+                        "destination=" + task.getDestination(),
+                        tasks.start(
+                            source.definition(),
+                            task.setToMove(
+                                    figures.getReady()
+                                        + figures.getLeased()
+                                        + figures.getBehindTransaction())
+                                .build())))
+                .thenApply(
+                    _ -> new ActionResult().put("TaskHandle", handle(source, task.getId()))));
   }
 
   CompletableFuture<ActionResult> cancel(AwsCall call) {
@@ -74,37 +72,32 @@ final class MoveActions {
       throw noTask();
     }
     return readable(call.caller(), handle[1])
-        .thenCompose(
-            source ->
-                call.caller()
-                    .audited(
-                        "CancelMessageMoveTask",
-                        Operation.READ,
-                        Resource.group(source.resource()),
-                        "",
-                        tasks.cancel(source.definition(), handle[0])))
-        .thenApply(
-            task ->
-                new ActionResult().put(MOVED, task.orElseThrow(MoveActions::noTask).getMoved()));
+        .thenCompose(source ->
+            call.caller()
+                .audited(
+                    "CancelMessageMoveTask",
+                    Operation.READ,
+                    Resource.group(source.resource()),
+                    "",
+                    tasks.cancel(source.definition(), handle[0])))
+        .thenApply(task ->
+            new ActionResult().put(MOVED, task.orElseThrow(MoveActions::noTask).getMoved()));
   }
 
   CompletableFuture<ActionResult> list(AwsCall call) {
     int max = call.params().integer("MaxResults", 1, MoveTasks.HISTORY_MAX).orElse(1);
     return existing(SqsQueueLookup.find(call.caller(), queueIn(call, "SourceArn")))
-        .thenCompose(
-            source ->
-                tasks
-                    .list(source.definition())
-                    .thenApply(
-                        all ->
-                            new ActionResult()
-                                .put(
-                                    CollectionShape.list(
-                                        "Results", "ListMessageMoveTasksResultEntry"),
-                                    all.stream()
-                                        .limit(max)
-                                        .map(task -> describe(call.caller(), source, task))
-                                        .toList())));
+        .thenCompose(source ->
+            tasks
+                .list(source.definition())
+                .thenApply(all ->
+                    new ActionResult()
+                        .put(
+                            CollectionShape.list("Results", "ListMessageMoveTasksResultEntry"),
+                            all.stream()
+                                .limit(max)
+                                .map(task -> describe(call.caller(), source, task))
+                                .toList())));
   }
 
   private static CompletableFuture<Void> addDestinations(
@@ -112,9 +105,8 @@ final class MoveActions {
     GatewayCaller caller = call.caller();
     List<Queue> origins =
         caller.broker().queueLookup().all().values().stream()
-            .filter(
-                queue ->
-                    new SqsQueue(queue).deadLetterTarget().equals(Optional.of(source.resource())))
+            .filter(queue ->
+                new SqsQueue(queue).deadLetterTarget().equals(Optional.of(source.resource())))
             .toList();
     if (origins.isEmpty()) {
       throw AwsException.invalid("the source must be the dead-letter queue of another queue");
@@ -133,37 +125,32 @@ final class MoveActions {
       return completedFuture(null);
     }
     return existing(SqsQueueLookup.findToWrite(caller, queueIn(call, "DestinationArn")))
-        .thenAccept(
-            destination -> {
-              if (destination.isFifo() != source.isFifo()
-                  || destination.definition().getTopicId() == source.definition().getTopicId()) {
-                throw AwsException.invalid(
-                    "the destination must be another queue of the same type as the source");
-              }
-              task.setDestination(destination.name()).addAllowedQueueIds(destination.id());
-            });
+        .thenAccept(destination -> {
+          if (destination.isFifo() != source.isFifo()
+              || destination.definition().getTopicId() == source.definition().getTopicId()) {
+            throw AwsException.invalid(
+                "the destination must be another queue of the same type as the source");
+          }
+          task.setDestination(destination.name()).addAllowedQueueIds(destination.id());
+        });
   }
 
   private static CompletableFuture<SqsQueue> readable(GatewayCaller caller, String name) {
     return existing(SqsQueueLookup.find(caller, name))
-        .thenCompose(
-            queue ->
-                caller
-                    .require(Operation.READ, Resource.group(queue.resource()))
-                    .thenCompose(
-                        _ ->
-                            caller.require(
-                                Operation.READ, Resource.topic(queue.definition().getTopic())))
-                    .thenApply(_ -> queue));
+        .thenCompose(queue ->
+            caller
+                .require(Operation.READ, Resource.group(queue.resource()))
+                .thenCompose(_ ->
+                    caller.require(Operation.READ, Resource.topic(queue.definition().getTopic())))
+                .thenApply(_ -> queue));
   }
 
   private static CompletableFuture<SqsQueue> existing(CompletableFuture<SqsQueue> lookup) {
-    return lookup.exceptionallyCompose(
-        failure ->
-            failedFuture(
-                SqsErrors.isNoQueue(failure)
-                    ? SqsErrors.noResource(SqsErrors.explain(failure).getMessage())
-                    : failure));
+    return lookup.exceptionallyCompose(failure ->
+        failedFuture(
+            SqsErrors.isNoQueue(failure)
+                ? SqsErrors.noResource(SqsErrors.explain(failure).getMessage())
+                : failure));
   }
 
   private static ActionResult describe(GatewayCaller caller, SqsQueue source, Task task) {

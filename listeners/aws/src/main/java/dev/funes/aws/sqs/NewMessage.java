@@ -59,11 +59,10 @@ final class NewMessage {
     delaySeconds = params.integer("DelaySeconds", 0, SqsQueue.DELAY_SECONDS_MAX);
     deduplicationId =
         FifoIds.read(params, "MessageDeduplicationId")
-            .or(
-                () ->
-                    queue.isFifo() && queue.deduplicatesByContent()
-                        ? Optional.of(AwsText.sha256(body))
-                        : Optional.empty());
+            .or(() ->
+                queue.isFifo() && queue.deduplicatesByContent()
+                    ? Optional.of(AwsText.sha256(body))
+                    : Optional.empty());
     requireFifoIds(queue, params);
     check();
   }

@@ -28,14 +28,13 @@ final class QueueUrlListings {
 
   static CompletableFuture<ActionResult> deadLetterSources(AwsCall call) {
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            target ->
-                page(
-                    call,
-                    "",
-                    queue -> queue.deadLetterTarget().equals(Optional.of(target.resource())),
-                    CollectionShape.list("queueUrls", "QueueUrl"),
-                    true));
+        .thenCompose(target ->
+            page(
+                call,
+                "",
+                queue -> queue.deadLetterTarget().equals(Optional.of(target.resource())),
+                CollectionShape.list("queueUrls", "QueueUrl"),
+                true));
   }
 
   /** The token is the last name of the page. Only a request with MaxResults gets one. */
@@ -48,26 +47,25 @@ final class QueueUrlListings {
     OptionalInt asked = call.params().integer("MaxResults", 1, PAGE_MAX);
     int max = asked.orElse(PAGE_MAX);
     return SqsQueueLookup.visible(call.caller(), after(call.params()), prefix, filter)
-        .thenApply(
-            queues -> {
-              List<SqsQueue> found = queues.limit(max + 1L).toList();
-              ActionResult result = new ActionResult();
-              if (isRequired || !found.isEmpty()) {
-                result.put(
-                    shape,
-                    found.stream()
-                        .limit(max)
-                        .map(queue -> Arns.queueUrl(call.endpoint(), queue.name()))
-                        .toList());
-              }
-              if (asked.isPresent() && found.size() > max) {
-                result.put(
-                    "NextToken",
-                    Base64.getUrlEncoder()
-                        .encodeToString(found.get(max - 1).resource().getBytes(UTF_8)));
-              }
-              return result;
-            });
+        .thenApply(queues -> {
+          List<SqsQueue> found = queues.limit(max + 1L).toList();
+          ActionResult result = new ActionResult();
+          if (isRequired || !found.isEmpty()) {
+            result.put(
+                shape,
+                found.stream()
+                    .limit(max)
+                    .map(queue -> Arns.queueUrl(call.endpoint(), queue.name()))
+                    .toList());
+          }
+          if (asked.isPresent() && found.size() > max) {
+            result.put(
+                "NextToken",
+                Base64.getUrlEncoder()
+                    .encodeToString(found.get(max - 1).resource().getBytes(UTF_8)));
+          }
+          return result;
+        });
   }
 
   private static String after(ActionParams params) {

@@ -39,22 +39,18 @@ final class ReceiveAction implements AwsService.Action {
   public CompletableFuture<ActionResult> run(AwsCall call) {
     MessageView view = new MessageView(call.params());
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue ->
-                receive(call, queue)
-                    .thenApply(
-                        deliveries -> {
-                          meters.received.increment(deliveries.size());
-                          long now = clock.millis();
-                          return deliveries.isEmpty()
-                              ? new ActionResult()
-                              : new ActionResult()
-                                  .put(
-                                      MESSAGES,
-                                      deliveries.stream()
-                                          .map(each -> view.of(queue, each, now))
-                                          .toList());
-                        }));
+        .thenCompose(queue ->
+            receive(call, queue)
+                .thenApply(deliveries -> {
+                  meters.received.increment(deliveries.size());
+                  long now = clock.millis();
+                  return deliveries.isEmpty()
+                      ? new ActionResult()
+                      : new ActionResult()
+                          .put(
+                              MESSAGES,
+                              deliveries.stream().map(each -> view.of(queue, each, now)).toList());
+                }));
   }
 
   private CompletableFuture<List<Delivery>> receive(AwsCall call, SqsQueue queue) {
@@ -89,11 +85,10 @@ final class ReceiveAction implements AwsService.Action {
         new ReceiveAttempts.Key(call.context().principal().name(), queue.id(), attemptId.get());
     return hide(call, queue, attempts.find(key), visibility)
         .thenCompose(held -> held.isEmpty() ? lease(call, request) : completedFuture(held))
-        .thenApply(
-            deliveries -> {
-              attempts.remember(key, deliveries);
-              return deliveries;
-            });
+        .thenApply(deliveries -> {
+          attempts.remember(key, deliveries);
+          return deliveries;
+        });
   }
 
   /** If the client leaves, the broker returns what it was leasing for it. */
@@ -117,11 +112,10 @@ final class ReceiveAction implements AwsService.Action {
             deliveries.stream()
                 .map(each -> SettleActions.hide(each.getReceipt(), seconds))
                 .toList())
-        .thenApply(
-            results ->
-                IntStream.range(0, results.size())
-                    .filter(i -> results.get(i) == SettleResponse.Result.SETTLED)
-                    .mapToObj(deliveries::get)
-                    .toList());
+        .thenApply(results ->
+            IntStream.range(0, results.size())
+                .filter(i -> results.get(i) == SettleResponse.Result.SETTLED)
+                .mapToObj(deliveries::get)
+                .toList());
   }
 }

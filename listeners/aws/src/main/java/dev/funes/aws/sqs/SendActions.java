@@ -35,35 +35,31 @@ final class SendActions {
     List<ActionParams> entries = call.params().structures(ENTRIES);
     BatchActionRules.check(entries, SqsErrors.PREFIX);
     return SqsQueueLookup.findToWrite(call.caller(), SqsQueueLookup.nameIn(call))
-        .thenCompose(
-            queue -> {
-              entries.forEach(entry -> NewMessage.requireFifoIds(queue, entry));
-              List<CompletableFuture<NewMessage>> messages =
-                  BatchActionRules.read(entries, entry -> new NewMessage(queue, entry));
-              BatchActionRules.checkBytes(
-                  BatchActionRules.valid(messages).mapToInt(NewMessage::bytes).sum(),
-                  SqsQueue.MESSAGE_BYTES_MAX,
-                  SqsErrors.PREFIX);
-              List<CompletableFuture<ActionResult>> outcomes =
-                  messages.stream()
-                      .map(each -> each.thenCompose(message -> publish(call, message)))
-                      .toList();
-              return BatchActionRules.collect(
-                  entries, outcomes, SUCCESSFUL, FAILED, SqsErrors::explain);
-            });
+        .thenCompose(queue -> {
+          entries.forEach(entry -> NewMessage.requireFifoIds(queue, entry));
+          List<CompletableFuture<NewMessage>> messages =
+              BatchActionRules.read(entries, entry -> new NewMessage(queue, entry));
+          BatchActionRules.checkBytes(
+              BatchActionRules.valid(messages).mapToInt(NewMessage::bytes).sum(),
+              SqsQueue.MESSAGE_BYTES_MAX,
+              SqsErrors.PREFIX);
+          List<CompletableFuture<ActionResult>> outcomes =
+              messages.stream()
+                  .map(each -> each.thenCompose(message -> publish(call, message)))
+                  .toList();
+          return BatchActionRules.collect(
+              entries, outcomes, SUCCESSFUL, FAILED, SqsErrors::explain);
+        });
   }
 
   private CompletableFuture<ActionResult> publish(AwsCall call, NewMessage message) {
     return call.gateway()
         .publishAndLocate(message.toMessage(clock.millis(), call.traceId()), List.of())
-        .thenApply(
-            published -> {
-              PublishResult.Position position =
-                  published
-                      .position()
-                      .orElseThrow(() -> SqsErrors.noQueue("the queue was deleted"));
-              meters.sent.increment();
-              return message.result(position);
-            });
+        .thenApply(published -> {
+          PublishResult.Position position =
+              published.position().orElseThrow(() -> SqsErrors.noQueue("the queue was deleted"));
+          meters.sent.increment();
+          return message.result(position);
+        });
   }
 }

@@ -84,14 +84,13 @@ final class SettleActions {
     BatchActionRules.check(entries, SqsErrors.PREFIX);
     return SqsQueueLookup.find(call)
         .thenCompose(queue -> outcomes(call, queue, entries, reader))
-        .thenCompose(
-            outcomes ->
-                BatchActionRules.collect(
-                    entries,
-                    outcomes,
-                    CollectionShape.list("Successful", action + "ResultEntry"),
-                    SendActions.FAILED,
-                    SqsErrors::explain));
+        .thenCompose(outcomes ->
+            BatchActionRules.collect(
+                entries,
+                outcomes,
+                CollectionShape.list("Successful", action + "ResultEntry"),
+                SendActions.FAILED,
+                SqsErrors::explain));
   }
 
   /** Returns a completed future for each entry. */
@@ -106,13 +105,12 @@ final class SettleActions {
                     reader.read(
                         entry, ReceiptHandles.decode(entry.required("ReceiptHandle"), queue))));
     return settle(call, queue, BatchActionRules.valid(read).toList())
-        .thenApply(
-            results -> {
-              Iterator<SettleResponse.Result> next = results.iterator();
-              return read.stream()
-                  .map(each -> each.thenApply(settlement -> outcome(settlement, next.next())))
-                  .toList();
-            });
+        .thenApply(results -> {
+          Iterator<SettleResponse.Result> next = results.iterator();
+          return read.stream()
+              .map(each -> each.thenApply(settlement -> outcome(settlement, next.next())))
+              .toList();
+        });
   }
 
   /** SQS takes any handle of a standard message, but deletes a FIFO one only while it is hidden. */

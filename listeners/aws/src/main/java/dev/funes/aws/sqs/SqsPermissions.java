@@ -35,20 +35,19 @@ final class SqsPermissions {
   private static CompletableFuture<ActionResult> edit(
       AwsCall call, BiFunction<JsonNode, String, String> edit) {
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue -> {
-              String policy =
-                  edit.apply(
-                      SqsPolicies.parse("Policy", queue.stored("Policy").orElse("")), queue.arn());
-              var change =
-                  new AttributeChange(
-                      Map.of("Policy", policy), queue.isFifo(), call.acceptsUnenforced());
-              return SqsQueueActions.alter(
-                  call,
-                  queue,
-                  AlterQueueRequest.newBuilder()
-                      .putAllAttributes(change.stored)
-                      .addAllRemovedAttributes(change.removed));
-            });
+        .thenCompose(queue -> {
+          String policy =
+              edit.apply(
+                  SqsPolicies.parse("Policy", queue.stored("Policy").orElse("")), queue.arn());
+          var change =
+              new AttributeChange(
+                  Map.of("Policy", policy), queue.isFifo(), call.acceptsUnenforced());
+          return SqsQueueActions.alter(
+              call,
+              queue,
+              AlterQueueRequest.newBuilder()
+                  .putAllAttributes(change.stored)
+                  .addAllRemovedAttributes(change.removed));
+        });
   }
 }

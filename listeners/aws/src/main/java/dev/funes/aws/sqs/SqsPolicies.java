@@ -33,10 +33,9 @@ final class SqsPolicies {
     requireMembers("RedrivePolicy", json, "deadLetterTargetArn", "maxReceiveCount");
     String target =
         queueOf(json.path("deadLetterTargetArn"))
-            .orElseThrow(
-                () ->
-                    AwsException.invalid(
-                        "the deadLetterTargetArn of RedrivePolicy must be the ARN of a queue"));
+            .orElseThrow(() ->
+                AwsException.invalid(
+                    "the deadLetterTargetArn of RedrivePolicy must be the ARN of a queue"));
     return Optional.of(
         new Redrive(
             target,

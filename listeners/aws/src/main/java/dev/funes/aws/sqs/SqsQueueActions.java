@@ -69,41 +69,36 @@ final class SqsQueueActions {
     Map<String, String> tags = SqsTags.ofNewQueue(call.params());
     return change
         .resolve(call.caller(), name)
-        .thenCompose(
-            _ -> {
-              QueueSettings.Builder settings =
-                  change.over(DEFAULTS).toBuilder().setOrderedByKey(fifo);
-              if (!fifo
-                  && call.caller().broker().view().featureLevel() >= FeatureLevel.PASSED_RECORDS) {
-                settings.setFair(true);
-              }
-              var request =
-                  CreateQueueRequest.newBuilder()
-                      .setName(name)
-                      .setSettings(settings)
-                      .putAllAttributes(change.stored)
-                      .putAllAttributes(tags)
-                      .setClaimTopic(true)
-                      .build();
-              return BrokerCalls.retryIdempotent(
-                  () ->
-                      call.caller()
-                          .broker()
-                          .queues()
-                          .create(call.context(), request)
-                          .<Void>thenApply(_ -> null)
-                          .exceptionallyCompose(
-                              failure ->
-                                  BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
-                                      ? completedFuture(null)
-                                      : failedFuture(failure)));
-            })
+        .thenCompose(_ -> {
+          QueueSettings.Builder settings = change.over(DEFAULTS).toBuilder().setOrderedByKey(fifo);
+          if (!fifo
+              && call.caller().broker().view().featureLevel() >= FeatureLevel.PASSED_RECORDS) {
+            settings.setFair(true);
+          }
+          var request =
+              CreateQueueRequest.newBuilder()
+                  .setName(name)
+                  .setSettings(settings)
+                  .putAllAttributes(change.stored)
+                  .putAllAttributes(tags)
+                  .setClaimTopic(true)
+                  .build();
+          return BrokerCalls.retryIdempotent(() ->
+              call.caller()
+                  .broker()
+                  .queues()
+                  .create(call.context(), request)
+                  .<Void>thenApply(_ -> null)
+                  .exceptionallyCompose(failure ->
+                      BrokerCalls.failedWith(failure, ErrorCode.QUEUE_EXISTS)
+                          ? completedFuture(null)
+                          : failedFuture(failure)));
+        })
         .thenCompose(_ -> SqsQueueLookup.find(call.caller(), name))
-        .thenApply(
-            queue -> {
-              requireSame(call, queue, change, fifo);
-              return url(call, queue);
-            });
+        .thenApply(queue -> {
+          requireSame(call, queue, change, fifo);
+          return url(call, queue);
+        });
   }
 
   /** Only the attributes in the request are compared. */
@@ -138,54 +133,48 @@ final class SqsQueueActions {
     List<String> names = call.params().texts(ATTRIBUTE_NAMES);
     boolean all = names.contains("All");
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue -> {
-              Map<String, String> view =
-                  AttributeView.of(queue, call.caller().broker().queueLookup());
-              for (String name : names) {
-                if (!name.equals("All")
-                    && !view.containsKey(name)
-                    && !AttributeView.isOptional(name)
-                    && !AttributeView.COUNTS.contains(name)) {
-                  throw SqsErrors.attributeName(
-                      AwsText.quoted(name) + " is not an attribute of queues");
-                }
-              }
-              boolean needsCounts = all || names.stream().anyMatch(AttributeView.COUNTS::contains);
-              return (needsCounts
-                      ? figures(call, queue).thenApply(AttributeView::counts)
-                      : completedFuture(Map.<String, String>of()))
-                  .thenApply(
-                      counts -> {
-                        view.putAll(counts);
-                        view.keySet().removeIf(name -> !all && !names.contains(name));
-                        return view.isEmpty()
-                            ? new ActionResult()
-                            : new ActionResult().put(ATTRIBUTES, view);
-                      });
-            });
+        .thenCompose(queue -> {
+          Map<String, String> view = AttributeView.of(queue, call.caller().broker().queueLookup());
+          for (String name : names) {
+            if (!name.equals("All")
+                && !view.containsKey(name)
+                && !AttributeView.isOptional(name)
+                && !AttributeView.COUNTS.contains(name)) {
+              throw SqsErrors.attributeName(
+                  AwsText.quoted(name) + " is not an attribute of queues");
+            }
+          }
+          boolean needsCounts = all || names.stream().anyMatch(AttributeView.COUNTS::contains);
+          return (needsCounts
+                  ? figures(call, queue).thenApply(AttributeView::counts)
+                  : completedFuture(Map.<String, String>of()))
+              .thenApply(counts -> {
+                view.putAll(counts);
+                view.keySet().removeIf(name -> !all && !names.contains(name));
+                return view.isEmpty()
+                    ? new ActionResult()
+                    : new ActionResult().put(ATTRIBUTES, view);
+              });
+        });
   }
 
   /** Waits out a change of leadership, because a partial count would look like an emptier queue. */
   static CompletableFuture<QueueFigures> figures(AwsCall call, SqsQueue queue) {
     var request =
         DescribeQueueRequest.newBuilder().setName(queue.resource()).setCountDelayed(true).build();
-    return BrokerCalls.retryIdempotent(
-        () ->
-            call.caller()
-                .broker()
-                .queues()
-                .describe(call.context(), request)
-                .thenApply(
-                    response -> {
-                      QueueSummary summary = response.getSummary();
-                      if (summary.getIncomplete()) {
-                        throw new GatewayException(
-                            GatewayException.Kind.UNAVAILABLE,
-                            "a partition of the queue has no leader");
-                      }
-                      return summary.getFigures();
-                    }));
+    return BrokerCalls.retryIdempotent(() ->
+        call.caller()
+            .broker()
+            .queues()
+            .describe(call.context(), request)
+            .thenApply(response -> {
+              QueueSummary summary = response.getSummary();
+              if (summary.getIncomplete()) {
+                throw new GatewayException(
+                    GatewayException.Kind.UNAVAILABLE, "a partition of the queue has no leader");
+              }
+              return summary.getFigures();
+            }));
   }
 
   CompletableFuture<ActionResult> alter(AwsCall call) {
@@ -194,23 +183,21 @@ final class SqsQueueActions {
       throw AwsException.missing("Attributes");
     }
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue -> {
-              AttributeChange change =
-                  new AttributeChange(attributes, queue.isFifo(), call.acceptsUnenforced());
-              change.store(SqsQueue.MODIFIED, Long.toString(clock.millis() / 1_000));
-              return change
-                  .resolve(call.caller(), queue.name())
-                  .thenCompose(
-                      _ ->
-                          alter(
-                              call,
-                              queue,
-                              AlterQueueRequest.newBuilder()
-                                  .setSettings(change.settings)
-                                  .putAllAttributes(change.stored)
-                                  .addAllRemovedAttributes(change.removed)));
-            });
+        .thenCompose(queue -> {
+          AttributeChange change =
+              new AttributeChange(attributes, queue.isFifo(), call.acceptsUnenforced());
+          change.store(SqsQueue.MODIFIED, Long.toString(clock.millis() / 1_000));
+          return change
+              .resolve(call.caller(), queue.name())
+              .thenCompose(_ ->
+                  alter(
+                      call,
+                      queue,
+                      AlterQueueRequest.newBuilder()
+                          .setSettings(change.settings)
+                          .putAllAttributes(change.stored)
+                          .addAllRemovedAttributes(change.removed)));
+        });
   }
 
   static CompletableFuture<ActionResult> alter(
@@ -223,35 +210,32 @@ final class SqsQueueActions {
 
   static CompletableFuture<ActionResult> delete(AwsCall call) {
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue -> {
-              var request =
-                  DeleteQueueRequest.newBuilder()
-                      .setName(queue.resource())
-                      .setQueueId(queue.id())
-                      .build();
-              return BrokerCalls.retryIdempotent(
-                  () ->
-                      BrokerCalls.ignoring(
-                          ErrorCode.UNKNOWN_QUEUE,
-                          call.caller().broker().queues().delete(call.context(), request)));
-            })
+        .thenCompose(queue -> {
+          var request =
+              DeleteQueueRequest.newBuilder()
+                  .setName(queue.resource())
+                  .setQueueId(queue.id())
+                  .build();
+          return BrokerCalls.retryIdempotent(() ->
+              BrokerCalls.ignoring(
+                  ErrorCode.UNKNOWN_QUEUE,
+                  call.caller().broker().queues().delete(call.context(), request)));
+        })
         .thenApply(_ -> ActionResult.none());
   }
 
   static CompletableFuture<ActionResult> purge(AwsCall call) {
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue ->
-                call.caller()
-                    .broker()
-                    .queues()
-                    .purge(
-                        call.context(),
-                        PurgeQueueRequest.newBuilder()
-                            .setQueue(queue.resource())
-                            .setIncludeLeased(true)
-                            .build())
-                    .thenApply(_ -> ActionResult.none()));
+        .thenCompose(queue ->
+            call.caller()
+                .broker()
+                .queues()
+                .purge(
+                    call.context(),
+                    PurgeQueueRequest.newBuilder()
+                        .setQueue(queue.resource())
+                        .setIncludeLeased(true)
+                        .build())
+                .thenApply(_ -> ActionResult.none()));
   }
 }

@@ -49,11 +49,8 @@ final class SqsQueueLookup {
     return caller
         .requireWriteToQueue(name, topicOf(caller, resource))
         .thenCompose(_ -> caller.broker().queueLookup().find(resource))
-        .thenCompose(
-            queue ->
-                caller
-                    .requireWriteToQueue(name, queue.getTopic())
-                    .thenApply(_ -> reachable(queue)));
+        .thenCompose(queue ->
+            caller.requireWriteToQueue(name, queue.getTopic()).thenApply(_ -> reachable(queue)));
   }
 
   /** Needs what either of the other two lookups needs. */
@@ -63,17 +60,16 @@ final class SqsQueueLookup {
         .broker()
         .authorizer()
         .ready(caller.context())
-        .thenCompose(
-            _ ->
-                mayWrite(caller, topic)
-                    ? findToWrite(caller, name)
-                    : find(caller, name)
-                        .exceptionallyCompose(
-                            // A denial brings this node's rules up to date.
-                            failure ->
-                                mayWrite(caller, topic)
-                                    ? findToWrite(caller, name)
-                                    : failedFuture(failure)));
+        .thenCompose(_ ->
+            mayWrite(caller, topic)
+                ? findToWrite(caller, name)
+                : find(caller, name)
+                    .exceptionallyCompose(
+                        // A denial brings this node's rules up to date.
+                        failure ->
+                            mayWrite(caller, topic)
+                                ? findToWrite(caller, name)
+                                : failedFuture(failure)));
   }
 
   static boolean mayWrite(GatewayCaller caller, String topic) {
@@ -103,19 +99,14 @@ final class SqsQueueLookup {
         .authorizer()
         .ready(caller.context())
         .thenCompose(_ -> BrokerCalls.retryIdempotent(lookup::sync))
-        .thenApply(
-            _ ->
-                lookup.all().tailMap(fromStart ? start : after, fromStart).values().stream()
-                    .takeWhile(queue -> queue.getName().startsWith(start))
-                    .map(SqsQueue::new)
-                    .filter(
-                        queue ->
-                            wanted.test(queue)
-                                && queue.name().startsWith(prefix)
-                                && queue.isReachable())
-                    .filter(
-                        queue ->
-                            mayDescribe(caller, queue.resource(), queue.definition().getTopic())));
+        .thenApply(_ ->
+            lookup.all().tailMap(fromStart ? start : after, fromStart).values().stream()
+                .takeWhile(queue -> queue.getName().startsWith(start))
+                .map(SqsQueue::new)
+                .filter(queue ->
+                    wanted.test(queue) && queue.name().startsWith(prefix) && queue.isReachable())
+                .filter(
+                    queue -> mayDescribe(caller, queue.resource(), queue.definition().getTopic())));
   }
 
   private static boolean mayDescribe(GatewayCaller caller, String resource, String topic) {

@@ -37,13 +37,12 @@ final class SqsTags {
       throw AwsException.missing("Tags");
     }
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue ->
-                SqsQueueActions.alter(
-                    call,
-                    queue,
-                    AlterQueueRequest.newBuilder()
-                        .putAllAttributes(attributes(tags, of(queue).keySet()))));
+        .thenCompose(queue ->
+            SqsQueueActions.alter(
+                call,
+                queue,
+                AlterQueueRequest.newBuilder()
+                    .putAllAttributes(attributes(tags, of(queue).keySet()))));
   }
 
   static CompletableFuture<ActionResult> remove(AwsCall call) {
@@ -55,10 +54,9 @@ final class SqsTags {
       throw AwsException.missing("TagKeys");
     }
     return SqsQueueLookup.find(call)
-        .thenCompose(
-            queue ->
-                SqsQueueActions.alter(
-                    call, queue, AlterQueueRequest.newBuilder().addAllRemovedAttributes(names)));
+        .thenCompose(queue ->
+            SqsQueueActions.alter(
+                call, queue, AlterQueueRequest.newBuilder().addAllRemovedAttributes(names)));
   }
 
   static CompletableFuture<ActionResult> list(AwsCall call) {
@@ -73,12 +71,11 @@ final class SqsTags {
     queue
         .definition()
         .getAttributesMap()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(PREFIX)) {
-                tags.put(name.substring(PREFIX.length()), value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(PREFIX)) {
+            tags.put(name.substring(PREFIX.length()), value);
+          }
+        });
     return tags;
   }
 
@@ -87,15 +84,14 @@ final class SqsTags {
       throw AwsException.invalid("a queue must have at most " + COUNT_MAX + " tags");
     }
     Map<String, String> attributes = new HashMap<>();
-    tags.forEach(
-        (key, value) -> {
-          if (key.isEmpty() || !fits(key, KEY_LENGTH_MAX) || !fits(value, VALUE_LENGTH_MAX)) {
-            throw AwsException.invalid(
-                "the tag %s must have a key of 1 to %d and a value of at most %d printable characters"
-                    .formatted(AwsText.quoted(key), KEY_LENGTH_MAX, VALUE_LENGTH_MAX));
-          }
-          attributes.put(PREFIX + key, value);
-        });
+    tags.forEach((key, value) -> {
+      if (key.isEmpty() || !fits(key, KEY_LENGTH_MAX) || !fits(value, VALUE_LENGTH_MAX)) {
+        throw AwsException.invalid(
+            "the tag %s must have a key of 1 to %d and a value of at most %d printable characters"
+                .formatted(AwsText.quoted(key), KEY_LENGTH_MAX, VALUE_LENGTH_MAX));
+      }
+      attributes.put(PREFIX + key, value);
+    });
     return attributes;
   }
 

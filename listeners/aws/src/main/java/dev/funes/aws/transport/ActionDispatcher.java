@@ -32,14 +32,11 @@ final class ActionDispatcher {
               .register(registry);
       service
           .actions()
-          .forEach(
-              (name, action) -> {
-                Operation operation = new Operation(service, name, action, requests);
-                byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(operation);
-                service
-                    .jsonTarget()
-                    .ifPresent(target -> byTarget.put(target + "." + name, operation));
-              });
+          .forEach((name, action) -> {
+            Operation operation = new Operation(service, name, action, requests);
+            byName.computeIfAbsent(name, _ -> new ArrayList<>()).add(operation);
+            service.jsonTarget().ifPresent(target -> byTarget.put(target + "." + name, operation));
+          });
     }
     var _ = errors("InternalFailure"); // So that the metric exists before the first error.
   }
@@ -62,12 +59,11 @@ final class ActionDispatcher {
     String name =
         params
             .text("Action")
-            .orElseThrow(
-                () ->
-                    new AwsException(
-                        400,
-                        "MissingAction",
-                        "this port serves SQS and SNS; a request needs the parameter Action or the header X-Amz-Target"));
+            .orElseThrow(() ->
+                new AwsException(
+                    400,
+                    "MissingAction",
+                    "this port serves SQS and SNS; a request needs the parameter Action or the header X-Amz-Target"));
     String version = params.text("Version").orElse("");
     boolean isKnown = all.stream().anyMatch(service -> service.version().equals(version));
     return byName.getOrDefault(name, List.of()).stream()

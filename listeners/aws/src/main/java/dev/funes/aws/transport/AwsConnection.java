@@ -227,18 +227,16 @@ final class AwsConnection extends ProtocolConnection {
     var _ =
         channel
             .writeAndFlush(last)
-            .addListener(
-                written ->
-                    run(
-                        () -> {
-                          serving = false;
-                          exchange = null;
-                          heldBytes = 0;
-                          if (!written.isSuccess() || !keepAlive || stopping) {
-                            discarding = true;
-                            closeSocket();
-                          }
-                        }));
+            .addListener(written ->
+                run(() -> {
+                  serving = false;
+                  exchange = null;
+                  heldBytes = 0;
+                  if (!written.isSuccess() || !keepAlive || stopping) {
+                    discarding = true;
+                    closeSocket();
+                  }
+                }));
   }
 
   private void rejectUnread(AwsHttpExchange current, AwsException problem) {

@@ -66,12 +66,11 @@ final class AwsHttpExchange {
   CompletableFuture<FullHttpResponse> run(
       byte[] body, RequestAuthenticator authenticator, AwsSession session) {
     return Futures.call(() -> serve(body, authenticator, session))
-        .exceptionally(
-            failure ->
-                reject(
-                    BrokerErrors.unwrap(failure) instanceof AuthenticationException denial
-                        ? new AwsException(denial.status(), denial.code(), denial.getMessage())
-                        : service.explain(failure)));
+        .exceptionally(failure ->
+            reject(
+                BrokerErrors.unwrap(failure) instanceof AuthenticationException denial
+                    ? new AwsException(denial.status(), denial.code(), denial.getMessage())
+                    : service.explain(failure)));
   }
 
   FullHttpResponse reject(AwsException error) {
@@ -113,36 +112,31 @@ final class AwsHttpExchange {
             ? completedFuture(RequestContext.ofClient(Principal.ANONYMOUS, client.connection()))
             : authenticator.authenticate(request, body);
     return origin
-        .thenCompose(
-            context ->
-                (isLink ? session.connect(context) : session.open(context, publishes))
-                    .thenCompose(
-                        gateway -> {
-                          GatewayCaller caller =
-                              new GatewayCaller(
-                                  transport.node().broker(),
-                                  context,
-                                  ResourceNames.DEFAULT_VIRTUAL_HOST);
-                          return operation
-                              .action()
-                              .run(
-                                  new AwsCall(
-                                      params,
-                                      caller,
-                                      gateway,
-                                      endpoint,
-                                      path,
-                                      traceId(),
-                                      transport.acceptsUnenforced(),
-                                      abandoned));
-                        }))
-        .thenApply(
-            result ->
-                response(
-                    200,
-                    isJson()
-                        ? JsonReplies.result(result)
-                        : XmlReplies.result(service.xmlNamespace(), operation.name(), result, id)));
+        .thenCompose(context ->
+            (isLink ? session.connect(context) : session.open(context, publishes))
+                .thenCompose(gateway -> {
+                  GatewayCaller caller =
+                      new GatewayCaller(
+                          transport.node().broker(), context, ResourceNames.DEFAULT_VIRTUAL_HOST);
+                  return operation
+                      .action()
+                      .run(
+                          new AwsCall(
+                              params,
+                              caller,
+                              gateway,
+                              endpoint,
+                              path,
+                              traceId(),
+                              transport.acceptsUnenforced(),
+                              abandoned));
+                }))
+        .thenApply(result ->
+            response(
+                200,
+                isJson()
+                    ? JsonReplies.result(result)
+                    : XmlReplies.result(service.xmlNamespace(), operation.name(), result, id)));
   }
 
   /** With TLS, the certificate already ties the host name to this node. */

@@ -40,9 +40,8 @@ final class AwsSession {
       throw new AwsException(503, "RequestThrottled", limit.message());
     }
     return connect(context)
-        .thenCompose(
-            opened ->
-                publishes ? opened.capacity().thenApply(_ -> opened) : completedFuture(opened));
+        .thenCompose(opened ->
+            publishes ? opened.capacity().thenApply(_ -> opened) : completedFuture(opened));
   }
 
   /** Completes when pending messages have a result. */

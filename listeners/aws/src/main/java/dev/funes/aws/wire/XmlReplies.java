@@ -71,13 +71,12 @@ public final class XmlReplies {
           collection(
               shape,
               name ->
-                  entries.forEach(
-                      (key, value) -> {
-                        open(name);
-                        element(shape.key(), key);
-                        element(shape.value(), value);
-                        close(name);
-                      }));
+                  entries.forEach((key, value) -> {
+                    open(name);
+                    element(shape.key(), key);
+                    element(shape.value(), value);
+                    close(name);
+                  }));
     }
   }
 

@@ -86,13 +86,12 @@ class AccessKeysTest {
         String url =
             sqs.createQueue(queue -> queue.queueName("ann.fifo").attributes(fifo)).queueUrl();
         var sent =
-            sqs.sendMessage(
-                message ->
-                    message
-                        .queueUrl(url)
-                        .messageBody("größer")
-                        .messageGroupId("g")
-                        .messageDeduplicationId("d"));
+            sqs.sendMessage(message ->
+                message
+                    .queueUrl(url)
+                    .messageBody("größer")
+                    .messageGroupId("g")
+                    .messageDeduplicationId("d"));
 
         messageIds.add(sent.messageId());
         assertError(() -> sqs.createQueue(queue -> queue.queueName("other")), "AccessDenied");
@@ -121,14 +120,13 @@ class AccessKeysTest {
     Path audit = CLUSTER.node(1).replica().dataDirectory().resolve("audit/audit.log");
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(audit)
-                    .content()
-                    .containsPattern("\"admin\".*CreateAccessKey.*bob")
-                    .containsPattern("\"authenticated\".*bob.*SigV4")
-                    .containsPattern("authentication-failed.*bob.*SigV4.*" + key.key().id())
-                    .contains("DeleteUser", "the access key does not exist"));
+        .untilAsserted(() ->
+            assertThat(audit)
+                .content()
+                .containsPattern("\"admin\".*CreateAccessKey.*bob")
+                .containsPattern("\"authenticated\".*bob.*SigV4")
+                .containsPattern("authentication-failed.*bob.*SigV4.*" + key.key().id())
+                .contains("DeleteUser", "the access key does not exist"));
     assertThat(audit).content().doesNotContain(key.secret(), "s3cret");
   }
 
@@ -189,9 +187,8 @@ class AccessKeysTest {
         .credentialsProvider(credentials)
         .httpClientBuilder(
             UrlConnectionHttpClient.builder()
-                .proxyConfiguration(
-                    proxy ->
-                        proxy.useEnvironmentVariablesValues(false).useSystemPropertyValues(false))
+                .proxyConfiguration(proxy ->
+                    proxy.useEnvironmentVariablesValues(false).useSystemPropertyValues(false))
                 .tlsKeyManagersProvider(() -> keys)
                 .tlsTrustManagersProvider(AccessKeysTest::trust))
         .overrideConfiguration(

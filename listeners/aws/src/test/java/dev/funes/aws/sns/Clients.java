@@ -56,13 +56,10 @@ record Clients(SnsClient sns, SqsClient sqs) {
 
   /** Returns the ARN. */
   String queue(String name) {
-    sqs.createQueue(
-        r ->
-            r.queueName(name)
-                .attributes(
-                    name.endsWith(".fifo")
-                        ? Map.of(QueueAttributeName.FIFO_QUEUE, "true")
-                        : Map.of()));
+    sqs.createQueue(r ->
+        r.queueName(name)
+            .attributes(
+                name.endsWith(".fifo") ? Map.of(QueueAttributeName.FIFO_QUEUE, "true") : Map.of()));
     return Arns.of("sqs", name);
   }
 
@@ -70,25 +67,23 @@ record Clients(SnsClient sns, SqsClient sqs) {
   String subscribe(String topic, String destination, Map<String, String> attributes) {
     boolean isUrl = destination.startsWith("http:");
     String endpoint = isUrl ? destination : queue(destination);
-    return sns.subscribe(
-            r ->
-                r.topicArn(topic)
-                    .protocol(isUrl ? "http" : "sqs")
-                    .endpoint(endpoint)
-                    .attributes(attributes)
-                    .returnSubscriptionArn(true))
+    return sns.subscribe(r ->
+            r.topicArn(topic)
+                .protocol(isUrl ? "http" : "sqs")
+                .endpoint(endpoint)
+                .attributes(attributes)
+                .returnSubscriptionArn(true))
         .subscriptionArn();
   }
 
   /** Subscribes a queue without creating it, with raw delivery and a dead-letter queue. */
   String subscribeWithRedrive(String topic, String queue, String dead) {
     String policy = quoted("{'deadLetterTargetArn':'" + Arns.of("sqs", dead) + "'}");
-    return sns.subscribe(
-            r ->
-                r.topicArn(topic)
-                    .protocol("sqs")
-                    .endpoint(Arns.of("sqs", queue))
-                    .attributes(Map.of("RawMessageDelivery", "true", "RedrivePolicy", policy)))
+    return sns.subscribe(r ->
+            r.topicArn(topic)
+                .protocol("sqs")
+                .endpoint(Arns.of("sqs", queue))
+                .attributes(Map.of("RawMessageDelivery", "true", "RedrivePolicy", policy)))
         .subscriptionArn();
   }
 
@@ -102,22 +97,20 @@ record Clients(SnsClient sns, SqsClient sqs) {
     await()
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              for (Message message :
-                  sqs.receiveMessage(
-                          r ->
-                              r.queueUrl(queue)
-                                  .maxNumberOfMessages(10)
-                                  .waitTimeSeconds(1)
-                                  .messageAttributeNames("All")
-                                  .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
-                      .messages()) {
-                all.add(message);
-                sqs.deleteMessage(r -> r.queueUrl(queue).receiptHandle(message.receiptHandle()));
-              }
-              return all.size() >= count;
-            });
+        .until(() -> {
+          for (Message message :
+              sqs.receiveMessage(r ->
+                      r.queueUrl(queue)
+                          .maxNumberOfMessages(10)
+                          .waitTimeSeconds(1)
+                          .messageAttributeNames("All")
+                          .messageSystemAttributeNames(MessageSystemAttributeName.ALL))
+                  .messages()) {
+            all.add(message);
+            sqs.deleteMessage(r -> r.queueUrl(queue).receiptHandle(message.receiptHandle()));
+          }
+          return all.size() >= count;
+        });
     return all;
   }
 

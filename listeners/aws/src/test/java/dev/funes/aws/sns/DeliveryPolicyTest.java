@@ -41,9 +41,8 @@ final class DeliveryPolicyTest {
             "{'healthyRetryPolicy':{'numRetries':100,'minDelayTarget':60}}", "3600 seconds",
             "{'healthyRetryPolicy':{'retries':1}}", "'retries' is not one of",
             "{'requestPolicy':{'headerContentType':'a/b\\r\\nc: d'}}", "media type")
-        .forEach(
-            (policy, cause) ->
-                assertThatThrownBy(() -> seconds("", policy)).hasMessageContaining(cause));
+        .forEach((policy, cause) ->
+            assertThatThrownBy(() -> seconds("", policy)).hasMessageContaining(cause));
   }
 
   private static List<Long> seconds(String topic, String own) {

@@ -74,12 +74,8 @@ class ProvisioningTest {
 
     String subscription =
         aws.sns()
-            .subscribe(
-                r ->
-                    r.topicArn(topic)
-                        .protocol("sqs")
-                        .endpoint(ARN + "target.fifo")
-                        .attributes(redrive))
+            .subscribe(r ->
+                r.topicArn(topic).protocol("sqs").endpoint(ARN + "target.fifo").attributes(redrive))
             .subscriptionArn();
 
     assertThat(aws.sns().getTopicAttributes(r -> r.topicArn(topic)).attributes())
@@ -96,13 +92,12 @@ class ProvisioningTest {
     aws.subscribe(topic, "raw-target.fifo", Map.of("RawMessageDelivery", "true"));
 
     aws.sns()
-        .publish(
-            r ->
-                r.topicArn(topic)
-                    .message("m")
-                    .messageGroupId("g")
-                    .messageDeduplicationId("d")
-                    .overrideConfiguration(c -> c.putHeader("X-Amzn-Trace-Id", "Root=1-a")));
+        .publish(r ->
+            r.topicArn(topic)
+                .message("m")
+                .messageGroupId("g")
+                .messageDeduplicationId("d")
+                .overrideConfiguration(c -> c.putHeader("X-Amzn-Trace-Id", "Root=1-a")));
 
     Message message = aws.receive("raw-target.fifo", 1).getFirst();
     assertThat(message.messageAttributes()).isEmpty();

@@ -228,12 +228,11 @@ class SnsHttpTest {
         denied,
         "WRITE",
         () ->
-            carl.subscribe(
-                r ->
-                    r.topicArn(topic)
-                        .protocol("http")
-                        .endpoint(endpoint.url("/hooks/carl"))
-                        .attributes(redrive)));
+            carl.subscribe(r ->
+                r.topicArn(topic)
+                    .protocol("http")
+                    .endpoint(endpoint.url("/hooks/carl"))
+                    .attributes(redrive)));
   }
 
   @Test
@@ -337,10 +336,9 @@ class SnsHttpTest {
   private static void awaitDropped(String exchange, Map<String, Long> expected) {
     await()
         .atMost(Clients.PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(secured.admin().exchanges().describe("/", exchange).droppedTotal())
-                    .isEqualTo(expected));
+        .untilAsserted(() ->
+            assertThat(secured.admin().exchanges().describe("/", exchange).droppedTotal())
+                .isEqualTo(expected));
   }
 
   private static void confirm(String topic, String path, Map<String, String> attributes) {

@@ -62,10 +62,9 @@ class SnsRedriveTest extends SnsFixture {
     try (Admin admin = Admin.open(config())) {
       await()
           .atMost(Clients.PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(admin.exchanges().describe("/", "counted").droppedTotal())
-                      .isEqualTo(Map.of("undeliverable", 1L)));
+          .untilAsserted(() ->
+              assertThat(admin.exchanges().describe("/", "counted").droppedTotal())
+                  .isEqualTo(Map.of("undeliverable", 1L)));
     }
   }
 
@@ -145,11 +144,10 @@ class SnsRedriveTest extends SnsFixture {
   }
 
   private static void publish(String topic, String body) {
-    sns.publish(
-        r ->
-            r.topicArn(topic)
-                .message(body)
-                .messageGroupId("g")
-                .messageDeduplicationId(topic.endsWith(".fifo") ? body : null));
+    sns.publish(r ->
+        r.topicArn(topic)
+            .message(body)
+            .messageGroupId("g")
+            .messageDeduplicationId(topic.endsWith(".fifo") ? body : null));
   }
 }

@@ -38,16 +38,14 @@ class SnsSubscriptionsTest extends SnsFixture {
     String order = quoted("{'items':[{'sku':'b'},{'sku':'a'}]}");
     var tags = attribute("String.Array", quoted("['y','x']"));
 
-    sns.publish(
-        r ->
-            r.topicArn(topic)
-                .message("small")
-                .messageAttributes(Map.of("n", attribute("Number", "5"), "tags", tags)));
-    sns.publish(
-        r ->
-            r.topicArn(topic)
-                .message("large")
-                .messageAttributes(Map.of("n", attribute("Number", "6"), "tags", tags)));
+    sns.publish(r ->
+        r.topicArn(topic)
+            .message("small")
+            .messageAttributes(Map.of("n", attribute("Number", "5"), "tags", tags)));
+    sns.publish(r ->
+        r.topicArn(topic)
+            .message("large")
+            .messageAttributes(Map.of("n", attribute("Number", "6"), "tags", tags)));
     aws.publish(topic, order);
     sns.setSubscriptionAttributes(
         r -> r.subscriptionArn(byAttributes).attributeName("FilterPolicy").attributeValue("{}"));
@@ -111,11 +109,10 @@ class SnsSubscriptionsTest extends SnsFixture {
     try (Admin admin = Admin.open(config())) {
       assertThat(admin.exchanges().describe("/", "again").bindings())
           .singleElement()
-          .satisfies(
-              binding ->
-                  assertThat(binding.arguments())
-                      .containsEntry("delivery", "raw")
-                      .containsKey("attribute-filter"));
+          .satisfies(binding ->
+              assertThat(binding.arguments())
+                  .containsEntry("delivery", "raw")
+                  .containsKey("attribute-filter"));
     }
 
     sns.unsubscribe(r -> r.subscriptionArn(arn));

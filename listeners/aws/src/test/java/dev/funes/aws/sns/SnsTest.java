@@ -47,12 +47,11 @@ class SnsTest extends SnsFixture {
             .build();
 
     String id =
-        sns.publish(
-                r ->
-                    r.topicArn(topic)
-                        .message(body)
-                        .subject("Hi")
-                        .messageAttributes(Map.of("n", attribute("Number", "7"), "ß", bytes)))
+        sns.publish(r ->
+                r.topicArn(topic)
+                    .message(body)
+                    .subject("Hi")
+                    .messageAttributes(Map.of("n", attribute("Number", "7"), "ß", bytes)))
             .messageId();
 
     Message wrapped = aws.receive("fan-envelope", 1).getFirst();
@@ -91,12 +90,8 @@ class SnsTest extends SnsFixture {
 
     aws.subscribe(topic, "later.fifo", RAW); // Only the topic knows that d0 is a duplicate.
     PublishResponse repeated =
-        sns.publish(
-            r ->
-                r.topicArn(topic)
-                    .message("again")
-                    .messageGroupId("g")
-                    .messageDeduplicationId("d0"));
+        sns.publish(r ->
+            r.topicArn(topic).message("again").messageGroupId("g").messageDeduplicationId("d0"));
     fails(
         "InvalidParameter",
         "requires MessageDeduplicationId",
@@ -104,13 +99,12 @@ class SnsTest extends SnsFixture {
     sns.setTopicAttributes(
         r -> r.topicArn(topic).attributeName("ContentBasedDeduplication").attributeValue("true"));
     List<String> bodies = List.of("1", "2", "1", "3", "4");
-    sns.publishBatch(
-        r ->
-            r.topicArn(topic)
-                .publishBatchRequestEntries(
-                    IntStream.range(0, 5)
-                        .mapToObj(i -> entry("e" + i, bodies.get(i)).messageGroupId("g").build())
-                        .toList()));
+    sns.publishBatch(r ->
+        r.topicArn(topic)
+            .publishBatchRequestEntries(
+                IntStream.range(0, 5)
+                    .mapToObj(i -> entry("e" + i, bodies.get(i)).messageGroupId("g").build())
+                    .toList()));
 
     assertThat(repeated.messageId()).isEqualTo(original.messageId());
     assertThat(repeated.sequenceNumber()).isEqualTo(original.sequenceNumber());
@@ -128,17 +122,16 @@ class SnsTest extends SnsFixture {
     aws.subscribe(topic, "batch", RAW);
 
     var result =
-        sns.publishBatch(
-            r ->
-                r.topicArn(topic)
-                    .publishBatchRequestEntries(
-                        entry("a", quoted("{'default':'d','sqs':'for queues'}"))
-                            .messageStructure("json")
-                            .build(),
-                        entry("b", quoted("{'sqs':'no default'}")).messageStructure("json").build(),
-                        entry("c", quoted("{'default':'d','http':'h'}"))
-                            .messageStructure("json")
-                            .build()));
+        sns.publishBatch(r ->
+            r.topicArn(topic)
+                .publishBatchRequestEntries(
+                    entry("a", quoted("{'default':'d','sqs':'for queues'}"))
+                        .messageStructure("json")
+                        .build(),
+                    entry("b", quoted("{'sqs':'no default'}")).messageStructure("json").build(),
+                    entry("c", quoted("{'default':'d','http':'h'}"))
+                        .messageStructure("json")
+                        .build()));
 
     assertThat(result.successful()).extracting(each -> each.id()).containsExactly("a", "c");
     assertThat(result.failed())
@@ -150,20 +143,17 @@ class SnsTest extends SnsFixture {
         "BatchRequestTooLong",
         "262144",
         () ->
-            sns.publishBatch(
-                r ->
-                    r.topicArn(topic)
-                        .publishBatchRequestEntries(
-                            entry("a", half).build(), entry("b", half).build())));
+            sns.publishBatch(r ->
+                r.topicArn(topic)
+                    .publishBatchRequestEntries(
+                        entry("a", half).build(), entry("b", half).build())));
     fails(
         "BatchEntryIdsNotDistinct",
         "'a'",
         () ->
-            sns.publishBatch(
-                r ->
-                    r.topicArn(topic)
-                        .publishBatchRequestEntries(
-                            entry("a", "1").build(), entry("a", "2").build())));
+            sns.publishBatch(r ->
+                r.topicArn(topic)
+                    .publishBatchRequestEntries(entry("a", "1").build(), entry("a", "2").build())));
   }
 
   @Test
@@ -217,12 +207,11 @@ class SnsTest extends SnsFixture {
       aws.subscribe(topic, "untyped", RAW);
       Function<String, PublishResponse> publish =
           body ->
-              sns.publish(
-                  r ->
-                      r.topicArn(topic)
-                          .message(body)
-                          .messageGroupId("g")
-                          .messageDeduplicationId(name.endsWith(".fifo") ? "same" : null));
+              sns.publish(r ->
+                  r.topicArn(topic)
+                      .message(body)
+                      .messageGroupId("g")
+                      .messageDeduplicationId(name.endsWith(".fifo") ? "same" : null));
       fails("InvalidParameter", "total", () -> publish.apply(bad));
       var _ = publish.apply(good);
       assertThat(aws.bodies("typed", 1)).containsExactly(good);
@@ -231,25 +220,20 @@ class SnsTest extends SnsFixture {
 
     var batch =
         aws.sqs()
-            .sendMessageBatch(
-                r ->
-                    r.queueUrl("typed")
-                        .entries(
-                            SendMessageBatchRequestEntry.builder()
-                                .id("bad")
-                                .messageBody(bad)
-                                .build(),
-                            SendMessageBatchRequestEntry.builder()
-                                .id("good")
-                                .messageBody(good)
-                                .build()));
+            .sendMessageBatch(r ->
+                r.queueUrl("typed")
+                    .entries(
+                        SendMessageBatchRequestEntry.builder().id("bad").messageBody(bad).build(),
+                        SendMessageBatchRequestEntry.builder()
+                            .id("good")
+                            .messageBody(good)
+                            .build()));
     assertThat(batch.failed())
         .singleElement()
-        .satisfies(
-            entry ->
-                assertThat(entry.id() + " " + entry.code() + " " + entry.message())
-                    .startsWith("bad InvalidParameterValue")
-                    .contains("total"));
+        .satisfies(entry ->
+            assertThat(entry.id() + " " + entry.code() + " " + entry.message())
+                .startsWith("bad InvalidParameterValue")
+                .contains("total"));
     assertThat(aws.bodies("typed", 1)).containsExactly(good);
   }
 

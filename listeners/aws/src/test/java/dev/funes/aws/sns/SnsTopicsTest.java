@@ -59,11 +59,10 @@ class SnsTopicsTest extends SnsFixture {
         invalid,
         "denies",
         () ->
-            sns.setTopicAttributes(
-                r ->
-                    r.topicArn(topic)
-                        .attributeName("Policy")
-                        .attributeValue(quoted("{'Statement':[{'Effect':'Deny'}]}"))));
+            sns.setTopicAttributes(r ->
+                r.topicArn(topic)
+                    .attributeName("Policy")
+                    .attributeValue(quoted("{'Statement':[{'Effect':'Deny'}]}"))));
     fails(
         invalid,
         "'lambda'",
@@ -78,11 +77,10 @@ class SnsTopicsTest extends SnsFixture {
         "ParameterValueInvalid",
         "'n'",
         () ->
-            sns.publish(
-                r ->
-                    r.topicArn(topic)
-                        .message("x")
-                        .messageAttributes(Map.of("n", attribute("Number", "x")))));
+            sns.publish(r ->
+                r.topicArn(topic)
+                    .message("x")
+                    .messageAttributes(Map.of("n", attribute("Number", "x")))));
     fails(
         invalid,
         "255",
@@ -129,12 +127,11 @@ class SnsTopicsTest extends SnsFixture {
     String topic = aws.topic("permitted");
     Map<String, String> before = sns.getTopicAttributes(r -> r.topicArn(topic)).attributes();
 
-    sns.addPermission(
-        r ->
-            r.topicArn(topic)
-                .label("a")
-                .awsAccountIds("111122223333")
-                .actionNames("Publish", "Subscribe"));
+    sns.addPermission(r ->
+        r.topicArn(topic)
+            .label("a")
+            .awsAccountIds("111122223333")
+            .actionNames("Publish", "Subscribe"));
     assertThat(sns.getTopicAttributes(r -> r.topicArn(topic)).attributes().get("Policy"))
         .contains(quoted("['SNS:Publish','SNS:Subscribe']"), "111122223333", topic);
     sns.removePermission(r -> r.topicArn(topic).label("a"));

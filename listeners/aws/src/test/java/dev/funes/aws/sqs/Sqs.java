@@ -35,11 +35,10 @@ record Sqs(SqsClient client) implements AutoCloseable {
             SqsClient.builder()
                 .httpClientBuilder(
                     http.socketTimeout(PATIENCE)
-                        .proxyConfiguration(
-                            proxy ->
-                                proxy
-                                    .useSystemPropertyValues(false)
-                                    .useEnvironmentVariablesValues(false))),
+                        .proxyConfiguration(proxy ->
+                            proxy
+                                .useSystemPropertyValues(false)
+                                .useEnvironmentVariablesValues(false))),
             endpoint,
             keyId,
             secret));
@@ -122,35 +121,32 @@ record Sqs(SqsClient client) implements AutoCloseable {
   /** Sends to a FIFO queue. The first letter of a body is its group. */
   void sendInGroups(String url, String... bodies) {
     for (String body : bodies) {
-      client.sendMessage(
-          r ->
-              r.queueUrl(url)
-                  .messageBody(body)
-                  .messageGroupId(body.substring(0, 1))
-                  .messageDeduplicationId(body));
+      client.sendMessage(r ->
+          r.queueUrl(url)
+              .messageBody(body)
+              .messageGroupId(body.substring(0, 1))
+              .messageDeduplicationId(body));
     }
   }
 
   /** Receives what is visible now. */
   List<Message> poll(String url, int max) {
     return client
-        .receiveMessage(
-            r ->
-                r.queueUrl(url)
-                    .maxNumberOfMessages(max)
-                    .messageAttributeNames("All")
-                    .messageSystemAttributeNamesWithStrings("All"))
+        .receiveMessage(r ->
+            r.queueUrl(url)
+                .maxNumberOfMessages(max)
+                .messageAttributeNames("All")
+                .messageSystemAttributeNamesWithStrings("All"))
         .messages();
   }
 
   List<Message> receive(String url, int count) {
     List<Message> messages = new ArrayList<>();
     eventually()
-        .until(
-            () -> {
-              messages.addAll(poll(url, Math.min(10, count - messages.size())));
-              return messages.size() == count;
-            });
+        .until(() -> {
+          messages.addAll(poll(url, Math.min(10, count - messages.size())));
+          return messages.size() == count;
+        });
     return messages;
   }
 

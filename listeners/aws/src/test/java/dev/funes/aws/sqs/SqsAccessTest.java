@@ -88,11 +88,9 @@ class SqsAccessTest {
     assertThat(error(() -> carl.client().deleteQueue(r -> r.queueUrl(dead))))
         .contains("AccessDenied");
     assertThat(
-            error(
-                () ->
-                    carl.client()
-                        .startMessageMoveTask(
-                            r -> r.sourceArn(arn(dead)).destinationArn(arn("none")))))
+            error(() ->
+                carl.client()
+                    .startMessageMoveTask(r -> r.sourceArn(arn(dead)).destinationArn(arn("none")))))
         .contains("AccessDenied");
 
     olga.send(dead, "b");
@@ -141,14 +139,12 @@ class SqsAccessTest {
     String url = olga.queue();
     Sqs cleo = open(key);
     CompletableFuture<Void> polling =
-        start(
-            () ->
-                eventually()
-                    .until(
-                        () ->
-                            cleo.client()
-                                .receiveMessage(r -> r.queueUrl(url).waitTimeSeconds(20))
-                                .hasMessages()));
+        start(() ->
+            eventually()
+                .until(() ->
+                    cleo.client()
+                        .receiveMessage(r -> r.queueUrl(url).waitTimeSeconds(20))
+                        .hasMessages()));
     eventually().until(() -> polls() == 1);
 
     try (SqsClient sqs = once(SqsClient.builder().httpClientBuilder(secured.http()), key);
@@ -173,24 +169,20 @@ class SqsAccessTest {
       olga.send(dead, "m");
     }
     mona.client()
-        .startMessageMoveTask(
-            r ->
-                r.sourceArn(arn(dead))
-                    .destinationArn(arn("moved"))
-                    .maxNumberOfMessagesPerSecond(1));
+        .startMessageMoveTask(r ->
+            r.sourceArn(arn(dead)).destinationArn(arn("moved")).maxNumberOfMessagesPerSecond(1));
 
     secured.deny("mona", Operation.WRITE, "moved");
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        olga.client()
-                            .listMessageMoveTasks(r -> r.sourceArn(arn(dead)))
-                            .results()
-                            .getFirst()
-                            .failureReason())
-                    .contains("mona has no WRITE permission"));
+        .untilAsserted(() ->
+            assertThat(
+                    olga.client()
+                        .listMessageMoveTasks(r -> r.sourceArn(arn(dead)))
+                        .results()
+                        .getFirst()
+                        .failureReason())
+                .contains("mona has no WRITE permission"));
     assertThat(olga.poll(dead, 1)).isNotEmpty();
   }
 

@@ -36,10 +36,9 @@ class SqsClusterTest {
         Sqs first = open(1)) {
       String dead = retried(() -> first.named("dead.fifo", "FifoQueue", "true"));
       String url =
-          retried(
-              () ->
-                  first.named(
-                      "jobs.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(dead, 1_000)));
+          retried(() ->
+              first.named(
+                  "jobs.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(dead, 1_000)));
       int leader =
           retrying()
               .until(
@@ -52,14 +51,13 @@ class SqsClusterTest {
 
         retrying().untilAsserted(() -> survivor.sendInGroups(dead, "h1", "a2"));
         retrying()
-            .until(
-                () -> {
-                  if (survivor.task(dead).status().equals("COMPLETED")) {
-                    return true;
-                  }
-                  survivor.hide(dead, held, 0);
-                  return false;
-                });
+            .until(() -> {
+              if (survivor.task(dead).status().equals("COMPLETED")) {
+                return true;
+              }
+              survivor.hide(dead, held, 0);
+              return false;
+            });
         assertThat(retried(() -> survivor.counts(dead))).containsExactly(0, 0, 0);
         // A move is at least once.
         assertThat(
@@ -80,16 +78,11 @@ class SqsClusterTest {
     Message held = retried(() -> peek(sqs, dead, 1).getFirst());
     retrying().untilAsserted(() -> sqs.hide(dead, held, 600));
     retrying()
-        .untilAsserted(
-            () -> {
-              if (sqs.client()
-                  .listMessageMoveTasks(r -> r.sourceArn(arn(dead)))
-                  .results()
-                  .isEmpty()) {
-                sqs.client()
-                    .startMessageMoveTask(r -> r.sourceArn(arn(dead)).destinationArn(arn(url)));
-              }
-            });
+        .untilAsserted(() -> {
+          if (sqs.client().listMessageMoveTasks(r -> r.sourceArn(arn(dead))).results().isEmpty()) {
+            sqs.client().startMessageMoveTask(r -> r.sourceArn(arn(dead)).destinationArn(arn(url)));
+          }
+        });
     retrying().until(() -> sqs.counts(dead).equals(List.of(0, 1, 0)));
     return held;
   }

@@ -27,14 +27,12 @@ class SqsIsolationTest {
     SdkPlugin noRetries =
         config ->
             config.overrideConfiguration(each -> each.retryStrategy(AwsRetryStrategy.doNotRetry()));
-    inParallel(
-        () ->
-            sqs.client()
-                .sendMessage(
-                    r ->
-                        r.queueUrl(url)
-                            .messageBody(body)
-                            .overrideConfiguration(each -> each.addPlugin(noRetries))));
+    inParallel(() ->
+        sqs.client()
+            .sendMessage(r ->
+                r.queueUrl(url)
+                    .messageBody(body)
+                    .overrideConfiguration(each -> each.addPlugin(noRetries))));
     assertThat(sqs.counts(url)).containsExactly(CLIENTS, 0, 0);
 
     inParallel(() -> assertThat(sqs.receive(url).body().equals(body)).isTrue());

@@ -97,10 +97,9 @@ class SqsQueuesTest {
     sqs.set(url, "RedrivePolicy", "", "Policy", "");
     assertThat(
             client
-                .getQueueAttributes(
-                    r ->
-                        r.queueUrl(url)
-                            .attributeNamesWithStrings("QueueArn", "RedrivePolicy", "Policy"))
+                .getQueueAttributes(r ->
+                    r.queueUrl(url)
+                        .attributeNamesWithStrings("QueueArn", "RedrivePolicy", "Policy"))
                 .attributesAsStrings())
         .isEqualTo(Map.of("QueueArn", arn(url)));
   }
@@ -123,10 +122,8 @@ class SqsQueuesTest {
         .contains("'absent' does not exist");
     assertThat(rejection("RedrivePolicy", redriveTo(closed, 1))).contains("RedriveAllowPolicy");
     assertThat(
-            error(
-                () ->
-                    sqs.named(
-                        "bad.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(closed, 1))))
+            error(() ->
+                sqs.named("bad.fifo", "FifoQueue", "true", "RedrivePolicy", redriveTo(closed, 1))))
         .contains("must be a FIFO queue");
 
     assertThat(client.listQueues(r -> r.queueNamePrefix("bad")).queueUrls()).isEmpty();
@@ -168,11 +165,9 @@ class SqsQueuesTest {
           r -> r.queueUrl(url).label(label).awsAccountIds("111122223333").actions("SendMessage"));
     }
     assertThat(
-            error(
-                () ->
-                    client.addPermission(
-                        r ->
-                            r.queueUrl(url).label("b").awsAccountIds("111122223333").actions("*"))))
+            error(() ->
+                client.addPermission(
+                    r -> r.queueUrl(url).label("b").awsAccountIds("111122223333").actions("*"))))
         .contains("InvalidParameterValue", "Label 'b'");
 
     client.removePermission(r -> r.queueUrl(url).label("a"));

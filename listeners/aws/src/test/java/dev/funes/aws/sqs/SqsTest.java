@@ -109,9 +109,8 @@ class SqsTest {
     assertThat(bodies(sqs.poll(url, 10))).containsExactly("b", "c");
     try (Admin admin = admin()) {
       assertThat(List.of(url, sqs.queue("FifoQueue", "true")))
-          .map(
-              each ->
-                  admin.queues().describe(Arns.queueOfUrl(each)).summary().info().settings().fair())
+          .map(each ->
+              admin.queues().describe(Arns.queueOfUrl(each)).summary().info().settings().fair())
           .containsExactly(true, false);
     }
   }
@@ -199,14 +198,13 @@ class SqsTest {
   void theEntriesOfABatchSucceedOrFailSeparately() {
     String url = sqs.queue("MaximumMessageSize", "1024");
     var sent =
-        client.sendMessageBatch(
-            r ->
-                r.queueUrl(url)
-                    .entries(
-                        entry("a", "a"),
-                        entry("nul", "\0"),
-                        entry("large", "x".repeat(1025)),
-                        entry("b", "b")));
+        client.sendMessageBatch(r ->
+            r.queueUrl(url)
+                .entries(
+                    entry("a", "a"),
+                    entry("nul", "\0"),
+                    entry("large", "x".repeat(1025)),
+                    entry("b", "b")));
     assertThat(sent.failed())
         .extracting(each -> each.id() + " " + each.code() + " " + each.senderFault())
         .containsExactly("nul InvalidMessageContents true", "large InvalidParameterValue true");
@@ -214,26 +212,24 @@ class SqsTest {
     assertThat(bodies(messages)).containsExactly("a", "b");
 
     var changed =
-        client.changeMessageVisibilityBatch(
-            r ->
-                r.queueUrl(url)
-                    .entries(
-                        e ->
-                            e.id("long")
-                                .receiptHandle(messages.getFirst().receiptHandle())
-                                .visibilityTimeout(43_201),
-                        e ->
-                            e.id("b")
-                                .receiptHandle(messages.getLast().receiptHandle())
-                                .visibilityTimeout(0)));
+        client.changeMessageVisibilityBatch(r ->
+            r.queueUrl(url)
+                .entries(
+                    e ->
+                        e.id("long")
+                            .receiptHandle(messages.getFirst().receiptHandle())
+                            .visibilityTimeout(43_201),
+                    e ->
+                        e.id("b")
+                            .receiptHandle(messages.getLast().receiptHandle())
+                            .visibilityTimeout(0)));
     assertThat(changed.failed()).extracting(BatchResultErrorEntry::id).containsExactly("long");
     var deleted =
-        client.deleteMessageBatch(
-            r ->
-                r.queueUrl(url)
-                    .entries(
-                        e -> e.id("bad").receiptHandle("x"),
-                        e -> e.id("a").receiptHandle(messages.getFirst().receiptHandle())));
+        client.deleteMessageBatch(r ->
+            r.queueUrl(url)
+                .entries(
+                    e -> e.id("bad").receiptHandle("x"),
+                    e -> e.id("a").receiptHandle(messages.getFirst().receiptHandle())));
     assertThat(deleted.failed())
         .extracting(BatchResultErrorEntry::code)
         .containsExactly("ReceiptHandleIsInvalid");
@@ -257,13 +253,11 @@ class SqsTest {
     assertThat(error(() -> sqs.send(url, ""))).contains("MissingParameter", "MessageBody");
     assertThat(error(() -> sqs.sendInGroups(url, "a"))).contains("only for FIFO");
     assertThat(
-            error(
-                () ->
-                    client.sendMessage(
-                        r ->
-                            r.queueUrl(url)
-                                .messageBody("x")
-                                .messageAttributes(Map.of("n", value("Number", "1e999999999"))))))
+            error(() ->
+                client.sendMessage(r ->
+                    r.queueUrl(url)
+                        .messageBody("x")
+                        .messageAttributes(Map.of("n", value("Number", "1e999999999"))))))
         .contains("InvalidParameterValue", "'n' must be a number");
     assertThat(error(() -> client.receiveMessage(r -> r.queueUrl(url).maxNumberOfMessages(11))))
         .contains("MaxNumberOfMessages", "1 to 10");
@@ -374,9 +368,8 @@ class SqsTest {
 
     String handle =
         client
-            .startMessageMoveTask(
-                r ->
-                    r.sourceArn(arn(dead)).destinationArn(arn(url)).maxNumberOfMessagesPerSecond(1))
+            .startMessageMoveTask(r ->
+                r.sourceArn(arn(dead)).destinationArn(arn(url)).maxNumberOfMessagesPerSecond(1))
             .taskHandle();
     assertThat(error(() -> client.startMessageMoveTask(r -> r.sourceArn(arn(dead)))))
         .contains("already has a running move task");
@@ -458,11 +451,10 @@ class SqsTest {
     String url = sqs.queue();
     String body = "x".repeat(1 << 20);
 
-    client.sendMessage(
-        r ->
-            r.queueUrl(url)
-                .messageBody(body)
-                .overrideConfiguration(c -> c.putHeader("X-Amzn-Trace-Id", "Root=1-a")));
+    client.sendMessage(r ->
+        r.queueUrl(url)
+            .messageBody(body)
+            .overrideConfiguration(c -> c.putHeader("X-Amzn-Trace-Id", "Root=1-a")));
 
     Message message = sqs.receive(url);
     assertThat(message.body()).hasSameSizeAs(body);

@@ -42,11 +42,8 @@ record ClusterRoutes(Broker broker) {
             ? broker.view()
             : broker
                 .view()
-                .withOnly(
-                    topic ->
-                        broker
-                            .authorizer()
-                            .allows(context, Operation.DESCRIBE, Resource.topic(topic)));
+                .withOnly(topic ->
+                    broker.authorizer().allows(context, Operation.DESCRIBE, Resource.topic(topic)));
     return WebResponse.json(
         ClusterResponses.of(cluster, visible, VisibleActivity.latest(broker, request)));
   }

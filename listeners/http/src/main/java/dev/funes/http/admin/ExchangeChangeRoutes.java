@@ -41,11 +41,10 @@ record ExchangeChangeRoutes(DeclarationApi declarations) {
               .setType(
                   ExchangeTypes.parse(routing)
                       .or(() -> ExchangeTypes.parse("x-" + routing))
-                      .orElseThrow(
-                          () ->
-                              HttpProblem.invalid(
-                                  "type",
-                                  "type must be direct, fanout, topic, headers or consistent-hash")))
+                      .orElseThrow(() ->
+                          HttpProblem.invalid(
+                              "type",
+                              "type must be direct, fanout, topic, headers or consistent-hash")))
               .setDurable(!Boolean.FALSE.equals(durable))
               .setAutoDelete(Boolean.TRUE.equals(autoDelete))
               .setInternal(Boolean.TRUE.equals(internal))
@@ -75,9 +74,8 @@ record ExchangeChangeRoutes(DeclarationApi declarations) {
                             "destinationType", "destinationType must be queue or exchange");
                   });
       if (arguments != null) {
-        arguments.forEach(
-            (key, value) ->
-                binding.putArguments(key, InputChecks.required("arguments." + key, value)));
+        arguments.forEach((key, value) ->
+            binding.putArguments(key, InputChecks.required("arguments." + key, value)));
       }
       if (presentHeaders != null) {
         presentHeaders.forEach(
@@ -101,10 +99,8 @@ record ExchangeChangeRoutes(DeclarationApi declarations) {
   }
 
   private WebResponse delete(WebRequest request) {
-    request.call(
-        () ->
-            declarations.deleteExchange(
-                request.context(), host(request), request.path("exchange")));
+    request.call(() ->
+        declarations.deleteExchange(request.context(), host(request), request.path("exchange")));
     return WebResponse.noContent();
   }
 

@@ -58,15 +58,12 @@ record GroupListRoute(Broker broker) implements HttpRoute.Handler {
       WebRequest request, ListQuery listing, VisibleActivity sample) {
     return BestEffort.groups(broker, request, ListGroupsRequest.newBuilder().setNamesOnly(true))
         .map(all -> listing.matching(all, GroupSummary::getGroup))
-        .flatMap(
-            found ->
-                BestEffort.refreshed(
-                        broker, request, withLags(listing.page(listing.directed(found)), sample))
-                    .map(groups -> listing.directed(groups).stream().map(Summary::of).toList())
-                    .map(
-                        rows ->
-                            new GroupResponses.Page(
-                                found.size(), sample.timeMillis(), false, rows)));
+        .flatMap(found ->
+            BestEffort.refreshed(
+                    broker, request, withLags(listing.page(listing.directed(found)), sample))
+                .map(groups -> listing.directed(groups).stream().map(Summary::of).toList())
+                .map(rows ->
+                    new GroupResponses.Page(found.size(), sample.timeMillis(), false, rows)));
   }
 
   private static List<GroupActivity> withLags(List<GroupSummary> groups, VisibleActivity sample) {

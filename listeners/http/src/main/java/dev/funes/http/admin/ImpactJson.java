@@ -34,19 +34,16 @@ record ImpactJson(
         impact.getIncomplete(),
         impact.getLossesList().stream().map(ImpactJson::loss).toList(),
         impact.getConsumersList().stream()
-            .map(
-                each ->
-                    new Consumers(
-                        resource(each.getResource()), each.getCount(), each.getDescription()))
+            .map(each ->
+                new Consumers(resource(each.getResource()), each.getCount(), each.getDescription()))
             .toList(),
         impact.getReferencesList().stream()
-            .map(
-                each ->
-                    new Reference(
-                        resource(each.getSource()),
-                        each.getRelation(),
-                        resource(each.getTarget()),
-                        each.getDescription()))
+            .map(each ->
+                new Reference(
+                    resource(each.getSource()),
+                    each.getRelation(),
+                    resource(each.getTarget()),
+                    each.getDescription()))
             .toList(),
         impact.getNotesList());
   }
@@ -59,10 +56,8 @@ record ImpactJson(
         loss.getUpperBound(),
         loss.getSideEffect(),
         loss.getUnreadList().stream()
-            .map(
-                each ->
-                    new Unread(
-                        resource(each.getReader()), each.getRecords(), each.getDescription()))
+            .map(each ->
+                new Unread(resource(each.getReader()), each.getRecords(), each.getDescription()))
             .toList(),
         loss.getDescription());
   }

@@ -174,12 +174,11 @@ record QueueBody(
     if (delayedRetry != null) {
       settings.setDelayedRetry(
           DelayedRetries.parse(delayedRetry)
-              .orElseThrow(
-                  () ->
-                      HttpProblem.invalid(
-                          "delayedRetry",
-                          "delayedRetry must be disabled, all, failed or returned, was '%s'"
-                              .formatted(delayedRetry))));
+              .orElseThrow(() ->
+                  HttpProblem.invalid(
+                      "delayedRetry",
+                      "delayedRetry must be disabled, all, failed or returned, was '%s'"
+                          .formatted(delayedRetry))));
     }
     if (delayedRetryMinMillis != null) {
       settings.setDelayedRetryMinMillis(delayedRetryMinMillis);
@@ -223,11 +222,10 @@ record QueueBody(
 
   private static DeadLetterPolicy policy(String text) {
     return DeadLetterSyntax.parse(text)
-        .orElseThrow(
-            () ->
-                HttpProblem.invalid(
-                    "deadLetters",
-                    "deadLetters must be %s, was '%s'".formatted(DeadLetterSyntax.FORMS, text)));
+        .orElseThrow(() ->
+            HttpProblem.invalid(
+                "deadLetters",
+                "deadLetters must be %s, was '%s'".formatted(DeadLetterSyntax.FORMS, text)));
   }
 
   private static void requireAbsent(String field, @Nullable Object value) {

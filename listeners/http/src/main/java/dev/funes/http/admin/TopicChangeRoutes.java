@@ -107,13 +107,12 @@ record TopicChangeRoutes(Broker broker) {
 
   static AlterTopicConfigsRequest configChanges(String topic, Map<String, JsonNode> configs) {
     var alter = AlterTopicConfigsRequest.newBuilder().setName(topic);
-    configs.forEach(
-        (name, value) -> {
-          ConfigChange.Builder change = alter.addChangesBuilder().setName(name);
-          if (!value.isNull()) {
-            change.setSet(text(name, value));
-          }
-        });
+    configs.forEach((name, value) -> {
+      ConfigChange.Builder change = alter.addChangesBuilder().setName(name);
+      if (!value.isNull()) {
+        change.setSet(text(name, value));
+      }
+    });
     return alter.build();
   }
 

@@ -57,13 +57,12 @@ record TopicReader(Broker broker, WebRequest request) {
       BestEffort.read(
               request,
               () -> describe(name).exceptionally(_ -> DescribeTopicResponse.getDefaultInstance()))
-          .ifPresent(
-              found ->
-                  described
-                      .addAllPartitions(found.getPartitionsList())
-                      .getTopicBuilder()
-                      .setKeySubject(found.getTopic().getKeySubject())
-                      .setValueSubject(found.getTopic().getValueSubject()));
+          .ifPresent(found ->
+              described
+                  .addAllPartitions(found.getPartitionsList())
+                  .getTopicBuilder()
+                  .setKeySubject(found.getTopic().getKeySubject())
+                  .setValueSubject(found.getTopic().getValueSubject()));
     }
     return details(described.build());
   }

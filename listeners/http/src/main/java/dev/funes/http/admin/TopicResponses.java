@@ -135,11 +135,10 @@ final class TopicResponses {
       String description) {
     static List<Config> of(Map<String, String> explicit) {
       return Stream.of(TopicConfig.values())
-          .filter(
-              config ->
-                  config.brokerKey() != null
-                      || config.isOwnSetting()
-                      || explicit.containsKey(config.key()))
+          .filter(config ->
+              config.brokerKey() != null
+                  || config.isOwnSetting()
+                  || explicit.containsKey(config.key()))
           .map(config -> of(config, explicit))
           .sorted(Comparator.comparing(Config::name))
           .toList();

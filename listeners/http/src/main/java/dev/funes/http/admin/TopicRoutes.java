@@ -100,15 +100,14 @@ record TopicRoutes(Broker broker) {
         reader.groupsByTopic(
             sample, topics.stream().map(Topic::topicId).collect(Collectors.toSet()));
     return topics.stream()
-        .map(
-            topic ->
-                Summary.of(
-                    topic.name(),
-                    topic.topicId(),
-                    topic.partitionCount(),
-                    reader.cleanupPolicy(topic.name(), topic.configs()),
-                    sample,
-                    groups.getOrDefault(topic.name(), List.of())))
+        .map(topic ->
+            Summary.of(
+                topic.name(),
+                topic.topicId(),
+                topic.partitionCount(),
+                reader.cleanupPolicy(topic.name(), topic.configs()),
+                sample,
+                groups.getOrDefault(topic.name(), List.of())))
         .toList();
   }
 

@@ -59,14 +59,13 @@ record VisibleActivity(Optional<ActivitySample> sample) {
     Map<String, List<TopicLag>> lags = new HashMap<>();
     sampled.forEach(group -> lags.put(group.getGroup(), group.getTopicsList()));
     return current.stream()
-        .map(
-            group ->
-                GroupActivity.newBuilder()
-                    .setGroup(group.getGroup())
-                    .setState(group.getState())
-                    .setMemberCount(group.getMemberCount())
-                    .addAllTopics(lags.getOrDefault(group.getGroup(), List.of()))
-                    .build())
+        .map(group ->
+            GroupActivity.newBuilder()
+                .setGroup(group.getGroup())
+                .setState(group.getState())
+                .setMemberCount(group.getMemberCount())
+                .addAllTopics(lags.getOrDefault(group.getGroup(), List.of()))
+                .build())
         .toList();
   }
 }

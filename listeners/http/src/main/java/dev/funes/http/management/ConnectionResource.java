@@ -130,20 +130,19 @@ final class ConnectionResource {
         connection.getConsumersList().stream()
             .collect(Collectors.groupingBy(ConsumerSummary::getChannel, Collectors.counting()));
     return connection.getChannelsList().stream()
-        .map(
-            channel ->
-                channelOrigin(connection, channel.getNumber())
-                    .put("vhost", connection.getVirtualHost())
-                    .put("state", "running")
-                    .put("confirm", channel.getConfirms())
-                    .put("transactional", channel.getTransactional())
-                    .put("prefetch_count", channel.getPrefetch())
-                    .put("consumer_count", consumers.getOrDefault(channel.getNumber(), 0L))
-                    .put("messages_unacknowledged", channel.getUnacknowledged())
-                    .put("messages_unconfirmed", channel.getUnconfirmed())
-                    .set(
-                        "connection_details",
-                        origin(connection).put("name", VisibleConnections.name(connection))));
+        .map(channel ->
+            channelOrigin(connection, channel.getNumber())
+                .put("vhost", connection.getVirtualHost())
+                .put("state", "running")
+                .put("confirm", channel.getConfirms())
+                .put("transactional", channel.getTransactional())
+                .put("prefetch_count", channel.getPrefetch())
+                .put("consumer_count", consumers.getOrDefault(channel.getNumber(), 0L))
+                .put("messages_unacknowledged", channel.getUnacknowledged())
+                .put("messages_unconfirmed", channel.getUnconfirmed())
+                .set(
+                    "connection_details",
+                    origin(connection).put("name", VisibleConnections.name(connection))));
   }
 
   private static ObjectNode channelOrigin(ConnectionSummary connection, int number) {

@@ -85,12 +85,8 @@ final class ExchangeResource {
             .setName(exchange.getName())
             .setBindingPage(BindingPage.getDefaultInstance());
     DescribeExchangeResponse found =
-        request.call(
-            () ->
-                call.node()
-                    .broker()
-                    .exchanges()
-                    .describe(call.context(call.host()), describe.build()));
+        request.call(() ->
+            call.node().broker().exchanges().describe(call.context(call.host()), describe.build()));
     return found.getIncomplete()
         ? PolicyResource.exchange(call, exchange)
         : PolicyResource.exchange(call, exchange).put("messages_delayed", found.getScheduled());

@@ -112,13 +112,12 @@ final class ManagementCall implements AutoCloseable {
   }
 
   DescribeClusterResponse cluster() {
-    return request.call(
-        () ->
-            node.broker()
-                .cluster()
-                .describe(
-                    user().onCluster(UserTag.MONITORING, Operation.DESCRIBE),
-                    DescribeClusterRequest.getDefaultInstance()));
+    return request.call(() ->
+        node.broker()
+            .cluster()
+            .describe(
+                user().onCluster(UserTag.MONITORING, Operation.DESCRIBE),
+                DescribeClusterRequest.getDefaultInstance()));
   }
 
   <T> T run(Function<GatewayClient, CompletableFuture<T>> operation) {

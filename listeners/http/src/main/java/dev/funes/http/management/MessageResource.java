@@ -63,14 +63,13 @@ final class MessageResource {
             .isPresent();
     call.run(GatewayClient::capacity);
     boolean routed =
-        call.run(
-            client ->
-                client.publish(
-                    MessageTimes.start(
-                        publication.message(),
-                        !ignoresDelay || client.isDelayedExchange(exchange),
-                        node.clock().millis()),
-                    publication.moreRoutingKeys()));
+        call.run(client ->
+            client.publish(
+                MessageTimes.start(
+                    publication.message(),
+                    !ignoresDelay || client.isDelayedExchange(exchange),
+                    node.clock().millis()),
+                publication.moreRoutingKeys()));
     return WebResponse.json(object().put("routed", routed));
   }
 

@@ -46,10 +46,8 @@ record PermissionResource(boolean isTopic) {
   /** Returns the permissions of this kind, in the virtual host of the path if it has one. */
   List<Held> of(ManagementCall call, Collection<User> users) {
     return users.stream()
-        .flatMap(
-            user ->
-                user.account().sortedPermissions().stream()
-                    .map(each -> new Held(user.name(), each)))
+        .flatMap(user ->
+            user.account().sortedPermissions().stream().map(each -> new Held(user.name(), each)))
         .filter(each -> each.permission.key().isTopic() == isTopic)
         .filter(each -> !call.hasHost() || each.permission.key().virtualHost().equals(call.host()))
         .toList();

@@ -56,12 +56,11 @@ record PolicyAccess(ManagementCall call) {
     if (!isPolicymakerIn(call.host())) {
       RequestContext context = call.request().context();
       call.request()
-          .call(
-              () ->
-                  call.node()
-                      .broker()
-                      .authorizer()
-                      .require(context, Operation.DESCRIBE_CONFIGS, Resource.CLUSTER));
+          .call(() ->
+              call.node()
+                  .broker()
+                  .authorizer()
+                  .require(context, Operation.DESCRIBE_CONFIGS, Resource.CLUSTER));
     }
   }
 

@@ -53,11 +53,10 @@ final class PolicyResource {
   /** The operator policies, in the form that they have in definitions. */
   static Stream<ObjectNode> parameters(ManagementCall call) {
     return visible(call, true)
-        .map(
-            policy ->
-                named(policy)
-                    .put("component", RabbitPolicies.OPERATOR_COMPONENT)
-                    .set("value", JSON.valueToTree(RabbitPolicies.fields(policy))));
+        .map(policy ->
+            named(policy)
+                .put("component", RabbitPolicies.OPERATOR_COMPONENT)
+                .set("value", JSON.valueToTree(RabbitPolicies.fields(policy))));
   }
 
   private static void addTo(ManagementRoutes routes, String root, boolean isOperator) {

@@ -81,9 +81,8 @@ final class QueueRates {
       samples.pollFirstEntry();
     }
     return queues.stream()
-        .map(
-            queue ->
-                queue.getIncomplete() ? unknown(queue) : compare(queue, Sample.of(nanos, queue)))
+        .map(queue ->
+            queue.getIncomplete() ? unknown(queue) : compare(queue, Sample.of(nanos, queue)))
         .toList();
   }
 

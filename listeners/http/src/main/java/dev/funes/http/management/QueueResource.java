@@ -53,9 +53,8 @@ record QueueResource(QueueRates rates) {
         .forEach(each -> all.add(new Named<>(each.virtualHost(), each.name(), new Stored(each))));
     call.visible()
         .transientQueues()
-        .forEach(
-            each ->
-                all.add(new Named<>(each.getVirtualHost(), each.getName(), new Transient(each))));
+        .forEach(each ->
+            all.add(new Named<>(each.getVirtualHost(), each.getName(), new Transient(each))));
     return query.list(all, page -> json(call, page));
   }
 
@@ -77,9 +76,8 @@ record QueueResource(QueueRates rates) {
     return call.visible()
         .transientQueue(call.host(), name)
         .map(QueueJson::of)
-        .orElseGet(
-            () ->
-                QueueJson.of(rates.measure(call, () -> List.of(describe(call, name))).getFirst()));
+        .orElseGet(() ->
+            QueueJson.of(rates.measure(call, () -> List.of(describe(call, name))).getFirst()));
   }
 
   /** An autoscaler would take a missing depth for an empty queue, so that is an error. */
@@ -106,10 +104,9 @@ record QueueResource(QueueRates rates) {
 
   private static WebResponse delete(ManagementCall call) {
     String name = existing(call);
-    call.run(
-        client ->
-            client.deleteQueue(
-                name, call.request().queryFlag("if-unused"), call.request().queryFlag("if-empty")));
+    call.run(client ->
+        client.deleteQueue(
+            name, call.request().queryFlag("if-unused"), call.request().queryFlag("if-empty")));
     return WebResponse.noContent();
   }
 

@@ -73,21 +73,18 @@ final class UserResource {
   private static List<ObjectNode> json(ManagementCall call, List<User> users) {
     Predicate<String> showsHash = showsHash(call);
     return users.stream()
-        .map(
-            user -> {
-              AccountSettings password =
-                  showsHash.test(user.name())
-                      ? PasswordHashes.shown(user)
-                      : PasswordHashes.hidden();
-              ObjectNode json =
-                  object()
-                      .put("name", user.name())
-                      .put("password_hash", password.getPasswordHash())
-                      .put("hashing_algorithm", password.getHashingAlgorithm())
-                      .putPOJO("tags", user.account().tags());
-              json.putObject("limits");
-              return json;
-            })
+        .map(user -> {
+          AccountSettings password =
+              showsHash.test(user.name()) ? PasswordHashes.shown(user) : PasswordHashes.hidden();
+          ObjectNode json =
+              object()
+                  .put("name", user.name())
+                  .put("password_hash", password.getPasswordHash())
+                  .put("hashing_algorithm", password.getHashingAlgorithm())
+                  .putPOJO("tags", user.account().tags());
+          json.putObject("limits");
+          return json;
+        })
         .toList();
   }
 

@@ -48,11 +48,10 @@ final class VirtualHostRemoval {
     for (CatalogEntry queue : contents(CatalogKind.QUEUE)) {
       var delete =
           DeleteQueueRequest.newBuilder().setName(queue.name()).setQueueId(queue.id()).build();
-      request.call(
-          () ->
-              BrokerCalls.ignoring(
-                  ErrorCode.UNKNOWN_QUEUE,
-                  Futures.call(() -> broker.queues().delete(context, delete))));
+      request.call(() ->
+          BrokerCalls.ignoring(
+              ErrorCode.UNKNOWN_QUEUE,
+              Futures.call(() -> broker.queues().delete(context, delete))));
     }
     for (CatalogEntry exchange : contents(CatalogKind.EXCHANGE)) {
       CatalogChange change = CatalogChange.NONE.delete(exchange.key(), CatalogChange.ANY);

@@ -68,11 +68,10 @@ final class VisibleDefinitions {
     if (user.isMonitor()) {
       return hosts;
     }
-    hosts.removeIf(
-        host ->
-            user.has(UserTag.MANAGEMENT)
-                ? !user.hasPermissionIn(host)
-                : !host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST));
+    hosts.removeIf(host ->
+        user.has(UserTag.MANAGEMENT)
+            ? !user.hasPermissionIn(host)
+            : !host.equals(ResourceNames.DEFAULT_VIRTUAL_HOST));
     storedExchanges().forEach(exchange -> hosts.add(exchange.getVirtualHost()));
     defaultBindings().forEach(binding -> hosts.add(binding.host()));
     return hosts;
@@ -89,9 +88,8 @@ final class VisibleDefinitions {
 
   /** Asks the leaders of the queues for their figures. */
   List<QueueSummary> summaries(List<DeclaredQueue> queues) {
-    return request.call(
-        () ->
-            broker.queues().summaries(context, queues.stream().map(DeclaredQueue::queue).toList()));
+    return request.call(() ->
+        broker.queues().summaries(context, queues.stream().map(DeclaredQueue::queue).toList()));
   }
 
   List<StoredTap> transientQueues() {
@@ -118,10 +116,9 @@ final class VisibleDefinitions {
             storedExchanges(),
             hosts().stream()
                 .flatMap(VisibleDefinitions::builtIn)
-                .filter(
-                    each ->
-                        catalog.get(ExchangeEntries.key(each)) == null
-                            && allowsExchange(each.getVirtualHost(), each.getName())))
+                .filter(each ->
+                    catalog.get(ExchangeEntries.key(each)) == null
+                        && allowsExchange(each.getVirtualHost(), each.getName())))
         .toList();
   }
 
@@ -166,10 +163,8 @@ final class VisibleDefinitions {
             .sorted(Comparator.comparing(CatalogEntry::name))
             .map(ExchangeEntries::binding)
             .filter(stored -> stored.getBinding().getResource().equals(resource))
-            .flatMap(
-                stored ->
-                    visibleSource(stored)
-                        .flatMap(source -> hostBindings(source, Stream.of(stored)))));
+            .flatMap(stored ->
+                visibleSource(stored).flatMap(source -> hostBindings(source, Stream.of(stored)))));
   }
 
   private Stream<Exchange> visibleSource(StoredBinding stored) {

@@ -73,12 +73,11 @@ public final class OpenApiRoutes {
   }
 
   private static void addAll(Map<String, Object> merged, Map<String, Object> part, String file) {
-    part.forEach(
-        (name, value) -> {
-          if (merged.put(name, value) != null) {
-            throw new IllegalStateException(file + " defines " + name + " a second time");
-          }
-        });
+    part.forEach((name, value) -> {
+      if (merged.put(name, value) != null) {
+        throw new IllegalStateException(file + " defines " + name + " a second time");
+      }
+    });
   }
 
   @SuppressWarnings("unchecked") // The files are part of the build.

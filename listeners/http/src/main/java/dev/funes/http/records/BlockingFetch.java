@@ -34,14 +34,13 @@ final class BlockingFetch implements AutoCloseable {
   private BlockingFetch(TopicAccess topic, List<OffsetSpan> spans, String filter) {
     List<FetchRange> ranges =
         spans.stream()
-            .map(
-                span ->
-                    new FetchRange(
-                        topic.name(),
-                        span.partition(),
-                        span.low(),
-                        span.high(),
-                        topic.topic().topicId()))
+            .map(span ->
+                new FetchRange(
+                    topic.name(),
+                    span.partition(),
+                    span.low(),
+                    span.high(),
+                    topic.topic().topicId()))
             .toList();
     // The spans end where the caller wants, so there is no need to look up the end offsets.
     FetchSpec spec = new FetchSpec(ranges, true, RESULT_BYTES_MAX, true, filter, topic.isolation());

@@ -72,10 +72,8 @@ record LeaseRoutes(Broker broker, ConcurrencyLimit waiting) {
   private ReceiveResponse await(WebRequest request, ReceiveRequest receive) {
     Runnable release = waiting.take(ConcurrencyLimit.Client.of(request.context()), Duration.ZERO);
     try {
-      return request.call(
-          () ->
-              request.whileConnected(
-                  lease(request, receive), ReceiveResponse.getDefaultInstance()));
+      return request.call(() ->
+          request.whileConnected(lease(request, receive), ReceiveResponse.getDefaultInstance()));
     } finally {
       release.run();
     }

@@ -34,12 +34,11 @@ record LookupRoute(ListenerContext node) implements HttpRoute.Handler {
     LookUpKeyResponse found;
     do {
       found =
-          request.call(
-              () ->
-                  node.broker()
-                      .traces()
-                      .lookUpKey(request.context(), lookup.build())
-                      .thenApply(request.responseMemory()::admit));
+          request.call(() ->
+              node.broker()
+                  .traces()
+                  .lookUpKey(request.context(), lookup.build())
+                  .thenApply(request.responseMemory()::admit));
       lookup.setCursor(found.getCursor());
     } while (found.hasCursor() && System.nanoTime() - started < SEARCH_MAX.toNanos());
     return switch (found.getOutcomeCase()) {

@@ -118,12 +118,11 @@ record NewRecord(
 
   private static long timestamp(String text, long nowMillis) {
     return QueryTimes.parse(text, nowMillis)
-        .orElseThrow(
-            () ->
-                HttpProblem.invalid(
-                    "timestamp",
-                    "timestamp must be milliseconds since the epoch or an ISO 8601 time from 1970 on, was '%s'"
-                        .formatted(text)));
+        .orElseThrow(() ->
+            HttpProblem.invalid(
+                "timestamp",
+                "timestamp must be milliseconds since the epoch or an ISO 8601 time from 1970 on, was '%s'"
+                    .formatted(text)));
   }
 
   private static List<Header> headers(List<String> texts) {

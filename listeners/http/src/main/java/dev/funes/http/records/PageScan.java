@@ -90,11 +90,10 @@ final class PageScan {
     List<OffsetSpan> rest =
         lanes.stream()
             .map(PartitionScan::rest)
-            .map(
-                span ->
-                    start.isOpen()
-                        ? new OffsetSpan(span.partition(), span.low(), OffsetSpan.OPEN)
-                        : span)
+            .map(span ->
+                start.isOpen()
+                    ? new OffsetSpan(span.partition(), span.low(), OffsetSpan.OPEN)
+                    : span)
             .toList();
     boolean more = lanes.stream().anyMatch(lane -> lane.hasLoaded() || lane.hasUnloaded());
     return RecordPage.of(selection, page, start.with(rest), more);

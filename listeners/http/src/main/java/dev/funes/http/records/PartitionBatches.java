@@ -62,26 +62,25 @@ record PartitionBatches(List<Integer> partitions, SortedMap<Integer, ByteBuffer>
     BatchValidator validator = new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax());
     SortedMap<Integer, ByteBuffer> batches = new TreeMap<>();
     builders.forEach((partition, builder) -> batches.put(partition, builder.build()));
-    batches.forEach(
-        (partition, batch) -> {
-          if (batch.remaining() > bytesMax) {
-            String setting =
-                bytesMax == limits.batchBytesMax() ? "batch-bytes-max" : "max.message.bytes";
-            throw tooLarge(
-                "the records for partition %d exceed %d bytes (%s)"
-                    .formatted(partition, bytesMax, setting),
-                bytesMax);
-          }
-          // The builder makes no other kind of invalid batch.
-          if (validator.validate(batch) instanceof BatchValidator.Validation.Invalid invalid) {
-            throw HttpProblem.of(
-                BrokerErrors.overLimit(
-                    ErrorCode.RECORD_TOO_LARGE,
-                    "body",
-                    invalid.message() + " (record-bytes-max)",
-                    invalid.limit()));
-          }
-        });
+    batches.forEach((partition, batch) -> {
+      if (batch.remaining() > bytesMax) {
+        String setting =
+            bytesMax == limits.batchBytesMax() ? "batch-bytes-max" : "max.message.bytes";
+        throw tooLarge(
+            "the records for partition %d exceed %d bytes (%s)"
+                .formatted(partition, bytesMax, setting),
+            bytesMax);
+      }
+      // The builder makes no other kind of invalid batch.
+      if (validator.validate(batch) instanceof BatchValidator.Validation.Invalid invalid) {
+        throw HttpProblem.of(
+            BrokerErrors.overLimit(
+                ErrorCode.RECORD_TOO_LARGE,
+                "body",
+                invalid.message() + " (record-bytes-max)",
+                invalid.limit()));
+      }
+    });
     return new PartitionBatches(partitions, batches);
   }
 

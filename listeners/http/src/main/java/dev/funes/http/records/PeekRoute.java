@@ -31,12 +31,11 @@ record PeekRoute(Broker broker) implements HttpRoute.Handler {
             .build();
     QuotaDelay.await(request, request.context().fetchThrottle());
     PeekQueueResponse page =
-        request.call(
-            () ->
-                broker
-                    .queues()
-                    .peek(request.context(), peek)
-                    .thenApply(request.responseMemory()::admit));
+        request.call(() ->
+            broker
+                .queues()
+                .peek(request.context(), peek)
+                .thenApply(request.responseMemory()::admit));
     TopicAccess topic = TopicAccess.require(broker, request, Operation.READ, page.getTopic());
     QueuePosition next = page.getNext();
     return WebResponse.json(

@@ -35,9 +35,8 @@ final class QueryTimes {
           DURATION_PART
               .matcher(text)
               .results()
-              .mapToLong(
-                  part ->
-                      Long.parseLong(part.group(1)) * unit(part.group(2)).getDuration().toMillis())
+              .mapToLong(part ->
+                  Long.parseLong(part.group(1)) * unit(part.group(2)).getDuration().toMillis())
               .sum();
       return OptionalLong.of(Math.max(0, nowMillis - ago));
     }

@@ -59,19 +59,17 @@ final class ReadRoute {
     RecordQueryOptions options = RecordQueryOptions.of(topic, DECODING_MAX);
     QuotaDelay.await(request, request.context().fetchThrottle());
     // Each attempt selects again, because retention may have deleted records in between.
-    return request.call(
-        () -> {
-          OffsetSelection selection = select(topic);
-          if (waitMillis > 0 && !selection.cursor().isOpen()) {
-            throw HttpProblem.invalid(
-                "waitMillis", "waitMillis requires order=oldest and no until");
-          }
-          RecordPage page = scan(selection, options, limit);
-          if (page.records().isEmpty() && !page.more() && waitMillis > 0) {
-            page = await(selection, page.cursor(), options, limit, waitMillis);
-          }
-          return CompletableFuture.completedFuture(response(selection, page));
-        });
+    return request.call(() -> {
+      OffsetSelection selection = select(topic);
+      if (waitMillis > 0 && !selection.cursor().isOpen()) {
+        throw HttpProblem.invalid("waitMillis", "waitMillis requires order=oldest and no until");
+      }
+      RecordPage page = scan(selection, options, limit);
+      if (page.records().isEmpty() && !page.more() && waitMillis > 0) {
+        page = await(selection, page.cursor(), options, limit, waitMillis);
+      }
+      return CompletableFuture.completedFuture(response(selection, page));
+    });
   }
 
   /** The headers make a browser save the value, whatever it contains. */

@@ -76,10 +76,8 @@ record RecordJson(long offset, long timestampMillis, int sizeBytes, Map<String, 
         record.hasKey() ? record.getKey().toByteArray() : null,
         record.hasValue() ? record.getValue().toByteArray() : null,
         record.getHeadersList().stream()
-            .map(
-                each ->
-                    new Header(
-                        each.getName(), each.hasValue() ? each.getValue().toByteArray() : null))
+            .map(each ->
+                new Header(each.getName(), each.hasValue() ? each.getValue().toByteArray() : null))
             .toList());
   }
 

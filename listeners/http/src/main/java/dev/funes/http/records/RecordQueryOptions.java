@@ -38,17 +38,16 @@ record RecordQueryOptions(String filter, int truncateBytes, @Nullable RecordValu
     Deque<DecodedValue> keysAhead = new ArrayDeque<>();
     Deque<DecodedValue> valuesAhead = new ArrayDeque<>();
     return IntStream.range(0, records.size())
-        .mapToObj(
-            i -> {
-              LogRecord record = records.get(i);
-              RecordJson json =
-                  RecordJson.of(topic.name(), partitions.applyAsInt(i), record, truncateBytes);
-              List<LogRecord> rest = records.subList(i, records.size());
-              DecodedValue key = decode(rest, /* isKey= */ true, keysAhead);
-              DecodedValue value = decode(rest, /* isKey= */ false, valuesAhead);
-              json = key != null && key.hasJson() ? json.withKey(key, truncateBytes) : json;
-              return value == null ? json : json.with(value, truncateBytes);
-            })
+        .mapToObj(i -> {
+          LogRecord record = records.get(i);
+          RecordJson json =
+              RecordJson.of(topic.name(), partitions.applyAsInt(i), record, truncateBytes);
+          List<LogRecord> rest = records.subList(i, records.size());
+          DecodedValue key = decode(rest, /* isKey= */ true, keysAhead);
+          DecodedValue value = decode(rest, /* isKey= */ false, valuesAhead);
+          json = key != null && key.hasJson() ? json.withKey(key, truncateBytes) : json;
+          return value == null ? json : json.with(value, truncateBytes);
+        })
         .iterator();
   }
 

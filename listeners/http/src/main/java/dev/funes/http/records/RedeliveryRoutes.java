@@ -71,12 +71,11 @@ record RedeliveryRoutes(ListenerContext node) {
         request.call(() -> node.broker().queues().find(request.context(), list.getQueue()));
     QuotaDelay.await(request, request.context().fetchThrottle());
     ListDeadLettersResponse page =
-        request.call(
-            () ->
-                node.broker()
-                    .queues()
-                    .deadLetters(request.context(), list)
-                    .thenApply(request.responseMemory()::admit));
+        request.call(() ->
+            node.broker()
+                .queues()
+                .deadLetters(request.context(), list)
+                .thenApply(request.responseMemory()::admit));
     TopicAccess topic =
         TopicAccess.require(node.broker(), request, Operation.READ, queue.getTopic());
     return WebResponse.json(

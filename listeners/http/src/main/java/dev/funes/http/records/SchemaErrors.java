@@ -55,21 +55,20 @@ final class SchemaErrors {
   static SortedMap<Integer, AppendResult> locate(
       WebRequest request, List<Integer> partitions, SortedMap<Integer, AppendResult> results) {
     SortedMap<Integer, AppendResult> located = new TreeMap<>(results);
-    results.forEach(
-        (partition, result) -> {
-          if (result instanceof AppendResult.Failed(BrokerError error, var _)
-              && error.code() == ErrorCode.INVALID_RECORD) {
-            Matcher field = BATCH_FIELD.matcher(error.field());
-            if (field.matches()) {
-              IntStream.range(0, partitions.size())
-                  .filter(i -> partitions.get(i).equals(partition))
-                  .skip(Integer.parseInt(field.group(1)))
-                  .findFirst()
-                  .ifPresent(
-                      i -> located.put(partition, new AppendResult.Failed(at(request, i, error))));
-            }
-          }
-        });
+    results.forEach((partition, result) -> {
+      if (result instanceof AppendResult.Failed(BrokerError error, var _)
+          && error.code() == ErrorCode.INVALID_RECORD) {
+        Matcher field = BATCH_FIELD.matcher(error.field());
+        if (field.matches()) {
+          IntStream.range(0, partitions.size())
+              .filter(i -> partitions.get(i).equals(partition))
+              .skip(Integer.parseInt(field.group(1)))
+              .findFirst()
+              .ifPresent(
+                  i -> located.put(partition, new AppendResult.Failed(at(request, i, error))));
+        }
+      }
+    });
     return located;
   }
 

@@ -41,15 +41,14 @@ final class TailRoute implements HttpRoute.Handler {
     RecordQueryOptions options = RecordQueryOptions.of(topic, null);
     OffsetSelection selection = select(topic);
     Runnable release = followers.take(ConcurrencyLimit.Client.of(request.context()), Duration.ZERO);
-    return new WebResponse.Events(
-        events -> {
-          try (CursorFollower follower =
-              new CursorFollower(selection.topic(), selection.cursor(), options.filter())) {
-            send(topic, follower, options, events);
-          } finally {
-            release.run();
-          }
-        });
+    return new WebResponse.Events(events -> {
+      try (CursorFollower follower =
+          new CursorFollower(selection.topic(), selection.cursor(), options.filter())) {
+        send(topic, follower, options, events);
+      } finally {
+        release.run();
+      }
+    });
   }
 
   private OffsetSelection select(TopicAccess topic) {

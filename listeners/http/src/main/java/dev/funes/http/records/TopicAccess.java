@@ -41,12 +41,11 @@ record TopicAccess(Broker broker, WebRequest request, Topic topic) {
       return this;
     }
     // This node may not have applied the addition yet. An offset lookup waits for it.
-    request.call(
-        () ->
-            broker
-                .log()
-                .listOffsets(request.context(), List.of(OffsetQuery.latest(name(), partition)))
-                .thenApply(results -> results.getFirst().offset()));
+    request.call(() ->
+        broker
+            .log()
+            .listOffsets(request.context(), List.of(OffsetQuery.latest(name(), partition)))
+            .thenApply(results -> results.getFirst().offset()));
     return new TopicAccess(broker, request, current());
   }
 
@@ -97,12 +96,11 @@ record TopicAccess(Broker broker, WebRequest request, Topic topic) {
    */
   List<OffsetResult.Found> offsets(List<OffsetQuery> queries) {
     List<OffsetQuery> isolated = queries.stream().map(each -> each.with(isolation())).toList();
-    return request.call(
-        () ->
-            broker
-                .log()
-                .listOffsets(request.context(), isolated)
-                .thenApply(results -> results.stream().map(TopicAccess::found).toList()));
+    return request.call(() ->
+        broker
+            .log()
+            .listOffsets(request.context(), isolated)
+            .thenApply(results -> results.stream().map(TopicAccess::found).toList()));
   }
 
   /** Returns the committed offsets of a group by partition; none if the group does not exist. */

@@ -78,10 +78,9 @@ record TraceRoute(ListenerContext node) implements HttpRoute.Handler {
     if (query.since() != null) {
       trace.setSinceMillis(
           QueryTimes.parse(query.since().replaceFirst("^@", ""), node.clock().millis())
-              .orElseThrow(
-                  () ->
-                      HttpProblem.invalid(
-                          "since", "since must be a time such as @2026-01-01T06:00:00Z or @-1h")));
+              .orElseThrow(() ->
+                  HttpProblem.invalid(
+                      "since", "since must be a time such as @2026-01-01T06:00:00Z or @-1h")));
     }
     if (query.limit() != null) {
       trace.setMatchesMax(

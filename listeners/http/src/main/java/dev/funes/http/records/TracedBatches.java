@@ -21,9 +21,8 @@ final class TracedBatches {
       List<NewRecord> records,
       Function<List<NewRecord>, PartitionBatches> build) {
     return context(request)
-        .flatMap(
-            context ->
-                fitting(records.stream().map(each -> each.withTrace(context)).toList(), build))
+        .flatMap(context ->
+            fitting(records.stream().map(each -> each.withTrace(context)).toList(), build))
         .orElseGet(() -> build.apply(records));
   }
 
@@ -31,10 +30,9 @@ final class TracedBatches {
       List<NewRecord> records, Function<List<NewRecord>, PartitionBatches> build) {
     try {
       return Optional.of(build.apply(records))
-          .filter(
-              built ->
-                  built.batches().values().stream()
-                      .allMatch(batch -> batch.remaining() <= BATCH_BYTES_MAX));
+          .filter(built ->
+              built.batches().values().stream()
+                  .allMatch(batch -> batch.remaining() <= BATCH_BYTES_MAX));
     } catch (HttpProblem tooLarge) {
       return Optional.empty();
     }

@@ -48,9 +48,8 @@ record SubjectRoutes(SchemaApi schemas) {
             VERSION + "/schema", request -> SchemaJson.text(version(request).getSchema())),
         HttpRoute.get(
             VERSION + "/referencedby",
-            json(
-                request ->
-                    RegistryParameters.page(request, version(request).getReferencedByList()))));
+            json(request ->
+                RegistryParameters.page(request, version(request).getReferencedByList()))));
   }
 
   private List<String> list(WebRequest request) {

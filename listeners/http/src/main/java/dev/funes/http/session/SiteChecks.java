@@ -37,10 +37,9 @@ public final class SiteChecks {
   private void checkHost(String header) {
     HostAuthority authority =
         HostAuthority.parse(header)
-            .orElseThrow(
-                () ->
-                    HttpProblem.invalid(
-                        "Host", "the Host header must be a host with an optional port"));
+            .orElseThrow(() ->
+                HttpProblem.invalid(
+                    "Host", "the Host header must be a host with an optional port"));
     if (!hosts.contains(authority)) {
       throw new HttpProblem(
           403,
@@ -54,14 +53,13 @@ public final class SiteChecks {
 
   private static void checkOrigin(HttpHeaders headers) {
     CrossSite.of(headers::get)
-        .ifPresent(
-            evidence -> {
-              throw new HttpProblem(
-                  403,
-                  "CROSS_SITE_REQUEST",
-                  "a page of another site may not make changes: " + evidence.text(),
-                  evidence.header(),
-                  0);
-            });
+        .ifPresent(evidence -> {
+          throw new HttpProblem(
+              403,
+              "CROSS_SITE_REQUEST",
+              "a page of another site may not make changes: " + evidence.text(),
+              evidence.header(),
+              0);
+        });
   }
 }

@@ -116,10 +116,8 @@ final class SsoRoutes {
   private SsoSessions sso() {
     return sessions
         .sso()
-        .orElseThrow(
-            () ->
-                new HttpProblem(
-                    404, "NOT_FOUND", "security.single-sign-on is not configured", "", 0));
+        .orElseThrow(() ->
+            new HttpProblem(404, "NOT_FOUND", "security.single-sign-on is not configured", "", 0));
   }
 
   private static String required(String field, @Nullable String value) {

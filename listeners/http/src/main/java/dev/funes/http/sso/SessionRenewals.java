@@ -75,15 +75,14 @@ final class SessionRenewals {
     }
     Thread.ofVirtual()
         .name("funes-sso-renewal")
-        .start(
-            () -> {
-              try {
-                renew(stored, refreshToken, connection);
-              } finally {
-                running.remove(id);
-                slots.release();
-              }
-            });
+        .start(() -> {
+          try {
+            renew(stored, refreshToken, connection);
+          } finally {
+            running.remove(id);
+            slots.release();
+          }
+        });
   }
 
   /** A pause that is longer than any that a node sets came from a wrong clock. */

@@ -74,10 +74,9 @@ public final class SsoSessions {
     return broker
         .nodeSecurity()
         .map(NodeSecurity::singleSignOn)
-        .map(
-            client ->
-                new SsoSessions(
-                    client, catalog, logins, renewals, broker.authenticator()::isRevoked, clock));
+        .map(client ->
+            new SsoSessions(
+                client, catalog, logins, renewals, broker.authenticator()::isRevoked, clock));
   }
 
   public SingleSignOnSettings settings() {

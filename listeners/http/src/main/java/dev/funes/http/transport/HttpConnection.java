@@ -79,13 +79,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     var _ =
         channel
             .closeFuture()
-            .addListener(
-                _ -> {
-                  state = State.CLOSING;
-                  endInput();
-                  cancelTimeout();
-                  client.connection().close();
-                });
+            .addListener(_ -> {
+              state = State.CLOSING;
+              endInput();
+              cancelTimeout();
+              client.connection().close();
+            });
     awaitRequest();
   }
 
@@ -129,19 +128,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
    */
   void finish(boolean keepAlive, boolean isFullyRead) {
     var _ =
-        onEventLoop(
-            () -> {
-              if (state == State.CLOSING || inputEnded.isDone()) {
-                close();
-              } else if (keepAlive && !isOverdue) {
-                awaitRequest();
-                resumeDecoder();
-              } else if (isFullyRead && !decoder.hasUnreadBytes()) {
-                close();
-              } else {
-                linger();
-              }
-            });
+        onEventLoop(() -> {
+          if (state == State.CLOSING || inputEnded.isDone()) {
+            close();
+          } else if (keepAlive && !isOverdue) {
+            awaitRequest();
+            resumeDecoder();
+          } else if (isFullyRead && !decoder.hasUnreadBytes()) {
+            close();
+          } else {
+            linger();
+          }
+        });
   }
 
   @Override

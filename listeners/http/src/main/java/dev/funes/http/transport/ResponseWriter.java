@@ -124,11 +124,9 @@ final class ResponseWriter {
 
   private void setHeaders(HttpHeaders headers, Map<String, String> own, boolean keepAlive) {
     SecurityHeaders.DEFAULTS.forEach(headers::set);
-    own.forEach(
-        (name, value) ->
-            headers.set(
-                name,
-                name.equals(WebResponse.SET_COOKIE) ? value.lines().toList() : List.of(value)));
+    own.forEach((name, value) ->
+        headers.set(
+            name, name.equals(WebResponse.SET_COOKIE) ? value.lines().toList() : List.of(value)));
     headers.set("Date", DateFormatter.format(Date.from(transport.clock().instant())));
     if (!keepAlive) {
       headers.set("Connection", "close");

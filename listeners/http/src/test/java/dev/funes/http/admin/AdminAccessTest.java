@@ -58,25 +58,23 @@ class AdminAccessTest {
                   AccessRule.allow("operator", Operation.DESCRIBE, ResourceType.CLUSTER, "*")));
     }
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(rows(admin.get("/groups").get("groups"), "name", "lagRecords"))
-                    .containsExactly("secret-group 3", "shipping 4"));
+        .untilAsserted(() ->
+            assertThat(rows(admin.get("/groups").get("groups"), "name", "lagRecords"))
+                .containsExactly("secret-group 3", "shipping 4"));
   }
 
   @Test
   void aPrincipalSeesOnlyItsTopicsAndGroupsWithoutAccessToTheCluster() {
     eventually()
-        .untilAsserted(
-            () -> {
-              JsonNode topics = alice.get("/topics");
-              assertThat(row(topics, "total")).isEqualTo("1");
-              assertThat(rows(topics.at("/topics/0/groups"), "group", "lagRecords"))
-                  .containsExactly("shipping 2");
-              assertThat(rows(alice.get("/groups").get("groups"), "name", "lagRecords"))
-                  .containsExactly("shipping 2");
-              assertThat(row(alice.get("/groups/shipping"), "lagRecords")).isEqualTo("2");
-            });
+        .untilAsserted(() -> {
+          JsonNode topics = alice.get("/topics");
+          assertThat(row(topics, "total")).isEqualTo("1");
+          assertThat(rows(topics.at("/topics/0/groups"), "group", "lagRecords"))
+              .containsExactly("shipping 2");
+          assertThat(rows(alice.get("/groups").get("groups"), "name", "lagRecords"))
+              .containsExactly("shipping 2");
+          assertThat(row(alice.get("/groups/shipping"), "lagRecords")).isEqualTo("2");
+        });
 
     for (String path : List.of("", "/partitions", "/explanation")) {
       assertThat(alice.get("/topics/orders" + path).toString()).doesNotContain("secret");

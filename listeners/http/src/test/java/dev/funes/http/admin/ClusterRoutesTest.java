@@ -22,10 +22,9 @@ class ClusterRoutesTest {
     Api api = new Api(TestHttp.of(CLUSTER, 1));
     // A change of leader can leave the outcome of a request open, so repeat it until it is done.
     eventually()
-        .until(
-            () ->
-                node(2).once("POST", "/topics", "{'name':'orders','partitionCount':6}").status()
-                    == 409);
+        .until(() ->
+            node(2).once("POST", "/topics", "{'name':'orders','partitionCount':6}").status()
+                == 409);
     assertThat(rows(node(3).get("/topics").get("topics"), "name")).containsExactly("orders");
     String commit = "{'offsets':[{'topic':'orders','partition':0,'offset':0}]}";
     eventually()
@@ -34,54 +33,45 @@ class ClusterRoutesTest {
       assertThat(node(id).offsets("shipping")).containsExactly("0");
     }
     eventually()
-        .untilAsserted(
-            () -> {
-              JsonNode cluster = api.get("/cluster");
-              assertThat(
-                      row(
-                          cluster,
-                          "healthy",
-                          "nodeId",
-                          "topicCount",
-                          "partitionCount",
-                          "groupCount"))
-                  .isEqualTo("true 1 1 6 1");
-              assertThat(
-                      cluster
-                          .get("nodes")
-                          .valueStream()
-                          .mapToInt(each -> each.get("ledPartitions").asInt())
-                          .sum())
-                  .isEqualTo(6);
-              assertThat(cluster.at("/nodes/1/listeners/http").asText())
-                  .isEqualTo(CLUSTER.address("http", 2));
-            });
+        .untilAsserted(() -> {
+          JsonNode cluster = api.get("/cluster");
+          assertThat(
+                  row(cluster, "healthy", "nodeId", "topicCount", "partitionCount", "groupCount"))
+              .isEqualTo("true 1 1 6 1");
+          assertThat(
+                  cluster
+                      .get("nodes")
+                      .valueStream()
+                      .mapToInt(each -> each.get("ledPartitions").asInt())
+                      .sum())
+              .isEqualTo(6);
+          assertThat(cluster.at("/nodes/1/listeners/http").asText())
+              .isEqualTo(CLUSTER.address("http", 2));
+        });
 
     CLUSTER.kill(3);
     eventually()
-        .untilAsserted(
-            () -> {
-              JsonNode cluster = api.get("/cluster");
-              assertThat(rows(cluster.get("nodes"), "reachable"))
-                  .containsExactly("true", "true", "false");
-              assertThat(row(cluster.at("/nodes/2"), "version", "heapUsedBytes", "rates"))
-                  .isEqualTo("null null null");
-              assertThat(cluster.get("problems").toString()).contains("node 3");
-              assertThat(rows(api.get("/groups").get("groups"), "name", "topics"))
-                  .containsExactly("shipping [orders]");
-            });
+        .untilAsserted(() -> {
+          JsonNode cluster = api.get("/cluster");
+          assertThat(rows(cluster.get("nodes"), "reachable"))
+              .containsExactly("true", "true", "false");
+          assertThat(row(cluster.at("/nodes/2"), "version", "heapUsedBytes", "rates"))
+              .isEqualTo("null null null");
+          assertThat(cluster.get("problems").toString()).contains("node 3");
+          assertThat(rows(api.get("/groups").get("groups"), "name", "topics"))
+              .containsExactly("shipping [orders]");
+        });
     assertThat(row(api.get("/nodes/3/explanation"), "severity")).isEqualTo("problem");
 
     CLUSTER.kill(2);
     assertThat(row(api.get("/cluster"), "healthy")).isEqualTo("false");
     eventually()
-        .untilAsserted(
-            () -> {
-              JsonNode topics = api.once("GET", "/topics", "").ok();
-              assertThat(row(topics, "stale")).isEqualTo("true");
-              assertThat(rows(topics.get("topics"), "name")).containsExactly("orders");
-              assertThat(row(api.once("GET", "/groups", "").ok(), "stale")).isEqualTo("true");
-            });
+        .untilAsserted(() -> {
+          JsonNode topics = api.once("GET", "/topics", "").ok();
+          assertThat(row(topics, "stale")).isEqualTo("true");
+          assertThat(rows(topics.get("topics"), "name")).containsExactly("orders");
+          assertThat(row(api.once("GET", "/groups", "").ok(), "stale")).isEqualTo("true");
+        });
     assertThat(row(api.get("/topics/orders"), "partitionCount")).isEqualTo("6");
 
     JsonNode activity = api.get("/activity");

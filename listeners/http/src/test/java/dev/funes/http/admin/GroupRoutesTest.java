@@ -75,29 +75,27 @@ class GroupRoutesTest {
       consumer.subscribe(Subscription.to("orders"));
 
       eventually()
-          .untilAsserted(
-              () -> {
-                consumer.poll(Duration.ofMillis(10));
-                JsonNode group = api.get("/groups/live");
-                assertThat(row(group, "state", "assignor", "lagRecords"))
-                    .isEqualTo("stable balanced 6");
-                assertThat(rows(group.get("members"), "clientId", "partitionCount", "lagRecords"))
-                    .containsExactly("packer 2 4");
-                assertThat(rows(group.get("topics"), "topic", "lagRecords"))
-                    .containsExactly("orders 4", "returns 2");
-                JsonNode page =
-                    api.get("/groups/live/partitions?topic=orders&sort=lagRecords&order=desc");
-                assertThat(
-                        rows(page.get("partitions"), "partition", "committedOffset", "endOffset"))
-                    .containsExactly("1 1 4", "0 5 6");
-                assertThat(
-                        rows(
-                            api.get("/groups?search=live").get("groups"),
-                            "memberCount",
-                            "lagRecords",
-                            "topics"))
-                    .containsExactly("1 6 [orders,returns]");
-              });
+          .untilAsserted(() -> {
+            consumer.poll(Duration.ofMillis(10));
+            JsonNode group = api.get("/groups/live");
+            assertThat(row(group, "state", "assignor", "lagRecords"))
+                .isEqualTo("stable balanced 6");
+            assertThat(rows(group.get("members"), "clientId", "partitionCount", "lagRecords"))
+                .containsExactly("packer 2 4");
+            assertThat(rows(group.get("topics"), "topic", "lagRecords"))
+                .containsExactly("orders 4", "returns 2");
+            JsonNode page =
+                api.get("/groups/live/partitions?topic=orders&sort=lagRecords&order=desc");
+            assertThat(rows(page.get("partitions"), "partition", "committedOffset", "endOffset"))
+                .containsExactly("1 1 4", "0 5 6");
+            assertThat(
+                    rows(
+                        api.get("/groups?search=live").get("groups"),
+                        "memberCount",
+                        "lagRecords",
+                        "topics"))
+                .containsExactly("1 6 [orders,returns]");
+          });
       api.assertProblems(
           """
           DELETE /groups/live                                | 409 GROUP_NOT_EMPTY
@@ -156,11 +154,10 @@ class GroupRoutesTest {
     assertThat(api.offsets("undo")).containsExactly("6", "4");
 
     List<CompletableFuture<Integer>> clicks =
-        Stream.generate(
-                () ->
-                    CompletableFuture.supplyAsync(
-                        () -> api.send("POST", "/groups/undo/undo", "{'historyId':3}").status(),
-                        Thread::startVirtualThread))
+        Stream.generate(() ->
+                CompletableFuture.supplyAsync(
+                    () -> api.send("POST", "/groups/undo/undo", "{'historyId':3}").status(),
+                    Thread::startVirtualThread))
             .limit(4)
             .toList();
     assertThat(clicks.stream().map(CompletableFuture::join))

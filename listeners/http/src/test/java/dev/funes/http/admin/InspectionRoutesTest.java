@@ -185,12 +185,11 @@ class InspectionRoutesTest {
     assertThat(rows(alice.get("/queues/jobs/bindings").get("bindings"), "exchange"))
         .containsExactly("amq.topic");
     eventually()
-        .untilAsserted(
-            () -> {
-              api.post("/topics/jobs/records", "{}");
-              assertThat(alice.get("/queues").at("/queues/0/rates/incomingRecords").asDouble())
-                  .isPositive();
-            });
+        .untilAsserted(() -> {
+          api.post("/topics/jobs/records", "{}");
+          assertThat(alice.get("/queues").at("/queues/0/rates/incomingRecords").asDouble())
+              .isPositive();
+        });
     assertThat(alice.get("/activity?queue=jobs").at("/series/readyRecords"))
         .anyMatch(value -> value.asDouble() > 0);
     assertThat(alice.problem("GET", "/activity?queue=hidden", "")).startsWith("403");

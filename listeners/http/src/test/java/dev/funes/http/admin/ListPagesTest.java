@@ -114,46 +114,40 @@ class ListPagesTest {
     JsonNode all = api.get(path);
 
     Api.eventually()
-        .untilAsserted(
-            () -> {
-              DESCRIBED.clear();
-              JsonNode page = api.get(path + "&offset=3&limit=2");
-              assertThat(rows(page.get(list), field))
-                  .isEqualTo(rows(all.get(list), field).subList(3, 5));
-              assertThat(page.path("total")).isEqualTo(all.path("total"));
-              assertThat(DESCRIBED).filteredOn(type::equals).hasSize(2);
-            });
+        .untilAsserted(() -> {
+          DESCRIBED.clear();
+          JsonNode page = api.get(path + "&offset=3&limit=2");
+          assertThat(rows(page.get(list), field))
+              .isEqualTo(rows(all.get(list), field).subList(3, 5));
+          assertThat(page.path("total")).isEqualTo(all.path("total"));
+          assertThat(DESCRIBED).filteredOn(type::equals).hasSize(2);
+        });
     assertThat(api.get(path + "&offset=2147483647").get(list)).isEmpty();
   }
 
   @Test
   void theFullestQueuesAreFoundInTheSample() {
     Api.eventually()
-        .untilAsserted(
-            () -> {
-              DESCRIBED.clear();
-              assertThat(
-                      rows(
-                          api.get("/queues?sort=ready&order=desc&sampled=true&limit=2")
-                              .get("queues"),
-                          "name",
-                          "ready"))
-                  .containsExactly("q17 1", "q10 0");
-              assertThat(DESCRIBED).filteredOn("QueueSummary"::equals).hasSize(2);
-            });
+        .untilAsserted(() -> {
+          DESCRIBED.clear();
+          assertThat(
+                  rows(
+                      api.get("/queues?sort=ready&order=desc&sampled=true&limit=2").get("queues"),
+                      "name",
+                      "ready"))
+              .containsExactly("q17 1", "q10 0");
+          assertThat(DESCRIBED).filteredOn("QueueSummary"::equals).hasSize(2);
+        });
   }
 
   @Test
   void aTopicReadsOnlyItsOwnGroups() {
     Api.eventually()
-        .untilAsserted(
-            () -> {
-              DESCRIBED.clear();
-              assertThat(rows(api.get("/topics/q17").get("groups"), "group"))
-                  .containsExactly("g17");
-              assertThat(DESCRIBED)
-                  .containsOnlyOnce("TopicActivity", "GroupActivity", "GroupSummary");
-            });
+        .untilAsserted(() -> {
+          DESCRIBED.clear();
+          assertThat(rows(api.get("/topics/q17").get("groups"), "group")).containsExactly("g17");
+          assertThat(DESCRIBED).containsOnlyOnce("TopicActivity", "GroupActivity", "GroupSummary");
+        });
   }
 
   @Test

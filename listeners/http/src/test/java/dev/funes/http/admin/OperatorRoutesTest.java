@@ -41,9 +41,8 @@ class OperatorRoutesTest {
     admin.delete("/users/a%2Fb");
     assertThat(logIn("second secret")).isEqualTo(401);
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(audit()).contains("AlterUser", "DeleteUser").doesNotContain(" secret"));
+        .untilAsserted(() ->
+            assertThat(audit()).contains("AlterUser", "DeleteUser").doesNotContain(" secret"));
   }
 
   @Test
@@ -172,13 +171,12 @@ class OperatorRoutesTest {
       admin.delete("/connections/" + row(listed, "id"));
 
       eventually()
-          .untilAsserted(
-              () -> {
-                assertThat(client.clientConnections().list("", "grpc", 0).connections()).hasSize(1);
-                assertThat(audit()).containsPattern("CloseConnection.*" + row(listed, "address"));
-                assertThat(admin.http().get("/metrics").text())
-                    .containsPattern("funes_connections_closed_by_operator_total\\S* 1");
-              });
+          .untilAsserted(() -> {
+            assertThat(client.clientConnections().list("", "grpc", 0).connections()).hasSize(1);
+            assertThat(audit()).containsPattern("CloseConnection.*" + row(listed, "address"));
+            assertThat(admin.http().get("/metrics").text())
+                .containsPattern("funes_connections_closed_by_operator_total\\S* 1");
+          });
     }
   }
 

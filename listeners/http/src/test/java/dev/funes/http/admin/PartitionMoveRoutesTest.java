@@ -111,11 +111,10 @@ class PartitionMoveRoutesTest {
     double copied = metric("move_copied_bytes_total");
     start("orders", 0);
     eventually()
-        .untilAsserted(
-            () -> {
-              assertThat(metric("moves_switched_total")).isEqualTo(switched + 1);
-              assertThat(metric("moves_unfinished")).isZero();
-            });
+        .untilAsserted(() -> {
+          assertThat(metric("moves_switched_total")).isEqualTo(switched + 1);
+          assertThat(metric("moves_unfinished")).isZero();
+        });
     assertThat(metric("move_copied_bytes_total") - copied)
         .isBetween(1.0 * PARTITION_BYTES, 1.1 * PARTITION_BYTES);
     assertThat(metric("move_last_pause_seconds")).isStrictlyBetween(0.0, 60.0);

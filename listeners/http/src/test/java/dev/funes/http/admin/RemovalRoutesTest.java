@@ -47,11 +47,10 @@ class RemovalRoutesTest {
         .isEqualTo("0 1 {cancelled:2}");
     Path audit = CLUSTER.node(1).replica().dataDirectory().resolve("audit/audit.log");
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(Files.readString(audit))
-                    .containsPattern("RemoveMessages.*removed: 1 queue: .*jobs.* key")
-                    .doesNotContain("offset < 2"));
+        .untilAsserted(() ->
+            assertThat(Files.readString(audit))
+                .containsPattern("RemoveMessages.*removed: 1 queue: .*jobs.* key")
+                .doesNotContain("offset < 2"));
     api.assertProblems(
         """
         POST /queues/jobs/remove {} | 400 INVALID_ARGUMENT body

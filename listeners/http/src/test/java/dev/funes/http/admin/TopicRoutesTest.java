@@ -132,28 +132,26 @@ class TopicRoutesTest {
     assertThat(row(page, "total")).isEqualTo("3");
     assertThat(rows(page.get("topics"), "name", "partitionCount")).containsExactly("list-b 2");
     eventually()
-        .untilAsserted(
-            () -> {
-              assertThat(
-                      rows(
-                          api.get("/topics?search=list-b").at("/topics/0/groups"),
-                          "group",
-                          "lagRecords"))
-                  .containsExactly("far 4", "near 1");
-              assertThat(names("search=list-&sort=recordCount"))
-                  .containsExactly("list-c", "list-a", "list-b");
-              assertThat(names("search=list-&sort=lagRecords"))
-                  .containsExactly("list-c", "list-b", "list-a");
-              assertThat(names("search=list-&sort=lagRecords&order=desc"))
-                  .containsExactly("list-b", "list-c", "list-a");
-            });
+        .untilAsserted(() -> {
+          assertThat(
+                  rows(
+                      api.get("/topics?search=list-b").at("/topics/0/groups"),
+                      "group",
+                      "lagRecords"))
+              .containsExactly("far 4", "near 1");
+          assertThat(names("search=list-&sort=recordCount"))
+              .containsExactly("list-c", "list-a", "list-b");
+          assertThat(names("search=list-&sort=lagRecords"))
+              .containsExactly("list-c", "list-b", "list-a");
+          assertThat(names("search=list-&sort=lagRecords&order=desc"))
+              .containsExactly("list-b", "list-c", "list-a");
+        });
 
     api.delete("/groups/far");
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(rows(api.get("/topics/list-b").get("groups"), "group"))
-                    .containsExactly("near"));
+        .untilAsserted(() ->
+            assertThat(rows(api.get("/topics/list-b").get("groups"), "group"))
+                .containsExactly("near"));
   }
 
   @Test
@@ -166,10 +164,9 @@ class TopicRoutesTest {
     assertThat(rows(page.get("partitions"), "partition", "replicas", "startOffset", "endOffset"))
         .containsExactly("1 [1] 0 3", "0 [1] 0 1");
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(row(api.get("/topics/parts"), "recordCount", "leaderlessPartitionCount"))
-                    .isEqualTo("4 0"));
+        .untilAsserted(() ->
+            assertThat(row(api.get("/topics/parts"), "recordCount", "leaderlessPartitionCount"))
+                .isEqualTo("4 0"));
   }
 
   @Test

@@ -139,10 +139,9 @@ class TransactionRoutesTest {
           .contains("partition orders/0", "funes transaction abort secret-job --number 1");
     }
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(finding(admin, "/groups/billing", "staged-offsets").toString())
-                    .contains("secret-job", "partition orders/0"));
+        .untilAsserted(() ->
+            assertThat(finding(admin, "/groups/billing", "staged-offsets").toString())
+                .contains("secret-job", "partition orders/0"));
   }
 
   @Test

@@ -34,20 +34,19 @@ class ConnectionListsTest {
     Channel second = connect("@bob", "", 2).createChannel(5);
     second.basicConsume("q", true, "b", (_, _) -> {}, _ -> {});
 
-    eventually(
-        () -> {
-          root.reads(
-              "vhosts/@v/connections?sort=user&columns=user,vhost,protocol,channels,peer_host,user_provided_name",
-              "[%s,%s]".formatted(connection("@ann"), connection("@bob")));
-          root.reads(
-              "vhosts/@v/channels?sort=number&columns=number,confirm,prefetch_count,consumer_count,messages_unacknowledged",
-              "[{'number':1,'confirm':true,'prefetch_count':7,'consumer_count':1,'messages_unacknowledged':1},"
-                  + "{'number':5,'confirm':false,'prefetch_count':0,'consumer_count':1,'messages_unacknowledged':0}]");
-          root.reads(
-              "consumers/@v?sort=consumer_tag&columns=consumer_tag,ack_required,prefetch_count,activity_status,queue.name,channel_details.user",
-              "[{'consumer_tag':'a','ack_required':true,'prefetch_count':7,'activity_status':'single_active','queue':{'name':'q'},'channel_details':{'user':'@ann'}},"
-                  + "{'consumer_tag':'b','ack_required':false,'prefetch_count':0,'activity_status':'waiting','queue':{'name':'q'},'channel_details':{'user':'@bob'}}]");
-        });
+    eventually(() -> {
+      root.reads(
+          "vhosts/@v/connections?sort=user&columns=user,vhost,protocol,channels,peer_host,user_provided_name",
+          "[%s,%s]".formatted(connection("@ann"), connection("@bob")));
+      root.reads(
+          "vhosts/@v/channels?sort=number&columns=number,confirm,prefetch_count,consumer_count,messages_unacknowledged",
+          "[{'number':1,'confirm':true,'prefetch_count':7,'consumer_count':1,'messages_unacknowledged':1},"
+              + "{'number':5,'confirm':false,'prefetch_count':0,'consumer_count':1,'messages_unacknowledged':0}]");
+      root.reads(
+          "consumers/@v?sort=consumer_tag&columns=consumer_tag,ack_required,prefetch_count,activity_status,queue.name,channel_details.user",
+          "[{'consumer_tag':'a','ack_required':true,'prefetch_count':7,'activity_status':'single_active','queue':{'name':'q'},'channel_details':{'user':'@ann'}},"
+              + "{'consumer_tag':'b','ack_required':false,'prefetch_count':0,'activity_status':'waiting','queue':{'name':'q'},'channel_details':{'user':'@bob'}}]");
+    });
     BROKER.as("@ann").reads("consumers?columns=consumer_tag", "[{'consumer_tag':'a'}]");
     assertThat(BROKER.user("@eve", "management").get("consumers")).isEmpty();
     assertThat(root.get("channels/" + name("vhosts/@v/channels?sort=number")).get("user").asText())
@@ -56,11 +55,10 @@ class ConnectionListsTest {
     second.basicCancel("b");
     eventually(() -> root.reads("consumers/@v?columns=consumer_tag", "[{'consumer_tag':'a'}]"));
     first.close();
-    eventually(
-        () -> {
-          root.reads("consumers/@v", "[]");
-          root.reads("vhosts/@v/channels?columns=number", "[{'number':5}]");
-        });
+    eventually(() -> {
+      root.reads("consumers/@v", "[]");
+      root.reads("vhosts/@v/channels?columns=number", "[{'number':5}]");
+    });
   }
 
   @Test
@@ -69,11 +67,10 @@ class ConnectionListsTest {
     Connection bob = connect("@bob", "", 2);
     Connection cat = connect("@cat", "", 2);
     Client monitor = BROKER.user("@monitor", "monitoring");
-    eventually(
-        () ->
-            assertThat(monitor.get("connections").findValuesAsText("vhost"))
-                .filteredOn(BROKER.named("@v")::equals)
-                .hasSize(3));
+    eventually(() ->
+        assertThat(monitor.get("connections").findValuesAsText("vhost"))
+            .filteredOn(BROKER.named("@v")::equals)
+            .hasSize(3));
     BROKER.as("@ann").reads("connections?columns=user", "[{'user':'@ann'}]");
     BROKER.as("@bob").expect("401 GET connections");
     String ofBob = "connections/" + name("connections/username/@bob");

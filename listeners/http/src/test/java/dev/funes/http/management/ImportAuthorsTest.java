@@ -83,10 +83,10 @@ class ImportAuthorsTest {
             BROKER,
             "@operator",
             """
-        queues: [{vhost: '@v', name: last, amqp: {durable: false}}]
-        bindings: [{vhost: '@v', exchange: amq.fanout, queue: last}]
-        policies: [{vhost: '@v', name: p, pattern: ^b$, definition: {message-ttl: 0, dead-letter-exchange: amq.fanout}}]
-        """)
+            queues: [{vhost: '@v', name: last, amqp: {durable: false}}]
+            bindings: [{vhost: '@v', exchange: amq.fanout, queue: last}]
+            policies: [{vhost: '@v', name: p, pattern: ^b$, definition: {message-ttl: 0, dead-letter-exchange: amq.fanout}}]
+            """)
         .ok();
     removeOperator();
 
@@ -172,13 +172,13 @@ class ImportAuthorsTest {
             BROKER,
             "admin",
             """
-        access-rules:
-          - {principal: '@operator', cluster: true, allow: [alter-configs, describe-configs]}
-          - {principal: '@operator', topic: exchange.amq.default, allow: write}
-          - {principal: '@operator', topic-prefix: 'exchange.%1$s', allow: all}
-          - {principal: '@operator', topic-prefix: '%1$s', allow: all}
-          - {principal: '@operator', group-prefix: '%1$s', allow: all}
-        """
+            access-rules:
+              - {principal: '@operator', cluster: true, allow: [alter-configs, describe-configs]}
+              - {principal: '@operator', topic: exchange.amq.default, allow: write}
+              - {principal: '@operator', topic-prefix: 'exchange.%1$s', allow: all}
+              - {principal: '@operator', topic-prefix: '%1$s', allow: all}
+              - {principal: '@operator', group-prefix: '%1$s', allow: all}
+            """
                 .formatted(prefix))
         .ok();
   }

@@ -166,12 +166,11 @@ class ManagementApiTest {
             "queues[0]", file.replace(":3", ":'3'"),
             "policies", file.replace("{'queues'", "{'policies':[{'name':'ttl'}],'queues'"),
             "exchanges[1]", file.replace("}],'bindings'", "},{'name':'amq.topic'}],'bindings'"))
-        .forEach(
-            (named, bad) -> {
-              TestHttp.Reply reply = send(admin, "POST definitions/i " + bad);
-              assertThat(reply.status()).as(named).isEqualTo(400);
-              assertThat(reply.json().get("reason").asText()).contains(named);
-            });
+        .forEach((named, bad) -> {
+          TestHttp.Reply reply = send(admin, "POST definitions/i " + bad);
+          assertThat(reply.status()).as(named).isEqualTo(400);
+          assertThat(reply.json().get("reason").asText()).contains(named);
+        });
     assertThat(get("definitions/i?columns=queues,exchanges"))
         .isEqualTo("{'queues':[],'exchanges':[]}");
 
@@ -321,18 +320,17 @@ class ManagementApiTest {
   void healthChecksAndFeatureFlags() {
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () ->
-                expect(
-                    admin,
-                    """
-        200 GET health/checks/ready-to-serve-clients
-        200 GET health/checks/alarms
-        200 GET health/checks/node-is-quorum-critical
-        200 GET health/checks/protocol-listener/http
-        503 GET health/checks/protocol-listener/mqtt
-        503 GET health/checks/port-listener/1
-        """));
+        .untilAsserted(() ->
+            expect(
+                admin,
+                """
+                200 GET health/checks/ready-to-serve-clients
+                200 GET health/checks/alarms
+                200 GET health/checks/node-is-quorum-critical
+                200 GET health/checks/protocol-listener/http
+                503 GET health/checks/protocol-listener/mqtt
+                503 GET health/checks/port-listener/1
+                """));
     assertThat(get("feature-flags?columns=name,state"))
         .contains("{'name':'stream_queue','state':'enabled'}");
 

@@ -383,10 +383,9 @@ class PolicyBehaviorTest {
 
   private void assertField(String queue, String pointer, String value) {
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(api.send("GET", "queues/V/" + queue, "").ok().at(pointer).asText())
-                    .isEqualTo(value));
+        .untilAsserted(() ->
+            assertThat(api.send("GET", "queues/V/" + queue, "").ok().at(pointer).asText())
+                .isEqualTo(value));
   }
 
   /** Returns true if the queue has accepted every message. */

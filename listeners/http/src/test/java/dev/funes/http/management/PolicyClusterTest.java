@@ -29,10 +29,8 @@ class PolicyClusterTest {
   @Test
   void everyNodeAppliesTheLastChangeToQueuesThatWereDeclaredMeanwhile() {
     var declarations =
-        CompletableFuture.runAsync(
-            () ->
-                IntStream.range(0, 6)
-                    .forEach(i -> as("admin", 2, "c").queue("q" + i, "classic", "")));
+        CompletableFuture.runAsync(() ->
+            IntStream.range(0, 6).forEach(i -> as("admin", 2, "c").queue("q" + i, "classic", "")));
     for (int length = 1; length <= 6; length++) {
       setLength(length);
     }
@@ -83,10 +81,9 @@ class PolicyClusterTest {
       admin.send("POST", "exchanges/V/amq.default/publish", message).ok();
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(
-              () ->
-                  assertThat(client.diagnostics().explainQueue("secret").findings())
-                      .anyMatch(each -> each.advice().contains("maker has no READ permission")));
+          .untilAsserted(() ->
+              assertThat(client.diagnostics().explainQueue("secret").findings())
+                  .anyMatch(each -> each.advice().contains("maker has no READ permission")));
       assertThat(client.queues().describe("copies").summary().figures().ready()).isZero();
 
       admin.put("policies/V/p", policy);

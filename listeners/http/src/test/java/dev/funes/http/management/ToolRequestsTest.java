@@ -114,11 +114,10 @@ class ToolRequestsTest {
     assertThat(start(channel, endpoint)).isTrue();
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () ->
-                endpoint.reads(
-                    "queues/@v/Sales?columns=delivery_limit,policy,effective_policy_definition",
-                    "{'delivery_limit':100000,'policy':'nsb.Sales.delivery-limit','effective_policy_definition':{'delivery-limit':100000}}"));
+        .untilAsserted(() ->
+            endpoint.reads(
+                "queues/@v/Sales?columns=delivery_limit,policy,effective_policy_definition",
+                "{'delivery_limit':100000,'policy':'nsb.Sales.delivery-limit','effective_policy_definition':{'delivery-limit':100000}}"));
     assertThat(start(channel, endpoint)).isFalse();
 
     channel.confirmSelect();
@@ -156,22 +155,17 @@ class ToolRequestsTest {
                 "number name vhost state consumer_count confirm prefetch_count messages_unacknowledged messages_unconfirmed connection_details.name connection_details.peer_host connection_details.peer_port",
             "consumers/@v",
                 "consumer_tag active ack_required prefetch_count exclusive arguments consumer_timeout queue.name queue.vhost channel_details.number channel_details.name channel_details.connection_name channel_details.node channel_details.peer_host channel_details.peer_port channel_details.user");
-    required.forEach(
-        (path, fields) ->
-            await()
-                .atMost(Duration.ofSeconds(30))
-                .untilAsserted(
-                    () ->
-                        assertThat(administrator.get(path))
-                            .as(path)
-                            .isNotEmpty()
-                            .allSatisfy(
-                                item ->
-                                    assertThat(fields.split(" ", -1))
-                                        .noneMatch(
-                                            field ->
-                                                item.at("/" + field.replace('.', '/'))
-                                                    .isMissingNode()))));
+    required.forEach((path, fields) ->
+        await()
+            .atMost(Duration.ofSeconds(30))
+            .untilAsserted(() ->
+                assertThat(administrator.get(path))
+                    .as(path)
+                    .isNotEmpty()
+                    .allSatisfy(item ->
+                        assertThat(fields.split(" ", -1))
+                            .noneMatch(
+                                field -> item.at("/" + field.replace('.', '/')).isMissingNode()))));
     administrator.reads("parameters/shovel/@v", "[]");
   }
 

@@ -115,12 +115,11 @@ class UsersAndHostsTest {
             FILE.replace("'value':[]", "'value':{'max-queues':1}"),
             "bindings[0]: binding out -> queue q with key # in vhost @v: exchange out is neither",
             FILE.replace("'source':'in'", "'source':'out'"))
-        .forEach(
-            (named, file) -> {
-              TestHttp.Reply reply = root.send("POST definitions " + file);
-              assertThat(reply.status()).as(named).isEqualTo(400);
-              assertThat(reply.json().get("reason").asText()).contains(BROKER.named(named));
-            });
+        .forEach((named, file) -> {
+          TestHttp.Reply reply = root.send("POST definitions " + file);
+          assertThat(reply.status()).as(named).isEqualTo(400);
+          assertThat(reply.json().get("reason").asText()).contains(BROKER.named(named));
+        });
     assertThat(BROKER.metadata()).isEqualTo(before);
   }
 

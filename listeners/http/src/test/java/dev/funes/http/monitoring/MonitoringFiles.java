@@ -59,10 +59,9 @@ final class MonitoringFiles {
     return METRIC_ROW
         .matcher(reference())
         .results()
-        .map(
-            row ->
-                new DocumentedMetric(
-                    row.group(1), row.group(2), Set.copyOf(find("`(\\w+)`", row.group(3)))))
+        .map(row ->
+            new DocumentedMetric(
+                row.group(1), row.group(2), Set.copyOf(find("`(\\w+)`", row.group(3)))))
         .toList();
   }
 

@@ -147,19 +147,18 @@ class MonitoringTest {
     queries.addAll(MonitoringFiles.alertQueries());
     assertThat(queries).hasSizeGreaterThan(60);
 
-    eventually(
-        () -> {
-          Scrape scrape = Scrape.parse(scrapeAll("admin"));
-          assertThat(queries).flatMap(query -> QueryCheck.problems(query, scrape)).isEmpty();
-          assertThat(
-                  List.of(
-                      new Query("funes_missing", ""),
-                      new Query("funes_ready{topic=~\"a\"}", ""),
-                      new Query("funes_fsync_seconds_count{file=\"a\"}", ""),
-                      new Query("sum by (topic) (funes_ready)", ""),
-                      new Query("funes_ready", "{{ $labels.topic }}")))
-              .noneMatch(wrong -> QueryCheck.problems(wrong, scrape).isEmpty());
-        });
+    eventually(() -> {
+      Scrape scrape = Scrape.parse(scrapeAll("admin"));
+      assertThat(queries).flatMap(query -> QueryCheck.problems(query, scrape)).isEmpty();
+      assertThat(
+              List.of(
+                  new Query("funes_missing", ""),
+                  new Query("funes_ready{topic=~\"a\"}", ""),
+                  new Query("funes_fsync_seconds_count{file=\"a\"}", ""),
+                  new Query("sum by (topic) (funes_ready)", ""),
+                  new Query("funes_ready", "{{ $labels.topic }}")))
+          .noneMatch(wrong -> QueryCheck.problems(wrong, scrape).isEmpty());
+    });
   }
 
   @Test
@@ -167,15 +166,14 @@ class MonitoringTest {
     List<DocumentedMetric> documented = MonitoringFiles.documentedMetrics();
     List<String> mentioned = find("(funes_\\w*[a-z])\\b", MonitoringFiles.reference());
 
-    eventually(
-        () -> {
-          Scrape scrape = Scrape.parse(scrapeAll("admin"));
-          assertThat(scrape.types().keySet()).containsAll(mentioned);
-          assertThat(scrape.types().keySet())
-              .filteredOn(name -> !name.startsWith("funes_jvm_"))
-              .map(name -> describe(name, scrape))
-              .containsExactlyInAnyOrderElementsOf(documented);
-        });
+    eventually(() -> {
+      Scrape scrape = Scrape.parse(scrapeAll("admin"));
+      assertThat(scrape.types().keySet()).containsAll(mentioned);
+      assertThat(scrape.types().keySet())
+          .filteredOn(name -> !name.startsWith("funes_jvm_"))
+          .map(name -> describe(name, scrape))
+          .containsExactlyInAnyOrderElementsOf(documented);
+    });
   }
 
   @Test
@@ -191,40 +189,36 @@ class MonitoringTest {
 
   @Test
   void theValuesReflectTheCluster() {
-    eventually(
-        () -> {
-          Scrape scrape = Scrape.parse(scrapeAll("admin"));
-          assertThat(List.of("queue", "replication", "apply"))
-              .allMatch(stage -> scrape.sum("funes_" + stage + "_seconds_sum") > 0);
-          assertThat(List.of("raft_log", "segment"))
-              .allMatch(file -> scrape.sum("funes_fsync_seconds_sum", Map.of("file", file)) > 0);
-          assertThat(scrape.sum("funes_raft_leader"))
-              .isEqualTo(CLUSTER.node(1).replica().placement().raftGroups().size());
-          assertThat(scrape.sum("funes_checkpoint_seconds_sum")).isPositive();
-          assertThat(scrape.sum("funes_ready")).isEqualTo(3);
-          assertThat(scrape.sum("funes_backup_store_configured")).isZero();
-          assertThat(scrape.sum("funes_partitions")).isEqualTo(12);
-          assertThat(scrape.sum("funes_mirror_lag_offsets")).isEqualTo(3 * 7);
-          assertThat(scrape.sum("funes_mirror_stopped_partitions")).isEqualTo(3);
-          assertThat(scrape.sum("funes_mirror_report_age_seconds"))
-              .isStrictlyBetween(0.0, 3 * 3600.0);
-          assertThat(scrape.sum("funes_group_lag_records")).isEqualTo(4);
-          assertThat(scrape.sum("funes_disk_free_bytes"))
-              .isBetween(1.0, scrape.sum("funes_disk_size_bytes"));
-        });
+    eventually(() -> {
+      Scrape scrape = Scrape.parse(scrapeAll("admin"));
+      assertThat(List.of("queue", "replication", "apply"))
+          .allMatch(stage -> scrape.sum("funes_" + stage + "_seconds_sum") > 0);
+      assertThat(List.of("raft_log", "segment"))
+          .allMatch(file -> scrape.sum("funes_fsync_seconds_sum", Map.of("file", file)) > 0);
+      assertThat(scrape.sum("funes_raft_leader"))
+          .isEqualTo(CLUSTER.node(1).replica().placement().raftGroups().size());
+      assertThat(scrape.sum("funes_checkpoint_seconds_sum")).isPositive();
+      assertThat(scrape.sum("funes_ready")).isEqualTo(3);
+      assertThat(scrape.sum("funes_backup_store_configured")).isZero();
+      assertThat(scrape.sum("funes_partitions")).isEqualTo(12);
+      assertThat(scrape.sum("funes_mirror_lag_offsets")).isEqualTo(3 * 7);
+      assertThat(scrape.sum("funes_mirror_stopped_partitions")).isEqualTo(3);
+      assertThat(scrape.sum("funes_mirror_report_age_seconds")).isStrictlyBetween(0.0, 3 * 3600.0);
+      assertThat(scrape.sum("funes_group_lag_records")).isEqualTo(4);
+      assertThat(scrape.sum("funes_disk_free_bytes"))
+          .isBetween(1.0, scrape.sum("funes_disk_size_bytes"));
+    });
   }
 
   @Test
   void aScrapeOmitsWhatThePrincipalMayNotDescribe() {
     List<String> seen = new CopyOnWriteArrayList<>();
-    eventually(
-        () -> {
-          assertThat(scrapeAll("admin")).contains("secrets", "spies");
-          String scrape = scrapeAll("viewer");
-          seen.add(scrape);
-          assertThat(scrape)
-              .contains("group=\"billing\",topic=\"orders\"", "queue=\"billing-orders\"");
-        });
+    eventually(() -> {
+      assertThat(scrapeAll("admin")).contains("secrets", "spies");
+      String scrape = scrapeAll("viewer");
+      seen.add(scrape);
+      assertThat(scrape).contains("group=\"billing\",topic=\"orders\"", "queue=\"billing-orders\"");
+    });
     assertThat(String.join("", seen)).doesNotContain("secrets", "spies");
   }
 
@@ -253,12 +247,11 @@ class MonitoringTest {
     CLUSTER.restart(2);
     awaitReady(1);
     awaitReady(2);
-    eventually(
-        () ->
-            assertThat(
-                    Scrape.parse(scrape(1, "admin") + scrape(2, "admin"))
-                        .sum("funes_follower_unreachable", Map.of("follower", "3")))
-                .isPositive());
+    eventually(() ->
+        assertThat(
+                Scrape.parse(scrape(1, "admin") + scrape(2, "admin"))
+                    .sum("funes_follower_unreachable", Map.of("follower", "3")))
+            .isPositive());
 
     CLUSTER.node(1).replica().monitor().markStarting(true);
     assertThat(reasons(first)).containsExactly("the node is still opening its ports");

@@ -28,12 +28,11 @@ record Scrape(Map<String, String> types, List<Series> series) {
         SERIES
             .matcher(text)
             .results()
-            .map(
-                line ->
-                    new Series(
-                        line.group(1),
-                        labels(String.valueOf(line.group(2))),
-                        Double.parseDouble(line.group(3))))
+            .map(line ->
+                new Series(
+                    line.group(1),
+                    labels(String.valueOf(line.group(2))),
+                    Double.parseDouble(line.group(3))))
             .toList());
   }
 

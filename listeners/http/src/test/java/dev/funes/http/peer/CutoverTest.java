@@ -225,15 +225,14 @@ class CutoverTest {
   private void awaitEmpty(Channel source) {
     await()
         .atMost(PATIENCE.multipliedBy(2))
-        .untilAsserted(
-            () -> {
-              for (JsonNode queue : rabbit.call("GET", "queues/" + moved, null)) {
-                String name = queue.get("name").asText();
-                assertThat(count(source, name)).as(name).isZero();
-                assertThat(queue.path("consumers").asInt()).as(name).isOne();
-                assertThat(queue.path("messages").asInt(-1)).as(name).isZero();
-              }
-            });
+        .untilAsserted(() -> {
+          for (JsonNode queue : rabbit.call("GET", "queues/" + moved, null)) {
+            String name = queue.get("name").asText();
+            assertThat(count(source, name)).as(name).isZero();
+            assertThat(queue.path("consumers").asInt()).as(name).isOne();
+            assertThat(queue.path("messages").asInt(-1)).as(name).isZero();
+          }
+        });
   }
 
   private String shovelState() throws Exception {

@@ -227,16 +227,14 @@ final class Scenario {
     state.expiring().addAll(filter.expiring());
     filter.requeued().forEach((queue, count) -> state.requeued().merge(queue, count, Integer::sum));
     view.events()
-        .forEach(
-            (queue, events) -> {
-              for (String event : events) {
-                if (event.contains(" again ")) {
-                  state.requeued().merge(queue, -1, Integer::sum);
-                }
-                counts.merge(
-                    event.contains("x-death") ? "dead letters" : "events", 1, Integer::sum);
-              }
-            });
+        .forEach((queue, events) -> {
+          for (String event : events) {
+            if (event.contains(" again ")) {
+              state.requeued().merge(queue, -1, Integer::sum);
+            }
+            counts.merge(event.contains("x-death") ? "dead letters" : "events", 1, Integer::sum);
+          }
+        });
     state.requeued().entrySet().removeIf(each -> each.getValue() <= 0 || isEmpty(each.getKey()));
     state.expiring().removeIf(queue -> isEmpty(queue) && !isHeld(queue));
   }

@@ -63,10 +63,9 @@ final class StepFilter {
     follow(step);
     boolean hasOneOrigin =
         touched.size() == 1 && sources.values().stream().noneMatch(of -> of.contains(PUBLISHER));
-    sources.forEach(
-        (queue, from) ->
-            excludeIf(
-                from.size() > 1 || (touched.contains(queue) && !hasOneOrigin), Reason.TWO_SOURCES));
+    sources.forEach((queue, from) ->
+        excludeIf(
+            from.size() > 1 || (touched.contains(queue) && !hasOneOrigin), Reason.TWO_SOURCES));
   }
 
   Optional<Reason> exclusion() {

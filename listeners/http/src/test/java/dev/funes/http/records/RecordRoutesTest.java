@@ -154,10 +154,9 @@ class RecordRoutesTest {
     topic
         .produceBatch(
             IntStream.range(0, 600)
-                .mapToObj(
-                    i ->
-                        "{'partition':%d,'timestamp':%d,'value':'%d'}"
-                            .formatted(partitions.get(i), i, i))
+                .mapToObj(i ->
+                    "{'partition':%d,'timestamp':%d,'value':'%d'}"
+                        .formatted(partitions.get(i), i, i))
                 .toList())
         .ok();
 
@@ -230,11 +229,10 @@ class RecordRoutesTest {
             Thread::startVirtualThread);
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              topic.produceBatch(List.of("{'value':'no'}", "{'value':'yes'}")).ok();
-              return waiting.isDone();
-            });
+        .until(() -> {
+          topic.produceBatch(List.of("{'value':'no'}", "{'value':'yes'}")).ok();
+          return waiting.isDone();
+        });
     assertThat(waiting.join().ok().findValuesAsText("value")).isNotEmpty().containsOnly("yes");
   }
 

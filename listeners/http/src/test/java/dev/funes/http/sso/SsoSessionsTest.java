@@ -186,11 +186,10 @@ class SsoSessionsTest {
     assertThat(sessions)
         .filteredOn(each -> store.local(each).session().pausedUntilMillis() == 0)
         .containsExactly(sessions.getLast());
-    eventually(
-        () -> {
-          assertThat(first.find(sessions.getLast(), CONNECTION)).isNotNull();
-          assertThat(count("sso.renewals", "unavailable")).isEqualTo(33);
-        });
+    eventually(() -> {
+      assertThat(first.find(sessions.getLast(), CONNECTION)).isNotNull();
+      assertThat(count("sso.renewals", "unavailable")).isEqualTo(33);
+    });
   }
 
   @Test

@@ -156,13 +156,10 @@ class HttpSecurityTest {
     Path log = NodeProbe.of(CLUSTER).broker().nodeSecurity().orElseThrow().auditLog();
     await()
         .atMost(LONG)
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(log))
-                    .anyMatch(
-                        line ->
-                            line.matches(
-                                ".*authentication-failed.*frank.*\"http\".*\"session\".*")));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(log))
+                .anyMatch(line ->
+                    line.matches(".*authentication-failed.*frank.*\"http\".*\"session\".*")));
     assertThat(Files.readString(log)).doesNotContain("pass:w");
   }
 

@@ -304,10 +304,9 @@ class HttpTransportTest {
   @Test
   void aSourceThatFailsEndsItsStreamWithAProblem() throws IOException {
     WebResponse failing =
-        new WebResponse.Events(
-            _ -> {
-              throw HttpProblem.of(BrokerErrors.unknownTopic("orders"));
-            });
+        new WebResponse.Events(_ -> {
+          throw HttpProblem.of(BrokerErrors.unknownTopic("orders"));
+        });
     try (TestServer own =
             new TestServer(CLUSTER, HttpLimits.DEFAULTS, HttpRoute.get("/fail", _ -> failing));
         RawHttp client = own.connect()) {

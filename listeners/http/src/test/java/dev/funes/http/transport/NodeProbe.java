@@ -24,19 +24,18 @@ public final class NodeProbe implements Listener {
   @Override
   public Optional<Running> start(ListenerContext node) {
     return node.address("http")
-        .map(
-            address -> {
-              String key = address.advertised().toString();
-              BY_HTTP_ADDRESS.put(key, node);
-              return new Running() {
-                @Override
-                public void announceShutdown() {}
+        .map(address -> {
+          String key = address.advertised().toString();
+          BY_HTTP_ADDRESS.put(key, node);
+          return new Running() {
+            @Override
+            public void announceShutdown() {}
 
-                @Override
-                public void close() {
-                  BY_HTTP_ADDRESS.remove(key);
-                }
-              };
-            });
+            @Override
+            public void close() {
+              BY_HTTP_ADDRESS.remove(key);
+            }
+          };
+        });
   }
 }

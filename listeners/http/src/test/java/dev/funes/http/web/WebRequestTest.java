@@ -50,11 +50,10 @@ class WebRequestTest {
     Queue<BrokerError> left = new ArrayDeque<>(List.of(errors));
     return new WebRequest(
             null, Map.of(), Map.of(), List.of(), new byte[0], _ -> {}, null, List.of())
-        .call(
-            () ->
-                left.isEmpty()
-                    ? CompletableFuture.completedFuture("done")
-                    : CompletableFuture.failedFuture(new BrokerException(left.remove())));
+        .call(() ->
+            left.isEmpty()
+                ? CompletableFuture.completedFuture("done")
+                : CompletableFuture.failedFuture(new BrokerException(left.remove())));
   }
 
   @Test

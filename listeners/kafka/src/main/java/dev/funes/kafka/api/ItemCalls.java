@@ -27,13 +27,12 @@ public final class ItemCalls {
     for (int from = 0; from < items.size(); from += CONCURRENT_MAX) {
       List<I> chunk = items.subList(from, Math.min(items.size(), from + CONCURRENT_MAX));
       done =
-          done.thenCompose(
-              _ -> {
-                List<CompletableFuture<R>> calls =
-                    chunk.stream().map(item -> call(item, operation, onError)).toList();
-                return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-                    .thenRun(() -> calls.forEach(call -> results.add(call.join())));
-              });
+          done.thenCompose(_ -> {
+            List<CompletableFuture<R>> calls =
+                chunk.stream().map(item -> call(item, operation, onError)).toList();
+            return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> calls.forEach(call -> results.add(call.join())));
+          });
     }
     return done.thenApply(_ -> results);
   }

@@ -54,12 +54,11 @@ final class ClassicSessionHandlers {
         context ->
             groups
                 .leave(context, data.groupId(), leaving)
-                .thenApply(
-                    results ->
-                        batch
-                            ? response(data.members(), results)
-                            : new LeaveGroupResponseData()
-                                .setErrorCode(ClassicFields.code(results.getFirst()))),
+                .thenApply(results ->
+                    batch
+                        ? response(data.members(), results)
+                        : new LeaveGroupResponseData()
+                            .setErrorCode(ClassicFields.code(results.getFirst()))),
         error -> new LeaveGroupResponseData().setErrorCode(ClassicFields.code(error)));
   }
 

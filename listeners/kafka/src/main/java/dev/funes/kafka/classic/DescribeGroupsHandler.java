@@ -43,11 +43,10 @@ final class DescribeGroupsHandler {
                         context ->
                             groups
                                 .describe(context, group)
-                                .thenApply(
-                                    found ->
-                                        described(found)
-                                            .setAuthorizedOperations(
-                                                operations.ofGroup(group, requested))),
+                                .thenApply(found ->
+                                    described(found)
+                                        .setAuthorizedOperations(
+                                            operations.ofGroup(group, requested))),
                         error -> failed(error, request.version()))
                     .thenApply(described -> described.setGroupId(group)))
         .thenApply(described -> new DescribeGroupsResponseData().setGroups(described));

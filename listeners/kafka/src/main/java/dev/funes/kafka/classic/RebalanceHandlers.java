@@ -71,11 +71,10 @@ final class RebalanceHandlers {
         context ->
             groups
                 .join(context, data.groupId(), join)
-                .thenApply(
-                    joined -> {
-                      trips.joined(joined.memberId(), joined.generation());
-                      return response(joined);
-                    }),
+                .thenApply(joined -> {
+                  trips.joined(joined.memberId(), joined.generation());
+                  return response(joined);
+                }),
         error -> {
           explain(error);
           return new JoinGroupResponseData()

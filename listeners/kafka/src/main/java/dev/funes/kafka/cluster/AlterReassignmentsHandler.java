@@ -33,13 +33,12 @@ final class AlterReassignmentsHandler {
     return broker
         .authorizer()
         .require(request.context(), Operation.ALTER, Resource.CLUSTER)
-        .thenApply(
-            _ ->
-                new AlterPartitionReassignmentsResponseData()
-                    .setErrorMessage(null)
-                    .setAllowReplicationFactorChange(data.allowReplicationFactorChange())
-                    .setResponses(
-                        data.topics().stream().map(AlterReassignmentsHandler::reject).toList()));
+        .thenApply(_ ->
+            new AlterPartitionReassignmentsResponseData()
+                .setErrorMessage(null)
+                .setAllowReplicationFactorChange(data.allowReplicationFactorChange())
+                .setResponses(
+                    data.topics().stream().map(AlterReassignmentsHandler::reject).toList()));
   }
 
   private static ReassignableTopicResponse reject(ReassignableTopic topic) {

@@ -29,26 +29,25 @@ final class DescribeClusterHandler {
     return broker
         .topology()
         .describe(request.context())
-        .thenApply(
-            known -> {
-              DescribeClusterResponseData response =
-                  new DescribeClusterResponseData()
-                      .setClusterId(known.view().placement().clusterId())
-                      .setControllerId(known.self().value())
-                      .setClusterAuthorizedOperations(
-                          new AuthorizedOperations(broker.authorizer(), request.context())
-                              .ofCluster(data.includeClusterAuthorizedOperations()));
-              for (Node node : new BrokerMapping(known, request.listener()).responding()) {
-                response
-                    .brokers()
-                    .add(
-                        new DescribeClusterBroker()
-                            .setBrokerId(node.id())
-                            .setHost(node.host())
-                            .setPort(node.port())
-                            .setRack(node.rack()));
-              }
-              return response;
-            });
+        .thenApply(known -> {
+          DescribeClusterResponseData response =
+              new DescribeClusterResponseData()
+                  .setClusterId(known.view().placement().clusterId())
+                  .setControllerId(known.self().value())
+                  .setClusterAuthorizedOperations(
+                      new AuthorizedOperations(broker.authorizer(), request.context())
+                          .ofCluster(data.includeClusterAuthorizedOperations()));
+          for (Node node : new BrokerMapping(known, request.listener()).responding()) {
+            response
+                .brokers()
+                .add(
+                    new DescribeClusterBroker()
+                        .setBrokerId(node.id())
+                        .setHost(node.host())
+                        .setPort(node.port())
+                        .setRack(node.rack()));
+          }
+          return response;
+        });
   }
 }

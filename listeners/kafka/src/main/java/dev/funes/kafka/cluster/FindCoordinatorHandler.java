@@ -46,11 +46,8 @@ final class FindCoordinatorHandler {
               throw Errors.INVALID_REQUEST.exception(
                   "key type " + data.keyType() + " is not supported");
         };
-    return found.thenApply(
-        all ->
-            batched
-                ? new FindCoordinatorResponseData().setCoordinators(all)
-                : single(all.getFirst()));
+    return found.thenApply(all ->
+        batched ? new FindCoordinatorResponseData().setCoordinators(all) : single(all.getFirst()));
   }
 
   private CompletableFuture<List<Coordinator>> ofGroups(
@@ -58,23 +55,21 @@ final class FindCoordinatorHandler {
     return broker
         .authorizer()
         .denied(context, Operation.DESCRIBE, ResourceType.GROUP, groups)
-        .exceptionally(
-            failure -> {
-              BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
-              throw Errors.COORDINATOR_NOT_AVAILABLE.exception(error.message());
-            })
+        .exceptionally(failure -> {
+          BrokerError error = dev.funes.broker.BrokerErrors.from(failure);
+          throw Errors.COORDINATOR_NOT_AVAILABLE.exception(error.message());
+        })
         .thenCombine(
             broker.topology().describe(context),
             (denied, known) ->
                 groups.stream()
-                    .map(
-                        group ->
-                            denied.contains(group)
-                                ? denial(group)
-                                : find(
-                                    group,
-                                    new BrokerMapping(known, listener),
-                                    known.coordinatorOf(group)))
+                    .map(group ->
+                        denied.contains(group)
+                            ? denial(group)
+                            : find(
+                                group,
+                                new BrokerMapping(known, listener),
+                                known.coordinatorOf(group)))
                     .toList());
   }
 
@@ -83,21 +78,17 @@ final class FindCoordinatorHandler {
     return broker
         .topology()
         .describe(context)
-        .thenCompose(
-            known ->
-                ItemCalls.inOrder(
-                    ids,
-                    id ->
-                        broker
-                            .transactions()
-                            .locate(context, id)
-                            .thenApply(
-                                raftGroup ->
-                                    find(
-                                        id,
-                                        new BrokerMapping(known, listener),
-                                        known.leaderOf(raftGroup))),
-                    FindCoordinatorHandler::transactionError));
+        .thenCompose(known ->
+            ItemCalls.inOrder(
+                ids,
+                id ->
+                    broker
+                        .transactions()
+                        .locate(context, id)
+                        .thenApply(raftGroup ->
+                            find(
+                                id, new BrokerMapping(known, listener), known.leaderOf(raftGroup))),
+                FindCoordinatorHandler::transactionError));
   }
 
   private static Coordinator transactionError(String id, Throwable failure) {

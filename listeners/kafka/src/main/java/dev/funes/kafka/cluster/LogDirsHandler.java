@@ -25,37 +25,35 @@ final class LogDirsHandler {
     return broker
         .topology()
         .storage(request.context())
-        .thenApply(
-            storage -> {
-              DescribeLogDirsResult result =
-                  new DescribeLogDirsResult()
-                      .setLogDir(storage.directory().toAbsolutePath().toString())
-                      .setTotalBytes(storage.totalBytes())
-                      .setUsableBytes(storage.freeBytes());
-              PartitionSelection.of(
-                      broker.view(),
-                      data.topics(),
-                      DescribableLogDirTopic::topic,
-                      DescribableLogDirTopic::partitions)
-                  .forEach(
-                      (name, partitions) -> {
-                        DescribeLogDirsTopic topic = new DescribeLogDirsTopic().setName(name);
-                        for (PartitionId partition : partitions) {
-                          Long bytes = storage.partitionBytes().get(partition);
-                          if (bytes != null) {
-                            topic
-                                .partitions()
-                                .add(
-                                    new DescribeLogDirsPartition()
-                                        .setPartitionIndex(partition.partition())
-                                        .setPartitionSize(bytes));
-                          }
-                        }
-                        if (!topic.partitions().isEmpty()) {
-                          result.topics().add(topic);
-                        }
-                      });
-              return new DescribeLogDirsResponseData().setResults(List.of(result));
-            });
+        .thenApply(storage -> {
+          DescribeLogDirsResult result =
+              new DescribeLogDirsResult()
+                  .setLogDir(storage.directory().toAbsolutePath().toString())
+                  .setTotalBytes(storage.totalBytes())
+                  .setUsableBytes(storage.freeBytes());
+          PartitionSelection.of(
+                  broker.view(),
+                  data.topics(),
+                  DescribableLogDirTopic::topic,
+                  DescribableLogDirTopic::partitions)
+              .forEach((name, partitions) -> {
+                DescribeLogDirsTopic topic = new DescribeLogDirsTopic().setName(name);
+                for (PartitionId partition : partitions) {
+                  Long bytes = storage.partitionBytes().get(partition);
+                  if (bytes != null) {
+                    topic
+                        .partitions()
+                        .add(
+                            new DescribeLogDirsPartition()
+                                .setPartitionIndex(partition.partition())
+                                .setPartitionSize(bytes));
+                  }
+                }
+                if (!topic.partitions().isEmpty()) {
+                  result.topics().add(topic);
+                }
+              });
+          return new DescribeLogDirsResponseData().setResults(List.of(result));
+        });
   }
 }

@@ -66,38 +66,35 @@ final class MetadataHandler {
             : describable(context, names, missing)
                 .thenCompose(allowed -> broker.topology().describeTopics(context, allowed));
     AtomicBoolean disconnect = new AtomicBoolean();
-    request.afterResponse(
-        () -> {
-          if (disconnect.get()) {
-            request.disconnect();
-          }
-        });
-    return first.thenCompose(
-        topology -> {
-          CompletableFuture<Topology> last =
-              data.allowAutoTopicCreation() && autoCreation.enabled()
-                  ? createMissing(context, topology, names, missing)
-                  : CompletableFuture.completedFuture(topology);
-          return last.thenApply(
-              latest -> {
-                MetadataResponse response =
-                    new MetadataResponse(
-                        new BrokerMapping(latest, request.listener()),
-                        data,
-                        new AuthorizedOperations(broker.authorizer(), context));
-                if (mayLackTopics && !latest.isViewCurrent()) {
-                  // Clients take the list as complete, and only version 13 has a field for an
-                  // error.
-                  request.disconnect();
-                } else if (all) {
-                  latest.view().topics().forEach(response::add);
-                }
-                names.forEach(name -> response.add(name, missing.get(name)));
-                ids.forEach((id, topic) -> response.add(id, topic.name()));
-                disconnect.set(isCutOff(latest));
-                return response.data();
-              });
-        });
+    request.afterResponse(() -> {
+      if (disconnect.get()) {
+        request.disconnect();
+      }
+    });
+    return first.thenCompose(topology -> {
+      CompletableFuture<Topology> last =
+          data.allowAutoTopicCreation() && autoCreation.enabled()
+              ? createMissing(context, topology, names, missing)
+              : CompletableFuture.completedFuture(topology);
+      return last.thenApply(latest -> {
+        MetadataResponse response =
+            new MetadataResponse(
+                new BrokerMapping(latest, request.listener()),
+                data,
+                new AuthorizedOperations(broker.authorizer(), context));
+        if (mayLackTopics && !latest.isViewCurrent()) {
+          // Clients take the list as complete, and only version 13 has a field for an
+          // error.
+          request.disconnect();
+        } else if (all) {
+          latest.view().topics().forEach(response::add);
+        }
+        names.forEach(name -> response.add(name, missing.get(name)));
+        ids.forEach((id, topic) -> response.add(id, topic.name()));
+        disconnect.set(isCutOff(latest));
+        return response.data();
+      });
+    });
   }
 
   /**
@@ -115,15 +112,14 @@ final class MetadataHandler {
     return broker
         .authorizer()
         .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, names)
-        .handle(
-            (denied, failure) -> {
-              if (failure == null) {
-                denied.forEach(name -> errors.put(name, Errors.TOPIC_AUTHORIZATION_FAILED));
-              } else { // Applies only to the topics that the topology omits.
-                names.forEach(name -> errors.put(name, Errors.LEADER_NOT_AVAILABLE));
-              }
-              return names.stream().filter(name -> !errors.containsKey(name)).toList();
-            });
+        .handle((denied, failure) -> {
+          if (failure == null) {
+            denied.forEach(name -> errors.put(name, Errors.TOPIC_AUTHORIZATION_FAILED));
+          } else { // Applies only to the topics that the topology omits.
+            names.forEach(name -> errors.put(name, Errors.LEADER_NOT_AVAILABLE));
+          }
+          return names.stream().filter(name -> !errors.containsKey(name)).toList();
+        });
   }
 
   /** Puts into {@code errors} what to report for each topic if it is still missing afterwards. */
@@ -131,12 +127,11 @@ final class MetadataHandler {
       RequestContext context, Topology topology, Set<String> names, Map<String, Errors> errors) {
     List<String> missing =
         names.stream()
-            .filter(
-                name ->
-                    topology.view().topic(name) == null
-                        && !errors.containsKey(name)
-                        && TopicName.problem(name) == null
-                        && !NEVER_CREATED.contains(name))
+            .filter(name ->
+                topology.view().topic(name) == null
+                    && !errors.containsKey(name)
+                    && TopicName.problem(name) == null
+                    && !NEVER_CREATED.contains(name))
             .toList();
     if (missing.isEmpty() || !topology.isViewCurrent()) {
       return CompletableFuture.completedFuture(topology);
@@ -162,16 +157,13 @@ final class MetadataHandler {
     return broker
         .topics()
         .create(context, request)
-        .handle(
-            (_, failure) -> {
-              Errors error =
-                  failure == null
-                      ? Errors.NONE
-                      : Errors.forException(KafkaErrors.exception(failure));
-              if (error == Errors.POLICY_VIOLATION || error == Errors.TOPIC_AUTHORIZATION_FAILED) {
-                errors.put(name, error);
-              }
-              return name;
-            });
+        .handle((_, failure) -> {
+          Errors error =
+              failure == null ? Errors.NONE : Errors.forException(KafkaErrors.exception(failure));
+          if (error == Errors.POLICY_VIOLATION || error == Errors.TOPIC_AUTHORIZATION_FAILED) {
+            errors.put(name, error);
+          }
+          return name;
+        });
   }
 }

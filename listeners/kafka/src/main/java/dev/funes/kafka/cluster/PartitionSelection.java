@@ -25,9 +25,8 @@ final class PartitionSelection {
     Map<String, Set<PartitionId>> selected = new LinkedHashMap<>();
     if (requested == null) {
       view.topics()
-          .forEach(
-              topic ->
-                  selected.put(topic.name(), new LinkedHashSet<>(topic.partitions().toList())));
+          .forEach(topic ->
+              selected.put(topic.name(), new LinkedHashSet<>(topic.partitions().toList())));
       return selected;
     }
     for (T entry : requested) {

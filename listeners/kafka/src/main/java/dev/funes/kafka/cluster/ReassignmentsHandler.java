@@ -40,26 +40,25 @@ final class ReassignmentsHandler {
             data.topics(),
             ListPartitionReassignmentsTopics::name,
             ListPartitionReassignmentsTopics::partitionIndexes)
-        .forEach(
-            (name, partitions) -> {
-              OngoingTopicReassignment topic = new OngoingTopicReassignment().setName(name);
-              for (PartitionId partition : partitions) {
-                Topology.Replicas replicas = topology.replicasOf(partition);
-                if (!replicas.adding().isEmpty() || !replicas.removing().isEmpty()) {
-                  topic
-                      .partitions()
-                      .add(
-                          new OngoingPartitionReassignment()
-                              .setPartitionIndex(partition.partition())
-                              .setReplicas(BrokerMapping.ids(replicas.all()))
-                              .setAddingReplicas(BrokerMapping.ids(replicas.adding()))
-                              .setRemovingReplicas(BrokerMapping.ids(replicas.removing())));
-                }
-              }
-              if (!topic.partitions().isEmpty()) {
-                response.topics().add(topic);
-              }
-            });
+        .forEach((name, partitions) -> {
+          OngoingTopicReassignment topic = new OngoingTopicReassignment().setName(name);
+          for (PartitionId partition : partitions) {
+            Topology.Replicas replicas = topology.replicasOf(partition);
+            if (!replicas.adding().isEmpty() || !replicas.removing().isEmpty()) {
+              topic
+                  .partitions()
+                  .add(
+                      new OngoingPartitionReassignment()
+                          .setPartitionIndex(partition.partition())
+                          .setReplicas(BrokerMapping.ids(replicas.all()))
+                          .setAddingReplicas(BrokerMapping.ids(replicas.adding()))
+                          .setRemovingReplicas(BrokerMapping.ids(replicas.removing())));
+            }
+          }
+          if (!topic.partitions().isEmpty()) {
+            response.topics().add(topic);
+          }
+        });
     return response;
   }
 }

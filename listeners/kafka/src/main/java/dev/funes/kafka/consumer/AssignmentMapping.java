@@ -34,11 +34,8 @@ final class AssignmentMapping {
     SortedMap<Long, List<Integer>> topics = new TreeMap<>();
     partitions.stream()
         .sorted()
-        .forEach(
-            each ->
-                topics
-                    .computeIfAbsent(each.topicId(), _ -> new ArrayList<>())
-                    .add(each.partition()));
+        .forEach(each ->
+            topics.computeIfAbsent(each.topicId(), _ -> new ArrayList<>()).add(each.partition()));
     return topics;
   }
 }

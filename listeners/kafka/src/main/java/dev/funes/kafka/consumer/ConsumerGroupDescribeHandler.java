@@ -58,10 +58,9 @@ final class ConsumerGroupDescribeHandler {
             broker
                 .groups()
                 .snapshot(context, group)
-                .thenApply(
-                    found ->
-                        described(group, found)
-                            .setAuthorizedOperations(operations.ofGroup(group, includeOperations))),
+                .thenApply(found ->
+                    described(group, found)
+                        .setAuthorizedOperations(operations.ofGroup(group, includeOperations))),
         error -> error(group, KafkaErrors.ofGroup(error), error.message()));
   }
 
@@ -122,19 +121,18 @@ final class ConsumerGroupDescribeHandler {
     TopicUuids uuids = new TopicUuids(view.placement().clusterId());
     Assignment assignment = new Assignment();
     AssignmentMapping.byTopic(partitions)
-        .forEach(
-            (topicId, indexes) -> {
-              Topic topic = view.topic(topicId);
-              if (topic != null) {
-                assignment
-                    .topicPartitions()
-                    .add(
-                        new TopicPartitions()
-                            .setTopicId(uuids.of(topicId))
-                            .setTopicName(topic.name())
-                            .setPartitions(indexes));
-              }
-            });
+        .forEach((topicId, indexes) -> {
+          Topic topic = view.topic(topicId);
+          if (topic != null) {
+            assignment
+                .topicPartitions()
+                .add(
+                    new TopicPartitions()
+                        .setTopicId(uuids.of(topicId))
+                        .setTopicName(topic.name())
+                        .setPartitions(indexes));
+          }
+        });
     return assignment;
   }
 

@@ -184,14 +184,10 @@ final class ConsumerGroupHeartbeatHandler {
     }
     Assignment assignment = new Assignment();
     AssignmentMapping.byTopic(partitions)
-        .forEach(
-            (topicId, indexes) ->
-                assignment
-                    .topicPartitions()
-                    .add(
-                        new TopicPartitions()
-                            .setTopicId(uuids.of(topicId))
-                            .setPartitions(indexes)));
+        .forEach((topicId, indexes) ->
+            assignment
+                .topicPartitions()
+                .add(new TopicPartitions().setTopicId(uuids.of(topicId)).setPartitions(indexes)));
     return assignment;
   }
 

@@ -93,17 +93,16 @@ public final class CommitPipeline implements AutoCloseable {
     var _ =
         CompletableFuture.completedFuture(List.copyOf(write.offsets.values()))
             .thenCompose(store::commit)
-            .whenComplete(
-                (rejected, failure) -> {
-                  synchronized (this) {
-                    writes.remove();
-                  }
-                  if (failure == null) {
-                    write.result.complete(rejected);
-                  } else {
-                    write.result.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((rejected, failure) -> {
+              synchronized (this) {
+                writes.remove();
+              }
+              if (failure == null) {
+                write.result.complete(rejected);
+              } else {
+                write.result.completeExceptionally(failure);
+              }
+            });
   }
 
   /** The commits that were read are still stored. */

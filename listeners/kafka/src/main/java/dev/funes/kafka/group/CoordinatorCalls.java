@@ -39,12 +39,11 @@ public final class CoordinatorCalls {
     for (int from = 0; from < groups.size(); from += CONCURRENT_MAX) {
       List<G> chunk = groups.subList(from, Math.min(groups.size(), from + CONCURRENT_MAX));
       done =
-          done.thenCompose(
-              _ -> {
-                List<CompletableFuture<T>> calls = chunk.stream().map(operation).toList();
-                return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-                    .thenRun(() -> calls.forEach(call -> results.add(call.join())));
-              });
+          done.thenCompose(_ -> {
+            List<CompletableFuture<T>> calls = chunk.stream().map(operation).toList();
+            return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .thenRun(() -> calls.forEach(call -> results.add(call.join())));
+          });
     }
     return done.thenApply(_ -> results);
   }

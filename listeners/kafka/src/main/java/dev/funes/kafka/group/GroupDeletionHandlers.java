@@ -40,10 +40,9 @@ final class GroupDeletionHandlers {
       KafkaRequest request, DeleteGroupsRequestData data) {
     return CoordinatorCalls.each(
             data.groupsNames().stream().distinct().toList(), group -> deleteGroup(request, group))
-        .thenApply(
-            results ->
-                new DeleteGroupsResponseData()
-                    .setResults(new DeletableGroupResultCollection(results.iterator())));
+        .thenApply(results ->
+            new DeleteGroupsResponseData()
+                .setResults(new DeletableGroupResultCollection(results.iterator())));
   }
 
   CompletableFuture<OffsetDeleteResponseData> deleteOffsets(

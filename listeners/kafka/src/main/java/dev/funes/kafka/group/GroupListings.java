@@ -34,9 +34,8 @@ final class GroupListings {
         context ->
             groups
                 .listCoordinated(context)
-                .thenCompose(
-                    found ->
-                        shares.list(context).thenApply(shared -> response(data, found, shared))),
+                .thenCompose(found ->
+                    shares.list(context).thenApply(shared -> response(data, found, shared))),
         error -> new ListGroupsResponseData().setErrorCode(KafkaErrors.ofGroup(error).code()));
   }
 

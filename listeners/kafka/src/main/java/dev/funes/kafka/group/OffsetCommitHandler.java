@@ -49,9 +49,8 @@ final class OffsetCommitHandler {
                         source,
                         requested(data),
                         merged -> offsets.commitEach(context, data.groupId(), committer, merged))
-                    .thenApply(
-                        rejected ->
-                            response(data, partition -> partitionError(rejected.get(partition)))),
+                    .thenApply(rejected ->
+                        response(data, partition -> partitionError(rejected.get(partition)))),
             error -> {
               disconnectIfLate(request, error);
               return response(data, _ -> groupError(error));

@@ -64,11 +64,10 @@ final class OffsetFetches {
             data.topics() == null
                 ? null
                 : data.topics().stream()
-                    .map(
-                        topic ->
-                            new OffsetFetchRequestTopics()
-                                .setName(topic.name())
-                                .setPartitionIndexes(topic.partitionIndexes()))
+                    .map(topic ->
+                        new OffsetFetchRequestTopics()
+                            .setName(topic.name())
+                            .setPartitionIndexes(topic.partitionIndexes()))
                     .toList());
   }
 
@@ -84,20 +83,18 @@ final class OffsetFetches {
         context ->
             offsets
                 .fetch(context, all)
-                .thenCompose(
-                    found ->
-                        authorizer
-                            .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, topics)
-                            .thenApply(
-                                denied ->
-                                    response(
-                                        group,
-                                        Stream.concat(
-                                                found.getOffsetsList().stream(),
-                                                found.getNegativeList().stream())
-                                            .toList(),
-                                        requireStable ? pending(found) : Set.of(),
-                                        denied))),
+                .thenCompose(found ->
+                    authorizer
+                        .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, topics)
+                        .thenApply(denied ->
+                            response(
+                                group,
+                                Stream.concat(
+                                        found.getOffsetsList().stream(),
+                                        found.getNegativeList().stream())
+                                    .toList(),
+                                requireStable ? pending(found) : Set.of(),
+                                denied))),
         error ->
             OffsetFetchResponse.groupError(group, KafkaErrors.ofGroup(error), request.version()));
   }

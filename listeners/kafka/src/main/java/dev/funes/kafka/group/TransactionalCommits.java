@@ -46,10 +46,8 @@ final class TransactionalCommits {
         context ->
             offsets
                 .stageEach(context, producer, adds, data.groupId(), committer, requested(data))
-                .thenApply(
-                    rejected ->
-                        response(
-                            data, each -> OffsetCommitHandler.partitionError(rejected.get(each)))),
+                .thenApply(rejected ->
+                    response(data, each -> OffsetCommitHandler.partitionError(rejected.get(each)))),
         error -> {
           OffsetCommitHandler.disconnectIfLate(request, error);
           return response(data, _ -> groupError(error));
@@ -88,11 +86,10 @@ final class TransactionalCommits {
       List<TxnOffsetCommitResponsePartition> partitions =
           topic.partitions().stream()
               .map(each -> new NamedPartition(topic.name(), each.partitionIndex()))
-              .map(
-                  each ->
-                      new TxnOffsetCommitResponsePartition()
-                          .setPartitionIndex(each.partition())
-                          .setErrorCode(errors.apply(each).code()))
+              .map(each ->
+                  new TxnOffsetCommitResponsePartition()
+                      .setPartitionIndex(each.partition())
+                      .setErrorCode(errors.apply(each).code()))
               .toList();
       response
           .topics()

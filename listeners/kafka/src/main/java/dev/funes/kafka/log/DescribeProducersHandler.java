@@ -32,10 +32,9 @@ final class DescribeProducersHandler {
       KafkaRequest request, DescribeProducersRequestData data) {
     List<NamedPartition> partitions =
         data.topics().stream()
-            .flatMap(
-                topic ->
-                    topic.partitionIndexes().stream()
-                        .map(index -> new NamedPartition(topic.name(), index)))
+            .flatMap(topic ->
+                topic.partitionIndexes().stream()
+                    .map(index -> new NamedPartition(topic.name(), index)))
             .distinct()
             .toList();
     return ItemCalls.inOrder(
@@ -52,14 +51,13 @@ final class DescribeProducersHandler {
     return new PartitionResponse()
         .setActiveProducers(
             open.stream()
-                .map(
-                    each ->
-                        new ProducerState()
-                            .setProducerId(each.producerId())
-                            .setProducerEpoch(each.epoch())
-                            .setLastTimestamp(each.joinedMillis())
-                            .setCoordinatorEpoch(-1)
-                            .setCurrentTxnStartOffset(each.firstOffset().orElse(-1)))
+                .map(each ->
+                    new ProducerState()
+                        .setProducerId(each.producerId())
+                        .setProducerEpoch(each.epoch())
+                        .setLastTimestamp(each.joinedMillis())
+                        .setCoordinatorEpoch(-1)
+                        .setCurrentTxnStartOffset(each.firstOffset().orElse(-1)))
                 .toList());
   }
 

@@ -113,41 +113,39 @@ final class FetchHandler {
                     /* fromFollower= */ !data.rackId().isEmpty()));
     LatestPoll latest = request.state(LatestPoll.class, LatestPoll::new);
     latest.poll = poll;
-    request.afterResponse(
-        () -> {
-          buffers.release();
-          poll.close();
-          if (poll.equals(latest.poll)) {
-            latest.poll = null;
-          }
-        });
+    request.afterResponse(() -> {
+      buffers.release();
+      poll.close();
+      if (poll.equals(latest.poll)) {
+        latest.poll = null;
+      }
+    });
     boolean wantsAppendTimes =
         data.unknownTaggedFields().stream()
             .anyMatch(field -> field.tag() == MirroredBatches.APPEND_TIME_TAG);
     return poll.results()
-        .thenApply(
-            results -> {
-              FetchResponseData response = new FetchResponseData().setSessionId(session.id());
-              for (int i = 0; i < keys.size(); i++) {
-                PartitionData result = partition(results.get(i), request.version());
-                if (wantsAppendTimes) {
-                  addAppendTime(result, results.get(i).appendMillis());
-                }
-                NodeId follower = moved.get(i);
-                if (follower != null && result.errorCode() == Errors.NONE.code()) {
-                  result
-                      .setRecords(MemoryRecords.EMPTY)
-                      .setAbortedTransactions(List.of())
-                      .setPreferredReadReplica(follower.value());
-                }
-                add(response, session, keys.get(i), result);
-              }
-              for (PartitionKey key : unknown) {
-                PartitionData failed = empty(key.partition());
-                add(response, session, key, failed.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
-              }
-              return response;
-            });
+        .thenApply(results -> {
+          FetchResponseData response = new FetchResponseData().setSessionId(session.id());
+          for (int i = 0; i < keys.size(); i++) {
+            PartitionData result = partition(results.get(i), request.version());
+            if (wantsAppendTimes) {
+              addAppendTime(result, results.get(i).appendMillis());
+            }
+            NodeId follower = moved.get(i);
+            if (follower != null && result.errorCode() == Errors.NONE.code()) {
+              result
+                  .setRecords(MemoryRecords.EMPTY)
+                  .setAbortedTransactions(List.of())
+                  .setPreferredReadReplica(follower.value());
+            }
+            add(response, session, keys.get(i), result);
+          }
+          for (PartitionKey key : unknown) {
+            PartitionData failed = empty(key.partition());
+            add(response, session, key, failed.setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
+          }
+          return response;
+        });
   }
 
   private static void addAppendTime(PartitionData result, long millis) {
@@ -217,11 +215,10 @@ final class FetchHandler {
     return result.aborted().isEmpty()
         ? List.of()
         : result.aborted().stream()
-            .map(
-                each ->
-                    new AbortedTransaction()
-                        .setProducerId(each.producerId())
-                        .setFirstOffset(each.firstOffset()))
+            .map(each ->
+                new AbortedTransaction()
+                    .setProducerId(each.producerId())
+                    .setFirstOffset(each.firstOffset()))
             .toList();
   }
 

@@ -54,13 +54,12 @@ final class ListOffsetsHandler {
       }
     }
     return log.listOffsets(request.context().withoutForwarding(), queries)
-        .thenApply(
-            results -> {
-              for (int i = 0; i < results.size(); i++) {
-                fill(pending.get(i), queries.get(i).position(), results.get(i));
-              }
-              return response;
-            });
+        .thenApply(results -> {
+          for (int i = 0; i < results.size(); i++) {
+            fill(pending.get(i), queries.get(i).position(), results.get(i));
+          }
+          return response;
+        });
   }
 
   private static OffsetQuery.@Nullable Position position(

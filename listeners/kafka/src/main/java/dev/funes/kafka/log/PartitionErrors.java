@@ -48,11 +48,10 @@ final class PartitionErrors {
             ? List.of(Integer.parseInt(error.field().replaceAll("[^0-9]", "")))
             : error.records();
     return indexes.stream()
-        .map(
-            index ->
-                new BatchIndexAndErrorMessage()
-                    .setBatchIndex(index)
-                    .setBatchIndexErrorMessage(error.message()))
+        .map(index ->
+            new BatchIndexAndErrorMessage()
+                .setBatchIndex(index)
+                .setBatchIndexErrorMessage(error.message()))
         .toList();
   }
 

@@ -175,13 +175,12 @@ final class ProduceHandler {
           broker
               .log()
               .listOffsets(context, List.of(OffsetQuery.earliest(id.topic(), id.partition())))
-              .whenComplete(
-                  (results, failure) -> {
-                    if (failure == null && results.getFirst() instanceof OffsetResult.Found found) {
-                      partition.setLogStartOffset(found.offset());
-                    }
-                    countDown();
-                  });
+              .whenComplete((results, failure) -> {
+                if (failure == null && results.getFirst() instanceof OffsetResult.Found found) {
+                  partition.setLogStartOffset(found.offset());
+                }
+                countDown();
+              });
     }
 
     private void countDown() {

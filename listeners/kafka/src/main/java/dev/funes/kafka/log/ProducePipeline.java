@@ -209,15 +209,14 @@ final class ProducePipeline implements AutoCloseable {
   private void retry(Attempt attempt, AppendResult busy, long delayMillis) {
     Runnable release = count(attempt);
     CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS, executor)
-        .execute(
-            () -> {
-              if (closed) {
-                onResult(attempt, busy);
-              } else {
-                send(attempt, false, () -> {});
-              }
-              release.run();
-            });
+        .execute(() -> {
+          if (closed) {
+            onResult(attempt, busy);
+          } else {
+            send(attempt, false, () -> {});
+          }
+          release.run();
+        });
   }
 
   /** Counts a batch that waits here as in flight, until the returned action runs. */

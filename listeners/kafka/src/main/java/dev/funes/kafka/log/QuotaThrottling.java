@@ -36,9 +36,8 @@ final class QuotaThrottling {
       // The full delay, because a Java client adds it to the timeout of its requests in flight.
       return handler
           .handle(request, data)
-          .thenApply(
-              response ->
-                  ((ProduceResponseData) response).setThrottleTimeMs(throttle.delayMillis()));
+          .thenApply(response ->
+              ((ProduceResponseData) response).setThrottleTimeMs(throttle.delayMillis()));
     };
   }
 

@@ -85,18 +85,17 @@ final class ScramExchange extends SaslExchange {
     }
     return authenticator()
         .scram(connection, variant)
-        .thenApply(
-            login -> {
-              ScramCredential credential = login.credential(user);
-              var serverFirst =
-                  new ServerFirstMessage(
-                      clientFirst.nonce(),
-                      formatter.secureRandomString(),
-                      credential.salt(),
-                      credential.iterations());
-              challenge = new Challenge(login, credential, clientFirst, serverFirst);
-              return new Step(serverFirst.toBytes(), null);
-            });
+        .thenApply(login -> {
+          ScramCredential credential = login.credential(user);
+          var serverFirst =
+              new ServerFirstMessage(
+                  clientFirst.nonce(),
+                  formatter.secureRandomString(),
+                  credential.salt(),
+                  credential.iterations());
+          challenge = new Challenge(login, credential, clientFirst, serverFirst);
+          return new Step(serverFirst.toBytes(), null);
+        });
   }
 
   private CompletableFuture<Step> verifyProof(Challenge sent, ClientFinalMessage clientFinal)

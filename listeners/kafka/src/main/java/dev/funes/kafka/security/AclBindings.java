@@ -127,19 +127,18 @@ final class AclBindings {
       common.setHost(entry.host());
     }
     List<AclFilter> filters = new ArrayList<>();
-    TYPES.forEach(
-        (type, converted) -> {
-          if (resource.resourceType() != ResourceType.ANY && resource.resourceType() != type) {
-            return;
-          }
-          AclFilter.Builder one = common.clone().setResourceType(converted);
-          String name = resource.name();
-          if (name == null || (type == ResourceType.CLUSTER && name.equals(CLUSTER_NAME))) {
-            filters.add(one.build());
-          } else if (type != ResourceType.CLUSTER) {
-            filters.add(one.setResourceName(name).build());
-          }
-        });
+    TYPES.forEach((type, converted) -> {
+      if (resource.resourceType() != ResourceType.ANY && resource.resourceType() != type) {
+        return;
+      }
+      AclFilter.Builder one = common.clone().setResourceType(converted);
+      String name = resource.name();
+      if (name == null || (type == ResourceType.CLUSTER && name.equals(CLUSTER_NAME))) {
+        filters.add(one.build());
+      } else if (type != ResourceType.CLUSTER) {
+        filters.add(one.setResourceName(name).build());
+      }
+    });
     return filters;
   }
 

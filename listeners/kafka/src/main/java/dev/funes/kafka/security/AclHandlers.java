@@ -131,14 +131,13 @@ final class AclHandlers {
         .security()
         .removeAcls(
             request.context(), RemoveAclsRequest.newBuilder().addAllFilters(filters).build())
-        .thenApply(
-            response ->
-                response.getResultsList().stream()
-                    .flatMap(result -> result.getRemovedList().stream())
-                    .filter(AclBindings::hasBinding)
-                    .map(AclBindings::toBinding)
-                    .map(binding -> DeleteAclsResponse.matchingAcl(binding, ApiError.NONE))
-                    .toList())
+        .thenApply(response ->
+            response.getResultsList().stream()
+                .flatMap(result -> result.getRemovedList().stream())
+                .filter(AclBindings::hasBinding)
+                .map(AclBindings::toBinding)
+                .map(binding -> DeleteAclsResponse.matchingAcl(binding, ApiError.NONE))
+                .toList())
         .thenApply(new DeleteAclsFilterResult()::setMatchingAcls);
   }
 
@@ -149,13 +148,12 @@ final class AclHandlers {
             .map(each -> broker.security().listAcls(request.context(), each))
             .toList();
     return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ ->
-                calls.stream()
-                    .flatMap(call -> call.join().getRulesList().stream())
-                    .filter(AclBindings::hasBinding)
-                    .map(AclBindings::toBinding)
-                    .toList());
+        .thenApply(_ ->
+            calls.stream()
+                .flatMap(call -> call.join().getRulesList().stream())
+                .filter(AclBindings::hasBinding)
+                .map(AclBindings::toBinding)
+                .toList());
   }
 
   private static AclBindingFilter filter(

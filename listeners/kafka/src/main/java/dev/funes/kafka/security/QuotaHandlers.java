@@ -66,15 +66,14 @@ final class QuotaHandlers {
                 broker
                     .security()
                     .listQuotas(request.context(), ListQuotasRequest.getDefaultInstance()))
-        .thenApply(
-            listed -> {
-              Predicate<String> selected = selection(data);
-              return listed.getQuotasList().stream()
-                  .filter(quota -> selected.test(quota.getPrincipal()))
-                  .map(QuotaHandlers::described)
-                  .filter(entry -> !entry.values().isEmpty())
-                  .toList();
-            })
+        .thenApply(listed -> {
+          Predicate<String> selected = selection(data);
+          return listed.getQuotasList().stream()
+              .filter(quota -> selected.test(quota.getPrincipal()))
+              .map(QuotaHandlers::described)
+              .filter(entry -> !entry.values().isEmpty())
+              .toList();
+        })
         .thenApply(new DescribeClientQuotasResponseData()::setEntries);
   }
 

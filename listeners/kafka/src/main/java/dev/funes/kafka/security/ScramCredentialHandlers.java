@@ -61,13 +61,13 @@ final class ScramCredentialHandlers {
                     .security()
                     .listUsers(request.context(), ListUsersRequest.getDefaultInstance()))
         .thenApply(users -> described(data, users))
-        .exceptionally(
-            failure -> { // Kafka's own error response cannot handle a request without a list.
-              ApiError error = SecurityCalls.error(failure);
-              return new DescribeUserScramCredentialsResponseData()
-                  .setErrorCode(error.error().code())
-                  .setErrorMessage(error.message());
-            });
+        .exceptionally(failure -> {
+          // Kafka's own error response cannot handle a request without a list.
+          ApiError error = SecurityCalls.error(failure);
+          return new DescribeUserScramCredentialsResponseData()
+              .setErrorCode(error.error().code())
+              .setErrorMessage(error.message());
+        });
   }
 
   private static List<AlterUserRequest> byUser(AlterUserScramCredentialsRequestData data) {

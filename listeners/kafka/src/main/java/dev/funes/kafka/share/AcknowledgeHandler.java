@@ -27,13 +27,12 @@ final class AcknowledgeHandler {
     return access
         .key(context, data.groupId(), data.memberId())
         .thenCompose(key -> settle(context, sessions.resume(key, data.shareSessionEpoch()), data))
-        .exceptionally(
-            failure -> {
-              ApiError error = ShareErrors.ofPartition(failure);
-              return new ShareAcknowledgeResponseData()
-                  .setErrorCode(error.error().code())
-                  .setErrorMessage(error.message());
-            });
+        .exceptionally(failure -> {
+          ApiError error = ShareErrors.ofPartition(failure);
+          return new ShareAcknowledgeResponseData()
+              .setErrorCode(error.error().code())
+              .setErrorMessage(error.message());
+        });
   }
 
   private CompletableFuture<ShareAcknowledgeResponseData> settle(
@@ -46,23 +45,21 @@ final class AcknowledgeHandler {
                 topic.topicId(),
                 partition.partitionIndex(),
                 partition.acknowledgementBatches().stream()
-                    .map(
-                        b ->
-                            new ShareAcknowledgement(
-                                b.firstOffset(), b.lastOffset(), b.acknowledgeTypes()))
+                    .map(b ->
+                        new ShareAcknowledgement(
+                            b.firstOffset(), b.lastOffset(), b.acknowledgeTypes()))
                     .toList()));
       }
     }
     return access
         .acknowledge(context, session, partitions, data.isRenewAck())
-        .thenCompose(
-            errors -> {
-              ShareAcknowledgeResponseData response = response(partitions, errors);
-              response.setAcquisitionLockTimeoutMs(access.lockMillis(session));
-              return data.shareSessionEpoch() == ShareSession.CLOSE
-                  ? sessions.end(session).thenApply(_ -> response)
-                  : CompletableFuture.completedFuture(response);
-            });
+        .thenCompose(errors -> {
+          ShareAcknowledgeResponseData response = response(partitions, errors);
+          response.setAcquisitionLockTimeoutMs(access.lockMillis(session));
+          return data.shareSessionEpoch() == ShareSession.CLOSE
+              ? sessions.end(session).thenApply(_ -> response)
+              : CompletableFuture.completedFuture(response);
+        });
   }
 
   private static ShareAcknowledgeResponseData response(

@@ -63,11 +63,9 @@ record AcquiredBatches(MemoryRecords records, List<AcquiredRecords> ranges) {
           record.hasKey() ? record.getKey().toByteArray() : null,
           record.hasValue() ? record.getValue().toByteArray() : null,
           record.getHeadersList().stream()
-              .map(
-                  header ->
-                      new Header(
-                          header.getName(),
-                          header.hasValue() ? header.getValue().toByteArray() : null))
+              .map(header ->
+                  new Header(
+                      header.getName(), header.hasValue() ? header.getValue().toByteArray() : null))
               .toList());
     }
     ByteBuffer batch = builder.build();

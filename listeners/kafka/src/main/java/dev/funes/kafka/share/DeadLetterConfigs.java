@@ -32,9 +32,8 @@ record DeadLetterConfigs(Broker broker, GroupQueues queues) {
     boolean isNew = !target.getTopic().equals(before.value(GroupConfig.DEAD_LETTER_TOPIC));
     if (isNew
         && !queues.all(after.id()).stream()
-            .allMatch(
-                queue ->
-                    ShareQueues.owns(after.id(), queue) && ShareQueues.keepsDeadLetters(queue))) {
+            .allMatch(queue ->
+                ShareQueues.owns(after.id(), queue) && ShareQueues.keepsDeadLetters(queue))) {
       throw Errors.INVALID_CONFIG.exception(
           GroupConfig.DEAD_LETTER_TOPIC.key()
               + " cannot be set, because the group reads a queue that has its own settings for dead letters");

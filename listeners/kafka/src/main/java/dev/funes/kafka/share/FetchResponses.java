@@ -32,14 +32,11 @@ final class FetchResponses {
   void acquired(Uuid topicId, List<Delivery> deliveries, TimestampType timestamps) {
     deliveries.stream()
         .collect(Collectors.groupingBy(delivery -> delivery.getReceipt().getPartition()))
-        .forEach(
-            (partition, leased) -> {
-              AcquiredBatches batches = AcquiredBatches.of(leased, timestamps);
-              of(topicId, partition)
-                  .setRecords(batches.records())
-                  .setAcquiredRecords(batches.ranges());
-              recordBytes += batches.records().sizeInBytes();
-            });
+        .forEach((partition, leased) -> {
+          AcquiredBatches batches = AcquiredBatches.of(leased, timestamps);
+          of(topicId, partition).setRecords(batches.records()).setAcquiredRecords(batches.ranges());
+          recordBytes += batches.records().sizeInBytes();
+        });
   }
 
   long recordBytes() {
@@ -48,14 +45,13 @@ final class FetchResponses {
 
   ShareFetchResponseData build() {
     ShareFetchResponseData response = new ShareFetchResponseData();
-    topics.forEach(
-        (topicId, partitions) ->
-            response
-                .responses()
-                .add(
-                    new ShareFetchableTopicResponse()
-                        .setTopicId(topicId)
-                        .setPartitions(List.copyOf(partitions.values()))));
+    topics.forEach((topicId, partitions) ->
+        response
+            .responses()
+            .add(
+                new ShareFetchableTopicResponse()
+                    .setTopicId(topicId)
+                    .setPartitions(List.copyOf(partitions.values()))));
     return response;
   }
 

@@ -106,21 +106,19 @@ final class GroupQueues {
     return broker
         .queues()
         .describe(ShareQueues.authorized(context), request)
-        .thenAccept(
-            state -> {
-              for (QueuePartition partition : state.getPartitionsList()) {
-                if (!partition.getForwardingProblem().isEmpty()) {
-                  throw Errors.NON_EMPTY_GROUP.exception(
-                      "dead letters wait for the group's dead-letter topic; repair it, or remove "
-                          + GroupConfig.DEAD_LETTER_TOPIC.key());
-                }
-              }
-              if (state.getSummary().getIncomplete()
-                  || state.getSummary().getFigures().getDead() > 0) {
-                throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(
-                    "dead letters are still being written; repeat the request");
-              }
-            });
+        .thenAccept(state -> {
+          for (QueuePartition partition : state.getPartitionsList()) {
+            if (!partition.getForwardingProblem().isEmpty()) {
+              throw Errors.NON_EMPTY_GROUP.exception(
+                  "dead letters wait for the group's dead-letter topic; repair it, or remove "
+                      + GroupConfig.DEAD_LETTER_TOPIC.key());
+            }
+          }
+          if (state.getSummary().getIncomplete() || state.getSummary().getFigures().getDead() > 0) {
+            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception(
+                "dead letters are still being written; repeat the request");
+          }
+        });
   }
 
   CompletableFuture<?> delete(RequestContext context, Queue queue) {
@@ -137,22 +135,20 @@ final class GroupQueues {
   private CompletableFuture<Queue> findOrCreate(
       RequestContext context, String group, Topic topic, int attempt) {
     return find(context, Operation.READ, group, topic)
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedFuture(found.orElseThrow())
-                    : groups
-                        .store()
-                        .current(group)
-                        .thenCompose(current -> create(context, current, topic)))
-        .exceptionallyCompose(
-            failure ->
-                ShareErrors.is(failure, ErrorCode.QUEUE_EXISTS) && attempt < ATTEMPTS_MAX
-                    ? broker
-                        .queueLookup()
-                        .sync()
-                        .thenCompose(_ -> findOrCreate(context, group, topic, attempt + 1))
-                    : CompletableFuture.failedFuture(failure));
+        .thenCompose(found ->
+            found.isPresent()
+                ? CompletableFuture.completedFuture(found.orElseThrow())
+                : groups
+                    .store()
+                    .current(group)
+                    .thenCompose(current -> create(context, current, topic)))
+        .exceptionallyCompose(failure ->
+            ShareErrors.is(failure, ErrorCode.QUEUE_EXISTS) && attempt < ATTEMPTS_MAX
+                ? broker
+                    .queueLookup()
+                    .sync()
+                    .thenCompose(_ -> findOrCreate(context, group, topic, attempt + 1))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Queue> create(RequestContext context, ShareGroup group, Topic topic) {
@@ -161,19 +157,18 @@ final class GroupQueues {
         ShareQueues.creation(broker.queueLookup(), group, topic)
             .setStartAtEnd(reset.equals("latest"));
     return startOffsets(context, topic, reset)
-        .thenCompose(
-            offsets -> {
-              request.addAllStartOffsets(offsets);
-              CompletableFuture<CreateQueueResponse> created =
-                  broker.queues().create(ShareQueues.authorized(context), request.build());
-              return groups.audited(
-                  context,
-                  "CreateQueue",
-                  Operation.READ,
-                  group.id(),
-                  "queue " + request.getName(),
-                  created);
-            })
+        .thenCompose(offsets -> {
+          request.addAllStartOffsets(offsets);
+          CompletableFuture<CreateQueueResponse> created =
+              broker.queues().create(ShareQueues.authorized(context), request.build());
+          return groups.audited(
+              context,
+              "CreateQueue",
+              Operation.READ,
+              group.id(),
+              "queue " + request.getName(),
+              created);
+        })
         .thenCompose(created -> requireSameTopic(context, created.getQueue(), topic));
   }
 
@@ -184,10 +179,9 @@ final class GroupQueues {
       return CompletableFuture.completedFuture(queue);
     }
     return delete(context, queue)
-        .thenApply(
-            _ -> {
-              throw new BrokerException(BrokerErrors.unknownTopic(topic.name()));
-            });
+        .thenApply(_ -> {
+          throw new BrokerException(BrokerErrors.unknownTopic(topic.name()));
+        });
   }
 
   private CompletableFuture<List<Long>> startOffsets(

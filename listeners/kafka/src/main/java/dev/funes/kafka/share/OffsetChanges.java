@@ -57,16 +57,15 @@ final class OffsetChanges {
       done =
           done.thenCompose(_ -> alter(context, group, topic)).thenAccept(response.responses()::add);
     }
-    return done.handle(
-        (_, failure) -> {
-          if (failure == null) {
-            return response;
-          }
-          ApiError error = ShareErrors.ofGroup(failure);
-          return new AlterShareGroupOffsetsResponseData()
-              .setErrorCode(error.error().code())
-              .setErrorMessage(error.message());
-        });
+    return done.handle((_, failure) -> {
+      if (failure == null) {
+        return response;
+      }
+      ApiError error = ShareErrors.ofGroup(failure);
+      return new AlterShareGroupOffsetsResponseData()
+          .setErrorCode(error.error().code())
+          .setErrorMessage(error.message());
+    });
   }
 
   CompletableFuture<DeleteShareGroupOffsetsResponseData> delete(
@@ -77,26 +76,24 @@ final class OffsetChanges {
         .coordinate(context, Operation.DELETE, group)
         .thenCompose(_ -> groups.require(group))
         .thenRun(() -> members.requireEmpty(group))
-        .thenCompose(
-            _ ->
-                ItemCalls.inOrder(
-                    data.topics().stream().map(topic -> topic.topicName()).distinct().toList(),
-                    name -> delete(context, group, name),
-                    (name, failure) -> {
-                      ApiError error = ShareErrors.ofGroup(failure);
-                      return new DeleteShareGroupOffsetsResponseTopic()
-                          .setTopicName(name)
-                          .setErrorCode(error.error().code())
-                          .setErrorMessage(error.message());
-                    }))
+        .thenCompose(_ ->
+            ItemCalls.inOrder(
+                data.topics().stream().map(topic -> topic.topicName()).distinct().toList(),
+                name -> delete(context, group, name),
+                (name, failure) -> {
+                  ApiError error = ShareErrors.ofGroup(failure);
+                  return new DeleteShareGroupOffsetsResponseTopic()
+                      .setTopicName(name)
+                      .setErrorCode(error.error().code())
+                      .setErrorMessage(error.message());
+                }))
         .thenApply(topics -> new DeleteShareGroupOffsetsResponseData().setResponses(topics))
-        .exceptionally(
-            failure -> {
-              ApiError error = ShareErrors.ofGroup(failure);
-              return new DeleteShareGroupOffsetsResponseData()
-                  .setErrorCode(error.error().code())
-                  .setErrorMessage(error.message());
-            });
+        .exceptionally(failure -> {
+          ApiError error = ShareErrors.ofGroup(failure);
+          return new DeleteShareGroupOffsetsResponseData()
+              .setErrorCode(error.error().code())
+              .setErrorMessage(error.message());
+        });
   }
 
   private CompletableFuture<AlterShareGroupOffsetsResponseTopic> alter(
@@ -112,14 +109,13 @@ final class OffsetChanges {
                     .thenCompose(found -> seek(context, group, found, partition))
                     .thenApply(_ -> result(partition, ApiError.NONE)),
             (partition, failure) -> result(partition, ShareErrors.ofGroup(failure)))
-        .thenApply(
-            partitions -> {
-              partitions.forEach(partition -> ShareErrors.throwIfTransient(partition.errorCode()));
-              if (topic.state() == Future.State.SUCCESS) {
-                result.setTopicId(uuid(topic.resultNow()));
-              }
-              return result.setPartitions(partitions);
-            });
+        .thenApply(partitions -> {
+          partitions.forEach(partition -> ShareErrors.throwIfTransient(partition.errorCode()));
+          if (topic.state() == Future.State.SUCCESS) {
+            result.setTopicId(uuid(topic.resultNow()));
+          }
+          return result.setPartitions(partitions);
+        });
   }
 
   private CompletableFuture<RewindQueueResponse> seek(
@@ -146,41 +142,36 @@ final class OffsetChanges {
         "topic %s, partition %d, offset %d".formatted(topic.name(), partition, to.startOffset()),
         queues
             .findOrCreate(context, group, topic)
-            .thenCompose(
-                queue ->
-                    to.startOffset() == 0
-                        ? queues.markExplicitStart(context, group, queue)
-                        : CompletableFuture.completedFuture(queue))
-            .thenCompose(
-                queue ->
-                    broker
-                        .queues()
-                        .rewind(
-                            ShareQueues.authorized(context),
-                            request.setQueue(queue.getName()).build())));
+            .thenCompose(queue ->
+                to.startOffset() == 0
+                    ? queues.markExplicitStart(context, group, queue)
+                    : CompletableFuture.completedFuture(queue))
+            .thenCompose(queue ->
+                broker
+                    .queues()
+                    .rewind(
+                        ShareQueues.authorized(context),
+                        request.setQueue(queue.getName()).build())));
   }
 
   private CompletableFuture<DeleteShareGroupOffsetsResponseTopic> delete(
       RequestContext context, String group, String name) {
     return readable(context, name)
-        .thenCompose(
-            topic ->
-                queues
-                    .find(context, Operation.DESCRIBE, group, topic)
-                    .thenCompose(
-                        queue ->
-                            groups.audited(
-                                context,
-                                "DeleteShareGroupOffsets",
-                                Operation.DELETE,
-                                group,
-                                "topic " + name,
-                                deleteQueue(context, requireOwned(group, queue))))
-                    .thenApply(
-                        _ ->
-                            new DeleteShareGroupOffsetsResponseTopic()
-                                .setTopicName(name)
-                                .setTopicId(uuid(topic))));
+        .thenCompose(topic ->
+            queues
+                .find(context, Operation.DESCRIBE, group, topic)
+                .thenCompose(queue ->
+                    groups.audited(
+                        context,
+                        "DeleteShareGroupOffsets",
+                        Operation.DELETE,
+                        group,
+                        "topic " + name,
+                        deleteQueue(context, requireOwned(group, queue))))
+                .thenApply(_ ->
+                    new DeleteShareGroupOffsetsResponseTopic()
+                        .setTopicName(name)
+                        .setTopicId(uuid(topic))));
   }
 
   private CompletableFuture<?> deleteQueue(RequestContext context, Queue queue) {
@@ -189,10 +180,9 @@ final class OffsetChanges {
 
   private static Queue requireOwned(String group, Optional<Queue> found) {
     Queue queue =
-        found.orElseThrow(
-            () ->
-                Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
-                    "the share group has no offsets for the topic"));
+        found.orElseThrow(() ->
+            Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
+                "the share group has no offsets for the topic"));
     if (!ShareQueues.owns(group, queue)) {
       throw Errors.INVALID_REQUEST.exception(
           "the share group did not create queue %s; delete it with 'funes queue delete'"
@@ -205,14 +195,13 @@ final class OffsetChanges {
     return broker
         .authorizer()
         .require(context, Operation.READ, Resource.topic(name))
-        .thenApply(
-            _ -> {
-              Topic topic = broker.view().topic(name);
-              if (topic == null) {
-                throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("the topic does not exist");
-              }
-              return topic;
-            });
+        .thenApply(_ -> {
+          Topic topic = broker.view().topic(name);
+          if (topic == null) {
+            throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception("the topic does not exist");
+          }
+          return topic;
+        });
   }
 
   private Uuid uuid(Topic topic) {

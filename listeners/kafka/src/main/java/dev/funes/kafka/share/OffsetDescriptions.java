@@ -66,19 +66,17 @@ final class OffsetDescriptions {
     return groups
         .coordinate(context, Operation.DESCRIBE, id)
         .thenCompose(_ -> groups.store().current(id))
-        .thenCompose(
-            group ->
-                ItemCalls.inOrder(
-                    asked.topics() == null ? allTopics(context, group) : asked.topics(),
-                    topic -> describe(context, group, topic),
-                    (topic, failure) -> withoutOffsets(topic, ShareErrors.ofGroup(failure))))
-        .thenApply(
-            topics -> {
-              topics.stream()
-                  .flatMap(topic -> topic.partitions().stream())
-                  .forEach(partition -> ShareErrors.throwIfTransient(partition.errorCode()));
-              return new DescribeShareGroupOffsetsResponseGroup().setGroupId(id).setTopics(topics);
-            });
+        .thenCompose(group ->
+            ItemCalls.inOrder(
+                asked.topics() == null ? allTopics(context, group) : asked.topics(),
+                topic -> describe(context, group, topic),
+                (topic, failure) -> withoutOffsets(topic, ShareErrors.ofGroup(failure))))
+        .thenApply(topics -> {
+          topics.stream()
+              .flatMap(topic -> topic.partitions().stream())
+              .forEach(partition -> ShareErrors.throwIfTransient(partition.errorCode()));
+          return new DescribeShareGroupOffsetsResponseGroup().setGroupId(id).setTopics(topics);
+        });
   }
 
   private List<DescribeShareGroupOffsetsRequestTopic> allTopics(
@@ -104,17 +102,16 @@ final class OffsetDescriptions {
     return broker
         .authorizer()
         .require(context, Operation.DESCRIBE, Resource.topic(asked.topicName()))
-        .thenCompose(
-            _ -> {
-              Topic topic = broker.view().topic(asked.topicName());
-              if (topic == null || !group.exists()) {
-                return CompletableFuture.completedFuture(withoutOffsets(asked, ApiError.NONE));
-              }
-              return queues
-                  .find(context, Operation.DESCRIBE, group.id(), topic)
-                  .thenCompose(queue -> partitions(context, group.id(), queue))
-                  .thenApply(partitions -> described(asked, topic, partitions));
-            });
+        .thenCompose(_ -> {
+          Topic topic = broker.view().topic(asked.topicName());
+          if (topic == null || !group.exists()) {
+            return CompletableFuture.completedFuture(withoutOffsets(asked, ApiError.NONE));
+          }
+          return queues
+              .find(context, Operation.DESCRIBE, group.id(), topic)
+              .thenCompose(queue -> partitions(context, group.id(), queue))
+              .thenApply(partitions -> described(asked, topic, partitions));
+        });
   }
 
   /** As in Kafka, a group has no start offset in a partition that has never had a record. */
@@ -127,14 +124,11 @@ final class OffsetDescriptions {
             .describe(
                 ShareQueues.authorized(context),
                 DescribeQueueRequest.newBuilder().setName(queue.orElseThrow().getName()).build())
-            .thenApply(
-                response ->
-                    response.getPartitionsList().stream()
-                        .filter(
-                            each ->
-                                !isUnused(each)
-                                    || GroupQueues.hasExplicitStart(group, queue.orElseThrow()))
-                        .toList());
+            .thenApply(response ->
+                response.getPartitionsList().stream()
+                    .filter(each ->
+                        !isUnused(each) || GroupQueues.hasExplicitStart(group, queue.orElseThrow()))
+                    .toList());
   }
 
   private static boolean isUnused(QueuePartition partition) {
@@ -171,14 +165,13 @@ final class OffsetDescriptions {
         .setTopicName(asked.topicName())
         .setPartitions(
             asked.partitions().stream()
-                .map(
-                    index ->
-                        new DescribeShareGroupOffsetsResponsePartition()
-                            .setPartitionIndex(index)
-                            .setStartOffset(NONE)
-                            .setLeaderEpoch(NONE)
-                            .setErrorCode(error.error().code())
-                            .setErrorMessage(error.message()))
+                .map(index ->
+                    new DescribeShareGroupOffsetsResponsePartition()
+                        .setPartitionIndex(index)
+                        .setStartOffset(NONE)
+                        .setLeaderEpoch(NONE)
+                        .setErrorCode(error.error().code())
+                        .setErrorMessage(error.message()))
                 .toList());
   }
 }

@@ -40,14 +40,13 @@ final class SessionAccess {
     return broker
         .authorizer()
         .require(context, Operation.READ, Resource.group(group))
-        .thenApply(
-            _ -> {
-              GroupName.require(group);
-              return new ShareSession.Key(
-                  context.principal().name(),
-                  group,
-                  ShareGroupHeartbeatHandler.requireMemberId(member));
-            });
+        .thenApply(_ -> {
+          GroupName.require(group);
+          return new ShareSession.Key(
+              context.principal().name(),
+              group,
+              ShareGroupHeartbeatHandler.requireMemberId(member));
+        });
   }
 
   TopicUuids uuids() {
@@ -62,14 +61,13 @@ final class SessionAccess {
   /** Returns the topic of a partition that exists and that the principal may read. */
   private CompletableFuture<Topic> readable(RequestContext context, PartitionRequest partition) {
     return readable(context, uuids().topicId(partition.topicId()).orElse(0))
-        .thenApply(
-            topic -> {
-              if (!topic.hasPartition(partition.index())) {
-                throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
-                    "the topic has no partition " + partition.index());
-              }
-              return topic;
-            });
+        .thenApply(topic -> {
+          if (!topic.hasPartition(partition.index())) {
+            throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
+                "the topic has no partition " + partition.index());
+          }
+          return topic;
+        });
   }
 
   /** Authorizes the use of a topic, and returns the session's holder for its queue. */
@@ -81,17 +79,14 @@ final class SessionAccess {
         .require(context, Operation.READ, Resource.group(key.group()))
         .thenCompose(_ -> readable(context, topicId))
         .thenCompose(topic -> queues.find(context, Operation.READ, key.group(), topic))
-        .thenApply(
-            found -> {
-              Queue queue =
-                  found.orElseThrow(
-                      () ->
-                          Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
-                              "no member of the share group has subscribed to the topic"));
-              return session.holder(
-                  queue,
-                  () -> ShareHolder.open(broker.queues(), context, clock, queue, key.member()));
-            });
+        .thenApply(found -> {
+          Queue queue =
+              found.orElseThrow(() ->
+                  Errors.UNKNOWN_TOPIC_OR_PARTITION.exception(
+                      "no member of the share group has subscribed to the topic"));
+          return session.holder(
+              queue, () -> ShareHolder.open(broker.queues(), context, clock, queue, key.member()));
+        });
   }
 
   /** Returns one result for each partition, in order. The future never fails. */
@@ -113,16 +108,14 @@ final class SessionAccess {
       return CompletableFuture.completedFuture(null);
     }
     return readable(context, partition)
-        .thenCompose(
-            topic -> {
-              ShareAcknowledgement.validate(batches, renews);
-              if (batches.stream()
-                      .anyMatch(each -> each.types().contains(ShareAcknowledgement.RENEW))
-                  && !Boolean.parseBoolean(config(session, GroupConfig.RENEW))) {
-                throw Errors.INVALID_RECORD_STATE.exception(GroupConfig.RENEW.key() + " is false");
-              }
-              return holder(context, session, topic.topicId());
-            })
+        .thenCompose(topic -> {
+          ShareAcknowledgement.validate(batches, renews);
+          if (batches.stream().anyMatch(each -> each.types().contains(ShareAcknowledgement.RENEW))
+              && !Boolean.parseBoolean(config(session, GroupConfig.RENEW))) {
+            throw Errors.INVALID_RECORD_STATE.exception(GroupConfig.RENEW.key() + " is false");
+          }
+          return holder(context, session, topic.topicId());
+        })
         .thenCompose(holder -> holder.acknowledge(partition.index(), batches));
   }
 
@@ -148,13 +141,12 @@ final class SessionAccess {
     return broker
         .authorizer()
         .denied(context, Operation.READ, ResourceType.TOPIC, List.of(topic.name()))
-        .thenApply(
-            denied -> {
-              if (!denied.isEmpty()) {
-                throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
-                    "the user has no READ permission on the topic");
-              }
-              return topic;
-            });
+        .thenApply(denied -> {
+          if (!denied.isEmpty()) {
+            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
+                "the user has no READ permission on the topic");
+          }
+          return topic;
+        });
   }
 }

@@ -89,11 +89,10 @@ final class ShareAcquisition {
     }
     var _ =
         done.thenRun(this::finishOrWait)
-            .exceptionally(
-                failure -> {
-                  result.completeExceptionally(failure);
-                  return null;
-                });
+            .exceptionally(failure -> {
+              result.completeExceptionally(failure);
+              return null;
+            });
   }
 
   private CompletableFuture<Void> lease(Source source) {
@@ -102,29 +101,25 @@ final class ShareAcquisition {
     }
     return access
         .holder(context, session, source.topicId)
-        .thenCompose(
-            holder -> {
-              source.existing = access.existing(source.topicId, source.partitions);
-              if (source.existing.isEmpty()) {
-                throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();
-              }
-              source.holder = holder;
-              return holder.acquire(source.existing, recordsLeft, bytesLeft, hasRecords());
-            })
-        .handle(
-            (deliveries, failure) -> {
-              if (failure != null) {
-                source.error = ShareErrors.ofPartition(failure);
-              } else {
-                source.deliveries = deliveries;
-                recordsLeft -=
-                    deliveries.stream().anyMatch(Delivery::getAlone)
-                        ? recordsLeft
-                        : deliveries.size();
-                bytesLeft -= deliveries.stream().mapToInt(Delivery::getSerializedSize).sum();
-              }
-              return null;
-            });
+        .thenCompose(holder -> {
+          source.existing = access.existing(source.topicId, source.partitions);
+          if (source.existing.isEmpty()) {
+            throw Errors.UNKNOWN_TOPIC_OR_PARTITION.exception();
+          }
+          source.holder = holder;
+          return holder.acquire(source.existing, recordsLeft, bytesLeft, hasRecords());
+        })
+        .handle((deliveries, failure) -> {
+          if (failure != null) {
+            source.error = ShareErrors.ofPartition(failure);
+          } else {
+            source.deliveries = deliveries;
+            recordsLeft -=
+                deliveries.stream().anyMatch(Delivery::getAlone) ? recordsLeft : deliveries.size();
+            bytesLeft -= deliveries.stream().mapToInt(Delivery::getSerializedSize).sum();
+          }
+          return null;
+        });
   }
 
   private boolean hasRecords() {
@@ -146,12 +141,11 @@ final class ShareAcquisition {
             source.holder.awaitAvailable(source.existing, WAIT_MILLIS_MAX);
         waits.add(wait);
         var _ =
-            wait.thenAccept(
-                available -> {
-                  if (available) {
-                    woken.complete(true);
-                  }
-                });
+            wait.thenAccept(available -> {
+              if (available) {
+                woken.complete(true);
+              }
+            });
       }
     }
     var _ =

@@ -56,19 +56,17 @@ public final class ShareAdmin {
     return broker
         .topology()
         .describe(context)
-        .thenApply(
-            topology ->
-                ids.stream()
-                    .filter(id -> topology.self().equals(topology.coordinatorOf(id)))
-                    .filter(id -> isVisible(context, id))
-                    .map(
-                        id ->
-                            new ListedGroup()
-                                .setGroupId(id)
-                                .setGroupType("share")
-                                .setProtocolType("share")
-                                .setGroupState(members.state(id).toString()))
-                    .toList());
+        .thenApply(topology ->
+            ids.stream()
+                .filter(id -> topology.self().equals(topology.coordinatorOf(id)))
+                .filter(id -> isVisible(context, id))
+                .map(id ->
+                    new ListedGroup()
+                        .setGroupId(id)
+                        .setGroupType("share")
+                        .setProtocolType("share")
+                        .setGroupState(members.state(id).toString()))
+                .toList());
   }
 
   /** Deletes a group without members, and the queues that it has created. Never fails. */
@@ -78,17 +76,15 @@ public final class ShareAdmin {
         .thenCompose(_ -> groups.require(id))
         .thenRun(() -> members.requireEmpty(id))
         .thenCompose(_ -> forOwnedQueues(id, queue -> queues.requireForwarded(context, queue)))
-        .thenCompose(
-            _ ->
-                groups.audited(
-                    context,
-                    "DeleteGroup",
-                    Operation.DELETE,
-                    id,
-                    "",
-                    forOwnedQueues(id, queue -> queues.delete(context, queue))
-                        .thenCompose(
-                            _ -> groups.store().update(id, group -> group.withExists(false)))))
+        .thenCompose(_ ->
+            groups.audited(
+                context,
+                "DeleteGroup",
+                Operation.DELETE,
+                id,
+                "",
+                forOwnedQueues(id, queue -> queues.delete(context, queue))
+                    .thenCompose(_ -> groups.store().update(id, group -> group.withExists(false)))))
         .handle((_, failure) -> failure == null ? ApiError.NONE : ShareErrors.ofGroup(failure));
   }
 
@@ -118,33 +114,30 @@ public final class ShareAdmin {
     String id = request.getName();
     return authorize(context, Operation.ALTER_CONFIGS, id)
         .thenCompose(_ -> groups.store().current(id))
-        .thenCompose(
-            before -> {
-              ShareGroup after = changed(before, request);
-              requireFeatureLevels(request);
-              requireOwnQueues(before, after);
-              return deadLetters.check(context, request, before, after).thenApply(_ -> after);
-            })
-        .thenCompose(
-            after -> {
-              if (request.getDryRun()) {
-                return CompletableFuture.completedFuture(null);
-              }
-              return groups.audited(
-                  context,
-                  "AlterGroupConfigs",
-                  Operation.ALTER_CONFIGS,
-                  id,
-                  new TreeMap<>(after.configs()).toString(),
-                  groups
-                      .store()
-                      .update(
-                          id,
-                          group ->
-                              deadLetters.withAuthor(context, request, changed(group, request)))
-                      .thenCompose(_ -> groups.store().current(id))
-                      .thenCompose(group -> applySettings(context, group, request)));
-            });
+        .thenCompose(before -> {
+          ShareGroup after = changed(before, request);
+          requireFeatureLevels(request);
+          requireOwnQueues(before, after);
+          return deadLetters.check(context, request, before, after).thenApply(_ -> after);
+        })
+        .thenCompose(after -> {
+          if (request.getDryRun()) {
+            return CompletableFuture.completedFuture(null);
+          }
+          return groups.audited(
+              context,
+              "AlterGroupConfigs",
+              Operation.ALTER_CONFIGS,
+              id,
+              new TreeMap<>(after.configs()).toString(),
+              groups
+                  .store()
+                  .update(
+                      id,
+                      group -> deadLetters.withAuthor(context, request, changed(group, request)))
+                  .thenCompose(_ -> groups.store().current(id))
+                  .thenCompose(group -> applySettings(context, group, request)));
+        });
   }
 
   private static ShareGroup changed(ShareGroup group, AlterTopicConfigsRequest request) {
@@ -247,15 +240,14 @@ public final class ShareAdmin {
     return broker
         .authorizer()
         .require(context, operation, Resource.group(id))
-        .thenRun(
-            () -> {
-              GroupName.require(id);
-              if (broker.view().featureLevel() < FeatureLevel.QUEUES) {
-                throw Errors.INVALID_REQUEST.exception(
-                    "group configs require feature level %d; upgrade every node, then run 'funes cluster upgrade'"
-                        .formatted(FeatureLevel.QUEUES));
-              }
-            });
+        .thenRun(() -> {
+          GroupName.require(id);
+          if (broker.view().featureLevel() < FeatureLevel.QUEUES) {
+            throw Errors.INVALID_REQUEST.exception(
+                "group configs require feature level %d; upgrade every node, then run 'funes cluster upgrade'"
+                    .formatted(FeatureLevel.QUEUES));
+          }
+        });
   }
 
   private boolean isVisible(RequestContext context, String id) {

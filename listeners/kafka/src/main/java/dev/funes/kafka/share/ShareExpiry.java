@@ -82,16 +82,14 @@ final class ShareExpiry {
       String id = group.id();
       done =
           done.thenComposeAsync(_ -> broker.topology().describe(own), node.executor())
-              .thenCompose(
-                  topology ->
-                      topology.self().equals(topology.coordinatorOf(id)) && members.of(id).isEmpty()
-                          ? (group.exists() ? check(own, id) : checkConfigs(own, id))
-                          : completedFuture(null))
-              .exceptionally(
-                  failure -> {
-                    LOG.debug("could not check share group {}; the next pass retries", id, failure);
-                    return null;
-                  });
+              .thenCompose(topology ->
+                  topology.self().equals(topology.coordinatorOf(id)) && members.of(id).isEmpty()
+                      ? (group.exists() ? check(own, id) : checkConfigs(own, id))
+                      : completedFuture(null))
+              .exceptionally(failure -> {
+                LOG.debug("could not check share group {}; the next pass retries", id, failure);
+                return null;
+              });
     }
     running = done.whenComplete((_, _) -> own.connection().close());
   }
@@ -118,23 +116,21 @@ final class ShareExpiry {
     return groups
         .store()
         .isConsumerGroup(own, id)
-        .thenCompose(
-            used ->
-                used
-                    ? mark(catalog, id, new Idle(node.clock().millis(), 0))
-                    : deleteConfigs(entry, group));
+        .thenCompose(used ->
+            used
+                ? mark(catalog, id, new Idle(node.clock().millis(), 0))
+                : deleteConfigs(entry, group));
   }
 
   private CompletableFuture<Void> deleteConfigs(CatalogEntry entry, ShareGroup group) {
     return broker
         .catalog()
         .change(CatalogChange.NONE.delete(entry.key(), entry.version()))
-        .thenAccept(
-            result -> {
-              if (result instanceof CatalogResult.Changed) {
-                LOG.info("deleted the unused configs of group {}: {}", group.id(), group.configs());
-              }
-            });
+        .thenAccept(result -> {
+          if (result instanceof CatalogResult.Changed) {
+            LOG.info("deleted the unused configs of group {}: {}", group.id(), group.configs());
+          }
+        });
   }
 
   private CompletableFuture<Void> check(RequestContext own, String id) {
@@ -202,14 +198,13 @@ final class ShareExpiry {
     return broker
         .catalog()
         .change(change)
-        .thenAccept(
-            result -> {
-              if (result instanceof CatalogResult.Changed) {
-                LOG.info(
-                    "deleted share group {} and its {} queues: unused for offsets-retention-millis",
-                    id,
-                    owned.size());
-              }
-            });
+        .thenAccept(result -> {
+          if (result instanceof CatalogResult.Changed) {
+            LOG.info(
+                "deleted share group {} and its {} queues: unused for offsets-retention-millis",
+                id,
+                owned.size());
+          }
+        });
   }
 }

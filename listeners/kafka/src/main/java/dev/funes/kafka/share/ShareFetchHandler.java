@@ -47,22 +47,20 @@ final class ShareFetchHandler {
     ShareSessions.Owner owner = sessions.owner(request);
     return access
         .key(context, data.groupId(), data.memberId())
-        .thenCompose(
-            key -> {
-              List<PartitionRequest> partitions = partitions(data);
-              validate(data, partitions);
-              int epoch = data.shareSessionEpoch();
-              ShareSession session =
-                  epoch == ShareSession.OPEN ? owner.open(key) : sessions.resume(key, epoch);
-              return fetch(context, session, data, partitions);
-            })
-        .exceptionally(
-            failure -> {
-              ApiError error = ShareErrors.ofPartition(failure);
-              return new ShareFetchResponseData()
-                  .setErrorCode(error.error().code())
-                  .setErrorMessage(error.message());
-            });
+        .thenCompose(key -> {
+          List<PartitionRequest> partitions = partitions(data);
+          validate(data, partitions);
+          int epoch = data.shareSessionEpoch();
+          ShareSession session =
+              epoch == ShareSession.OPEN ? owner.open(key) : sessions.resume(key, epoch);
+          return fetch(context, session, data, partitions);
+        })
+        .exceptionally(failure -> {
+          ApiError error = ShareErrors.ofPartition(failure);
+          return new ShareFetchResponseData()
+              .setErrorCode(error.error().code())
+              .setErrorMessage(error.message());
+        });
   }
 
   private static List<PartitionRequest> partitions(ShareFetchRequestData data) {
@@ -74,10 +72,9 @@ final class ShareFetchHandler {
                 topic.topicId(),
                 partition.partitionIndex(),
                 partition.acknowledgementBatches().stream()
-                    .map(
-                        b ->
-                            new ShareAcknowledgement(
-                                b.firstOffset(), b.lastOffset(), b.acknowledgeTypes()))
+                    .map(b ->
+                        new ShareAcknowledgement(
+                            b.firstOffset(), b.lastOffset(), b.acknowledgeTypes()))
                     .toList()));
       }
     }
@@ -104,18 +101,17 @@ final class ShareFetchHandler {
     FetchResponses responses = new FetchResponses();
     return access
         .acknowledge(context, session, partitions, data.isRenewAck())
-        .thenCompose(
-            results -> {
-              for (int i = 0; i < partitions.size(); i++) {
-                responses.acknowledged(partitions.get(i), results.get(i));
-              }
-              if (data.shareSessionEpoch() == ShareSession.CLOSE) {
-                return sessions.end(session).thenApply(_ -> responses.build());
-              }
-              add(session, partitions, responses);
-              return forget(context, session, data)
-                  .thenCompose(_ -> acquire(context, session, data, responses));
-            })
+        .thenCompose(results -> {
+          for (int i = 0; i < partitions.size(); i++) {
+            responses.acknowledged(partitions.get(i), results.get(i));
+          }
+          if (data.shareSessionEpoch() == ShareSession.CLOSE) {
+            return sessions.end(session).thenApply(_ -> responses.build());
+          }
+          add(session, partitions, responses);
+          return forget(context, session, data)
+              .thenCompose(_ -> acquire(context, session, data, responses));
+        })
         .thenApply(response -> response.setAcquisitionLockTimeoutMs(access.lockMillis(session)));
   }
 
@@ -160,18 +156,17 @@ final class ShareFetchHandler {
     return broker
         .topology()
         .describe(context)
-        .thenCompose(
-            topology ->
-                ItemCalls.inOrder(
-                    forgotten,
-                    partition -> {
-                      ShareHolder holder = session.holder(partition.topicId());
-                      return holder == null
-                              || topology.self().equals(topology.replicasOf(partition).leader())
-                          ? CompletableFuture.completedFuture(false)
-                          : holder.release(partition.partition()).thenApply(_ -> true);
-                    },
-                    (_, _) -> false)) // The locks then end at their deadlines.
+        .thenCompose(topology ->
+            ItemCalls.inOrder(
+                forgotten,
+                partition -> {
+                  ShareHolder holder = session.holder(partition.topicId());
+                  return holder == null
+                          || topology.self().equals(topology.replicasOf(partition).leader())
+                      ? CompletableFuture.completedFuture(false)
+                      : holder.release(partition.partition()).thenApply(_ -> true);
+                },
+                (_, _) -> false)) // The locks then end at their deadlines.
         .thenApply(_ -> null);
   }
 

@@ -41,11 +41,10 @@ final class ShareGroupDescribeHandler {
                 groups
                     .coordinate(context, Operation.DESCRIBE, group)
                     .thenCompose(_ -> groups.require(group))
-                    .thenApply(
-                        _ ->
-                            described(context, group)
-                                .setAuthorizedOperations(
-                                    operations.ofGroup(group, data.includeAuthorizedOperations()))),
+                    .thenApply(_ ->
+                        described(context, group)
+                            .setAuthorizedOperations(
+                                operations.ofGroup(group, data.includeAuthorizedOperations()))),
             (group, failure) -> {
               ApiError error = ShareErrors.ofGroup(failure);
               return new DescribedGroup()
@@ -74,9 +73,8 @@ final class ShareGroupDescribeHandler {
     TopicUuids uuids = new TopicUuids(view.placement().clusterId());
     List<String> visible =
         member.topics().stream()
-            .filter(
-                name ->
-                    broker.authorizer().allows(context, Operation.DESCRIBE, Resource.topic(name)))
+            .filter(name ->
+                broker.authorizer().allows(context, Operation.DESCRIBE, Resource.topic(name)))
             .toList();
     ShareGroupDescribeResponseData.Member described =
         new ShareGroupDescribeResponseData.Member()

@@ -60,13 +60,12 @@ final class ShareGroupHeartbeatHandler {
     return groups
         .coordinate(request.context(), Operation.READ, data.groupId())
         .thenCompose(_ -> handle(request, data))
-        .exceptionally(
-            failure -> {
-              ApiError error = ShareErrors.ofGroup(failure);
-              return new ShareGroupHeartbeatResponseData()
-                  .setErrorCode(error.error().code())
-                  .setErrorMessage(error.message());
-            });
+        .exceptionally(failure -> {
+          ApiError error = ShareErrors.ofGroup(failure);
+          return new ShareGroupHeartbeatResponseData()
+              .setErrorCode(error.error().code())
+              .setErrorMessage(error.message());
+        });
   }
 
   static String requireMemberId(@Nullable String id) {
@@ -94,14 +93,13 @@ final class ShareGroupHeartbeatHandler {
     return broker
         .authorizer()
         .denied(context, Operation.DESCRIBE, ResourceType.TOPIC, names)
-        .thenCompose(
-            denied -> {
-              if (!denied.isEmpty()) {
-                throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
-                    "the user has no DESCRIBE permission on a subscribed topic");
-              }
-              return groups.store().create(context, group);
-            })
+        .thenCompose(denied -> {
+          if (!denied.isEmpty()) {
+            throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
+                "the user has no DESCRIBE permission on a subscribed topic");
+          }
+          return groups.store().create(context, group);
+        })
         .thenCompose(_ -> prepare(context, group, names))
         .thenApply(assignment -> accept(request, data, names, assignment));
   }
@@ -147,12 +145,11 @@ final class ShareGroupHeartbeatHandler {
     }
     return ready
         .thenApply(_ -> assignment)
-        .exceptionally(
-            failure -> {
-              throw ShareErrors.is(failure, ErrorCode.UNKNOWN_TOPIC)
-                  ? Errors.COORDINATOR_LOAD_IN_PROGRESS.exception("a topic was just deleted")
-                  : ShareErrors.ofGroup(failure).exception();
-            });
+        .exceptionally(failure -> {
+          throw ShareErrors.is(failure, ErrorCode.UNKNOWN_TOPIC)
+              ? Errors.COORDINATOR_LOAD_IN_PROGRESS.exception("a topic was just deleted")
+              : ShareErrors.ofGroup(failure).exception();
+        });
   }
 
   private ShareGroupHeartbeatResponseData accept(
@@ -189,14 +186,13 @@ final class ShareGroupHeartbeatHandler {
   private Assignment encode(Map<Long, Integer> assignment) {
     TopicUuids uuids = new TopicUuids(broker.view().placement().clusterId());
     Assignment encoded = new Assignment();
-    assignment.forEach(
-        (topicId, count) ->
-            encoded
-                .topicPartitions()
-                .add(
-                    new TopicPartitions()
-                        .setTopicId(uuids.of(topicId))
-                        .setPartitions(IntStream.range(0, count).boxed().toList())));
+    assignment.forEach((topicId, count) ->
+        encoded
+            .topicPartitions()
+            .add(
+                new TopicPartitions()
+                    .setTopicId(uuids.of(topicId))
+                    .setPartitions(IntStream.range(0, count).boxed().toList())));
     return encoded;
   }
 }

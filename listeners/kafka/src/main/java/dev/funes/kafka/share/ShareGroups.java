@@ -36,24 +36,22 @@ final class ShareGroups {
         .require(context, operation, Resource.group(id))
         .thenRun(() -> GroupName.require(id))
         .thenCompose(_ -> broker.topology().describe(context))
-        .thenAccept(
-            topology -> {
-              if (!topology.self().equals(topology.coordinatorOf(id))) {
-                throw Errors.NOT_COORDINATOR.exception();
-              }
-            });
+        .thenAccept(topology -> {
+          if (!topology.self().equals(topology.coordinatorOf(id))) {
+            throw Errors.NOT_COORDINATOR.exception();
+          }
+        });
   }
 
   /** Fails with GROUP_ID_NOT_FOUND unless the group exists. */
   CompletableFuture<Void> require(String id) {
     return store
         .current(id)
-        .thenAccept(
-            group -> {
-              if (!group.exists()) {
-                throw Errors.GROUP_ID_NOT_FOUND.exception("share group " + id + " does not exist");
-              }
-            });
+        .thenAccept(group -> {
+          if (!group.exists()) {
+            throw Errors.GROUP_ID_NOT_FOUND.exception("share group " + id + " does not exist");
+          }
+        });
   }
 
   /** Records an authorized change of a group in the audit log. */
@@ -64,16 +62,15 @@ final class ShareGroups {
       String id,
       String detail,
       CompletableFuture<T> change) {
-    return change.whenComplete(
-        (_, failure) ->
-            broker
-                .authorizer()
-                .auditCall(
-                    context,
-                    call,
-                    operation,
-                    Resource.group(id),
-                    detail,
-                    failure == null ? "ok" : ShareErrors.ofGroup(failure).error().name()));
+    return change.whenComplete((_, failure) ->
+        broker
+            .authorizer()
+            .auditCall(
+                context,
+                call,
+                operation,
+                Resource.group(id),
+                detail,
+                failure == null ? "ok" : ShareErrors.ofGroup(failure).error().name()));
   }
 }

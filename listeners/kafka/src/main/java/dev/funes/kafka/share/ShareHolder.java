@@ -51,15 +51,14 @@ final class ShareHolder implements QueueSink {
                     .setHolderPrefix(member + "-")
                     .build())
             .thenCompose(open -> api.hold(holder.context, open, holder))
-            .whenComplete(
-                (opened, failure) -> {
-                  if (failure == null) {
-                    holder.session.complete(opened);
-                  } else {
-                    holder.ended = true;
-                    holder.session.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((opened, failure) -> {
+              if (failure == null) {
+                holder.session.complete(opened);
+              } else {
+                holder.ended = true;
+                holder.session.completeExceptionally(failure);
+              }
+            });
     return holder;
   }
 
@@ -97,11 +96,10 @@ final class ShareHolder implements QueueSink {
             .build();
     return session
         .thenCompose(opened -> opened.receive(request))
-        .thenApply(
-            deliveries -> {
-              locks.add(deliveries, deadline);
-              return deliveries;
-            });
+        .thenApply(deliveries -> {
+          locks.add(deliveries, deadline);
+          return deliveries;
+        });
   }
 
   /** Call it only after {@link #acquire} has succeeded. Cancelling the result ends the wait. */
@@ -135,20 +133,19 @@ final class ShareHolder implements QueueSink {
       request.addSettlements(renews ? each.toBuilder().setMillis(lockMillis).build() : each);
     }
     return api.settle(context, request.build())
-        .thenAccept(
-            response -> {
-              List<SettleResponse.Result> results = response.getResultsList();
-              for (int i = 0; i < settlements.size(); i++) {
-                locks.settled(settlements.get(i), results.get(i), renewedUntil);
-              }
-              if (results.contains(SettleResponse.Result.UNKNOWN)) {
-                throw Errors.REQUEST_TIMED_OUT.exception(
-                    "the leader did not respond; the acknowledgements may have taken effect");
-              }
-              if (results.contains(SettleResponse.Result.LEASE_LOST)) {
-                throw Errors.INVALID_RECORD_STATE.exception("a record's lock has ended");
-              }
-            });
+        .thenAccept(response -> {
+          List<SettleResponse.Result> results = response.getResultsList();
+          for (int i = 0; i < settlements.size(); i++) {
+            locks.settled(settlements.get(i), results.get(i), renewedUntil);
+          }
+          if (results.contains(SettleResponse.Result.UNKNOWN)) {
+            throw Errors.REQUEST_TIMED_OUT.exception(
+                "the leader did not respond; the acknowledgements may have taken effect");
+          }
+          if (results.contains(SettleResponse.Result.LEASE_LOST)) {
+            throw Errors.INVALID_RECORD_STATE.exception("a record's lock has ended");
+          }
+        });
   }
 
   @Override

@@ -132,11 +132,8 @@ final class BrokerConfigs {
   /** A port serves several security protocols, so each has the name of its listener. */
   private String advertisedListeners() {
     return addresses.stream()
-        .map(
-            each ->
-                each.listener().toUpperCase(Locale.ROOT).replace('.', '_')
-                    + "://"
-                    + each.advertised())
+        .map(each ->
+            each.listener().toUpperCase(Locale.ROOT).replace('.', '_') + "://" + each.advertised())
         .collect(Collectors.joining(","));
   }
 

@@ -114,16 +114,15 @@ final class ConfigDescriptions {
     List<String> keys = resource.configurationKeys();
     return configs.stream()
         .filter(config -> keys == null || keys.isEmpty() || keys.contains(config.name()))
-        .map(
-            config ->
-                new DescribeConfigsResourceResult()
-                    .setName(config.name())
-                    .setValue(config.value())
-                    .setReadOnly(!isTopic(resource) && !isGroup(resource))
-                    .setConfigSource(config.source())
-                    .setConfigType(ConfigType.valueOf(config.type().name()).id())
-                    .setSynonyms(data.includeSynonyms() ? config.synonyms() : List.of())
-                    .setDocumentation(data.includeDocumentation() ? config.description() : null))
+        .map(config ->
+            new DescribeConfigsResourceResult()
+                .setName(config.name())
+                .setValue(config.value())
+                .setReadOnly(!isTopic(resource) && !isGroup(resource))
+                .setConfigSource(config.source())
+                .setConfigType(ConfigType.valueOf(config.type().name()).id())
+                .setSynonyms(data.includeSynonyms() ? config.synonyms() : List.of())
+                .setDocumentation(data.includeDocumentation() ? config.description() : null))
         .toList();
   }
 

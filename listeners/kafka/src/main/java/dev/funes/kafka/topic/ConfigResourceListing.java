@@ -55,20 +55,18 @@ final class ConfigResourceListing {
         .ready(context)
         .thenCompose(_ -> broker.catalog().sync())
         .thenCompose(_ -> broker.topology().describe(context))
-        .thenApply(
-            topology -> {
-              List<ListConfigResourcesResponseData.ConfigResource> all = new ArrayList<>();
-              for (ConfigResource.Type type : asked.isEmpty() ? TYPES : asked) {
-                names(request, topology, type)
-                    .map(
-                        name ->
-                            new ListConfigResourcesResponseData.ConfigResource()
-                                .setResourceType(type.id())
-                                .setResourceName(name))
-                    .forEach(all::add);
-              }
-              return response.setConfigResources(all);
-            });
+        .thenApply(topology -> {
+          List<ListConfigResourcesResponseData.ConfigResource> all = new ArrayList<>();
+          for (ConfigResource.Type type : asked.isEmpty() ? TYPES : asked) {
+            names(request, topology, type)
+                .map(name ->
+                    new ListConfigResourcesResponseData.ConfigResource()
+                        .setResourceType(type.id())
+                        .setResourceName(name))
+                .forEach(all::add);
+          }
+          return response.setConfigResources(all);
+        });
   }
 
   private Stream<String> names(KafkaRequest request, Topology topology, ConfigResource.Type type) {

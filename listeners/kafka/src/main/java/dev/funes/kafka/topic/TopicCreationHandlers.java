@@ -57,10 +57,9 @@ final class TopicCreationHandlers {
                     .setName(topic.name())
                     .setErrorCode(error.error().code())
                     .setErrorMessage(error.message()))
-        .thenApply(
-            results ->
-                new CreateTopicsResponseData()
-                    .setTopics(new CreatableTopicResultCollection(results.iterator())));
+        .thenApply(results ->
+            new CreateTopicsResponseData()
+                .setTopics(new CreatableTopicResultCollection(results.iterator())));
   }
 
   CompletableFuture<CreatePartitionsResponseData> createPartitions(
@@ -112,11 +111,10 @@ final class TopicCreationHandlers {
             .setDryRun(dryRun);
     topic
         .configs()
-        .forEach(
-            each ->
-                create.putConfigs(
-                    each.name(),
-                    ConfigChanges.requireValue(each.name(), each.value(), Errors.INVALID_CONFIG)));
+        .forEach(each ->
+            create.putConfigs(
+                each.name(),
+                ConfigChanges.requireValue(each.name(), each.value(), Errors.INVALID_CONFIG)));
     return create.build();
   }
 
@@ -141,12 +139,11 @@ final class TopicCreationHandlers {
         .setConfigs(
             ReportedConfig.ofTopic(topic.getConfigsMap(), broker, brokerConfigs.defaultBatchBytes())
                 .stream()
-                .map(
-                    each ->
-                        new CreatableTopicConfigs()
-                            .setName(each.name())
-                            .setValue(each.value())
-                            .setConfigSource(each.source()))
+                .map(each ->
+                    new CreatableTopicConfigs()
+                        .setName(each.name())
+                        .setValue(each.value())
+                        .setConfigSource(each.source()))
                 .toList());
   }
 

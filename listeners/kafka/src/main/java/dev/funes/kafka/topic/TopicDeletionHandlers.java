@@ -61,10 +61,9 @@ final class TopicDeletionHandlers {
                     .setTopicId(topic.topicId())
                     .setErrorCode(deletionError(topic, error.error()).code())
                     .setErrorMessage(error.message()))
-        .thenApply(
-            results ->
-                new DeleteTopicsResponseData()
-                    .setResponses(new DeletableTopicResultCollection(results.iterator())));
+        .thenApply(results ->
+            new DeleteTopicsResponseData()
+                .setResponses(new DeletableTopicResultCollection(results.iterator())));
   }
 
   CompletableFuture<DeleteRecordsResponseData> deleteRecords(
@@ -86,17 +85,16 @@ final class TopicDeletionHandlers {
                     trim.result()
                         .setLowWatermark(-1)
                         .setErrorCode(trimError(error.error()).code())))
-        .thenApply(
-            results -> {
-              DeleteRecordsResponseData response = new DeleteRecordsResponseData();
-              for (var result : results) {
-                if (response.topics().find(result.getKey()) == null) {
-                  response.topics().add(new DeleteRecordsTopicResult().setName(result.getKey()));
-                }
-                response.topics().find(result.getKey()).partitions().add(result.getValue());
-              }
-              return response;
-            });
+        .thenApply(results -> {
+          DeleteRecordsResponseData response = new DeleteRecordsResponseData();
+          for (var result : results) {
+            if (response.topics().find(result.getKey()) == null) {
+              response.topics().add(new DeleteRecordsTopicResult().setName(result.getKey()));
+            }
+            response.topics().find(result.getKey()).partitions().add(result.getValue());
+          }
+          return response;
+        });
   }
 
   private CompletableFuture<DeletableTopicResult> delete(
@@ -112,16 +110,12 @@ final class TopicDeletionHandlers {
                 .topics()
                 .list(context, ListTopicsRequest.getDefaultInstance())
                 .thenApply(_ -> byId(context, topic.topicId()));
-    return request.thenCompose(
-        delete ->
-            broker
-                .topics()
-                .delete(context, delete)
-                .thenApply(
-                    _ ->
-                        new DeletableTopicResult()
-                            .setName(delete.getName())
-                            .setTopicId(topic.topicId())));
+    return request.thenCompose(delete ->
+        broker
+            .topics()
+            .delete(context, delete)
+            .thenApply(_ ->
+                new DeletableTopicResult().setName(delete.getName()).setTopicId(topic.topicId())));
   }
 
   /** Call it after a read barrier. Ids can be guessed, so a hidden topic counts as missing. */

@@ -42,14 +42,13 @@ final class AddToTransactionHandlers {
         context ->
             transactions
                 .addPartitions(context, producer, requested(data))
-                .thenApply(
-                    added -> {
-                      if (!added.errors().isEmpty()) {
-                        return response(data, each -> partitionError(added.errors().get(each)));
-                      }
-                      known.put(producer.producerId(), added.number());
-                      return response(data, _ -> Errors.NONE);
-                    }),
+                .thenApply(added -> {
+                  if (!added.errors().isEmpty()) {
+                    return response(data, each -> partitionError(added.errors().get(each)));
+                  }
+                  known.put(producer.producerId(), added.number());
+                  return response(data, _ -> Errors.NONE);
+                }),
         error ->
             response(
                 data,
@@ -68,11 +67,10 @@ final class AddToTransactionHandlers {
             context ->
                 transactions
                     .addGroup(context, producer, data.groupId())
-                    .thenApply(
-                        number -> {
-                          known.put(producer.producerId(), number);
-                          return Errors.NONE;
-                        }),
+                    .thenApply(number -> {
+                      known.put(producer.producerId(), number);
+                      return Errors.NONE;
+                    }),
             error -> TransactionErrorCodes.of(error, ApiKeys.ADD_OFFSETS_TO_TXN, request.version()))
         .thenApply(error -> new AddOffsetsToTxnResponseData().setErrorCode(error.code()));
   }

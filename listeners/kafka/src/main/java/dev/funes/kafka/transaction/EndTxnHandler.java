@@ -53,11 +53,10 @@ final class EndTxnHandler {
         context ->
             transactions
                 .end(context, end)
-                .thenApply(
-                    next ->
-                        new EndTxnResponseData()
-                            .setProducerId(next.getProducer().getProducerId())
-                            .setProducerEpoch((short) next.getProducer().getEpoch())),
+                .thenApply(next ->
+                    new EndTxnResponseData()
+                        .setProducerId(next.getProducer().getProducerId())
+                        .setProducerEpoch((short) next.getProducer().getEpoch())),
         error -> failed(request, error));
   }
 
@@ -74,15 +73,14 @@ final class EndTxnHandler {
         context ->
             transactions
                 .endKeepingEpoch(context, producer, data.committed(), number)
-                .thenApply(
-                    otherOpen -> {
-                      if (otherOpen.isEmpty()) {
-                        return new EndTxnResponseData();
-                      }
-                      known.put(data.producerId(), otherOpen.getAsLong());
-                      return new EndTxnResponseData()
-                          .setErrorCode(Errors.CONCURRENT_TRANSACTIONS.code());
-                    }),
+                .thenApply(otherOpen -> {
+                  if (otherOpen.isEmpty()) {
+                    return new EndTxnResponseData();
+                  }
+                  known.put(data.producerId(), otherOpen.getAsLong());
+                  return new EndTxnResponseData()
+                      .setErrorCode(Errors.CONCURRENT_TRANSACTIONS.code());
+                }),
         // After a successful abort, a Java producer asks for a new epoch and continues.
         error ->
             error.code() == ErrorCode.TRANSACTION_ABORTED && !data.committed()

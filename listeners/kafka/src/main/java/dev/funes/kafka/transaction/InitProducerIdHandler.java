@@ -32,11 +32,10 @@ final class InitProducerIdHandler {
 
   private CompletableFuture<InitProducerIdResponseData> idempotent(KafkaRequest request) {
     return log.allocateProducerId(request.context())
-        .handle(
-            (grant, failure) ->
-                failure == null
-                    ? granted(grant.producerId(), grant.producerEpoch())
-                    : failed(idempotentError(failure)));
+        .handle((grant, failure) ->
+            failure == null
+                ? granted(grant.producerId(), grant.producerEpoch())
+                : failed(idempotentError(failure)));
   }
 
   /** On the other retriable codes, a producer would search for a transaction coordinator. */
@@ -66,9 +65,8 @@ final class InitProducerIdHandler {
         context ->
             transactions
                 .init(context, init.build())
-                .thenApply(
-                    next ->
-                        granted(next.getProducer().getProducerId(), next.getProducer().getEpoch())),
+                .thenApply(next ->
+                    granted(next.getProducer().getProducerId(), next.getProducer().getEpoch())),
         error ->
             failed(TransactionErrorCodes.of(error, ApiKeys.INIT_PRODUCER_ID, request.version())));
   }

@@ -158,12 +158,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
 
   /** Any thread may call. */
   void close(String reason) {
-    update(
-        () -> {
-          if (channel.isActive() && !closing) {
-            var _ = reject(reason);
-          }
-        });
+    update(() -> {
+      if (channel.isActive() && !closing) {
+        var _ = reject(reason);
+      }
+    });
   }
 
   private void pump() {
@@ -209,12 +208,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     var _ =
         frame
             .writeTo(channel)
-            .addListener(
-                _ -> {
-                  idle.reset();
-                  responseMemory.add(-bytes);
-                  exchange.finish();
-                });
+            .addListener(_ -> {
+              idle.reset();
+              responseMemory.add(-bytes);
+              exchange.finish();
+            });
     return true;
   }
 
@@ -350,12 +348,9 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     } catch (RuntimeException e) {
       result = CompletableFuture.failedFuture(e);
     }
-    return result.whenComplete(
-        (response, failure) ->
-            update(
-                () ->
-                    complete(
-                        exchange, failure == null ? response : errorResponse(request, failure))));
+    return result.whenComplete((response, failure) ->
+        update(() ->
+            complete(exchange, failure == null ? response : errorResponse(request, failure))));
   }
 
   /** Closes the connection if the request has no error response, as with {@code acks=0}. */
@@ -423,11 +418,10 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter {
     try {
       channel
           .eventLoop()
-          .execute(
-              () -> {
-                change.run();
-                pump();
-              });
+          .execute(() -> {
+            change.run();
+            pump();
+          });
     } catch (RejectedExecutionException e) {
       // The listener has stopped and closed this connection.
     }

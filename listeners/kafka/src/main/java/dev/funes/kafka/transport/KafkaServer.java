@@ -85,11 +85,9 @@ public final class KafkaServer implements Listener.Running {
       AcceptedClient client, List<ListenerAddress> all) {
     SocketAddress remote = client.channel().remoteAddress();
     return all.stream()
-        .filter(
-            each ->
-                new Networks(each.setting(ListenerAddress.FOR_CLIENTS)).contains(remote)
-                    && !new Networks(each.setting(ListenerAddress.NOT_FOR_CLIENTS))
-                        .contains(remote))
+        .filter(each ->
+            new Networks(each.setting(ListenerAddress.FOR_CLIENTS)).contains(remote)
+                && !new Networks(each.setting(ListenerAddress.NOT_FOR_CLIENTS)).contains(remote))
         .findFirst();
   }
 

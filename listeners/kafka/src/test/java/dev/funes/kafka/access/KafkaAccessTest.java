@@ -252,10 +252,8 @@ final class KafkaAccessTest {
       await()
           .pollInSameThread()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  consumer.poll(Duration.ofMillis(10)).isEmpty()
-                      && consumer.assignment().size() == 2);
+          .until(() ->
+              consumer.poll(Duration.ofMillis(10)).isEmpty() && consumer.assignment().size() == 2);
       consumer.commitSync(Map.of(OPEN, new OffsetAndMetadata(1), SECRET, new OffsetAndMetadata(1)));
 
       assertThat(watcher.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get())
@@ -324,11 +322,10 @@ final class KafkaAccessTest {
     return new FetchRequestData()
         .setTopics(
             Stream.of(topics)
-                .map(
-                    topic ->
-                        new FetchRequestData.FetchTopic()
-                            .setTopic(topic)
-                            .setPartitions(List.of(partition)))
+                .map(topic ->
+                    new FetchRequestData.FetchTopic()
+                        .setTopic(topic)
+                        .setPartitions(List.of(partition)))
                 .toList());
   }
 

@@ -178,10 +178,9 @@ final class ClassicConsumerTest {
           .containsExactly(GroupType.CLASSIC, "range");
       assertThat(described.members())
           .singleElement()
-          .satisfies(
-              each ->
-                  assertThat(each.assignment().topicPartitions())
-                      .isEqualTo(member.consumer.assignment()));
+          .satisfies(each ->
+              assertThat(each.assignment().topicPartitions())
+                  .isEqualTo(member.consumer.assignment()));
       assertThat(kafkaAdmin.listGroups().all().get())
           .extracting(
               GroupListing::groupId,
@@ -208,13 +207,12 @@ final class ClassicConsumerTest {
       assertRejected(() -> BROKER.funes().pauseGroup(group), "cannot pause");
       assertThatThrownBy(() -> kafkaAdmin.deleteConsumerGroups(List.of(group)).all().get())
           .hasCauseInstanceOf(GroupNotEmptyException.class);
-      assertThatThrownBy(
-              () ->
-                  kafkaAdmin
-                      .alterConsumerGroupOffsets(
-                          group, Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(0)))
-                      .all()
-                      .get())
+      assertThatThrownBy(() ->
+              kafkaAdmin
+                  .alterConsumerGroupOffsets(
+                      group, Map.of(new TopicPartition(TOPIC, 0), new OffsetAndMetadata(0)))
+                  .all()
+                  .get())
           .hasCauseInstanceOf(UnknownMemberIdException.class);
       assertThat(offsets(group)).containsExactly(2L, 2L, 2L, 2L);
     }

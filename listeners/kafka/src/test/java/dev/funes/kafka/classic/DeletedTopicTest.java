@@ -45,10 +45,8 @@ class DeletedTopicTest {
       await()
           .atMost(PATIENCE)
           .pollInSameThread()
-          .until(
-              () ->
-                  consumer.poll(Duration.ofMillis(100)).isEmpty()
-                      && !consumer.assignment().isEmpty());
+          .until(() ->
+              consumer.poll(Duration.ofMillis(100)).isEmpty() && !consumer.assignment().isEmpty());
       consumer.commitSync(
           Map.of(
               new TopicPartition("kept", 0),

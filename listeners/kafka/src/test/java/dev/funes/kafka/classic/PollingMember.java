@@ -60,11 +60,10 @@ final class PollingMember implements AutoCloseable, ConsumerRebalanceListener {
         .atMost(TIMEOUT)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(5))
-        .untilAsserted(
-            () -> {
-              Arrays.stream(members).forEach(PollingMember::poll);
-              assertion.run();
-            });
+        .untilAsserted(() -> {
+          Arrays.stream(members).forEach(PollingMember::poll);
+          assertion.run();
+        });
   }
 
   /** Polls the members until each has this many partitions. */

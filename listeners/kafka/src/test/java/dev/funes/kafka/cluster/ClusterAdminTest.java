@@ -67,11 +67,10 @@ class ClusterAdminTest {
   void describesTheCluster() throws Exception {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(admin.describeCluster().nodes().get())
-                    .extracting(node -> node.host() + ":" + node.port())
-                    .containsExactlyInAnyOrder(cluster.addresses("kafka").split(",", -1)));
+        .untilAsserted(() ->
+            assertThat(admin.describeCluster().nodes().get())
+                .extracting(node -> node.host() + ":" + node.port())
+                .containsExactlyInAnyOrder(cluster.addresses("kafka").split(",", -1)));
 
     DescribeClusterResult result =
         admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true));
@@ -85,26 +84,24 @@ class ClusterAdminTest {
   void describesLeadersAndReplicasByNameAndById() throws Exception {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(describe("orders").partitions())
-                    .hasSize(PARTITIONS)
-                    .allSatisfy(
-                        partition -> {
-                          assertThat(partition.replicas()).hasSize(3).contains(partition.leader());
-                          assertThat(partition.isr())
-                              .containsExactlyInAnyOrderElementsOf(partition.replicas());
-                          Replica leader = cluster.node(partition.leader().id()).replica();
-                          Topic topic = Objects.requireNonNull(leader.view().topic("orders"));
-                          assertThat(
+        .untilAsserted(() ->
+            assertThat(describe("orders").partitions())
+                .hasSize(PARTITIONS)
+                .allSatisfy(partition -> {
+                  assertThat(partition.replicas()).hasSize(3).contains(partition.leader());
+                  assertThat(partition.isr())
+                      .containsExactlyInAnyOrderElementsOf(partition.replicas());
+                  Replica leader = cluster.node(partition.leader().id()).replica();
+                  Topic topic = Objects.requireNonNull(leader.view().topic("orders"));
+                  assertThat(
+                          leader
+                              .status(
                                   leader
-                                      .status(
-                                          leader
-                                              .placement()
-                                              .raftGroupOf(topic.partition(partition.partition())))
-                                      .leaderReady())
-                              .isTrue();
-                        }));
+                                      .placement()
+                                      .raftGroupOf(topic.partition(partition.partition())))
+                              .leaderReady())
+                      .isTrue();
+                }));
 
     Uuid id = describe("orders").topicId();
     assertThat(
@@ -131,14 +128,13 @@ class ClusterAdminTest {
         .describeLogDirs(List.of(1, 2, 3, 4))
         .allDescriptions()
         .get()
-        .forEach(
-            (id, directories) -> {
-              assertThat(directories).containsOnlyKeys(cluster.node(id).config().data().toString());
-              LogDirDescription directory = directories.values().iterator().next();
-              assertThat(directory.usableBytes().orElseThrow())
-                  .isBetween(1L, directory.totalBytes().orElseThrow());
-              replicas.addAll(directory.replicaInfos().keySet());
-            });
+        .forEach((id, directories) -> {
+          assertThat(directories).containsOnlyKeys(cluster.node(id).config().data().toString());
+          LogDirDescription directory = directories.values().iterator().next();
+          assertThat(directory.usableBytes().orElseThrow())
+              .isBetween(1L, directory.totalBytes().orElseThrow());
+          replicas.addAll(directory.replicaInfos().keySet());
+        });
 
     assertThat(replicas).hasSize(3 * PARTITIONS);
     assertThat(Set.copyOf(replicas)).hasSize(PARTITIONS);
@@ -173,12 +169,10 @@ class ClusterAdminTest {
 
     assertThat(results.values())
         .hasSize(2)
-        .allSatisfy(
-            result ->
-                assertThatThrownBy(result::get)
-                    .hasCauseInstanceOf(InvalidReplicaAssignmentException.class)
-                    .hasMessageContainingAll(
-                        "funes topic move", "funes cluster balance --partitions"));
+        .allSatisfy(result ->
+            assertThatThrownBy(result::get)
+                .hasCauseInstanceOf(InvalidReplicaAssignmentException.class)
+                .hasMessageContainingAll("funes topic move", "funes cluster balance --partitions"));
   }
 
   @Test

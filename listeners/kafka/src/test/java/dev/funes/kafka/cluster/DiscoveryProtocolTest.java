@@ -128,13 +128,11 @@ class DiscoveryProtocolTest {
 
       assertThat(new FindCoordinatorResponse(response).coordinators())
           .singleElement()
-          .satisfies(
-              found -> {
-                assertThat(found.errorCode()).isZero();
-                assertThat(found.nodeId()).isEqualTo(1);
-                assertThat(found.host() + ":" + found.port())
-                    .isEqualTo(cluster.address("kafka", 1));
-              });
+          .satisfies(found -> {
+            assertThat(found.errorCode()).isZero();
+            assertThat(found.nodeId()).isEqualTo(1);
+            assertThat(found.host() + ":" + found.port()).isEqualTo(cluster.address("kafka", 1));
+          });
     }
   }
 
@@ -154,26 +152,23 @@ class DiscoveryProtocolTest {
         KafkaSocket socket = new KafkaSocket(address)) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () -> {
-                MetadataResponseData response =
-                    socket.call(named("three"), 12, new MetadataResponseData());
-                assertThat(response.topics().find("three").partitions()).hasSize(3);
-                assertThat(response.brokers())
-                    .extracting(node -> node.host() + " " + node.rack())
-                    .containsExactly("outside z");
-              });
+          .untilAsserted(() -> {
+            MetadataResponseData response =
+                socket.call(named("three"), 12, new MetadataResponseData());
+            assertThat(response.topics().find("three").partitions()).hasSize(3);
+            assertThat(response.brokers())
+                .extracting(node -> node.host() + " " + node.rack())
+                .containsExactly("outside z");
+          });
     }
     try (FunesNode _ = start(directory, yaml + "auto-create-topics: false");
         KafkaSocket socket = new KafkaSocket(address)) {
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(
-                          errors(
-                              socket.call(named("three", "none"), 12, new MetadataResponseData())))
-                      .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION));
+          .untilAsserted(() ->
+              assertThat(
+                      errors(socket.call(named("three", "none"), 12, new MetadataResponseData())))
+                  .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION));
     }
   }
 

@@ -89,16 +89,15 @@ class FailoverTest {
       receiveAll(consumer);
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () -> {
-                assertThat(admin.describeCluster().nodes().get())
-                    .extracting(Node::id)
-                    .doesNotContain(victim);
-                assertThat(firstPartition(admin).isr())
-                    .extracting(Node::id)
-                    .hasSize(2)
-                    .doesNotContain(victim);
-              });
+          .untilAsserted(() -> {
+            assertThat(admin.describeCluster().nodes().get())
+                .extracting(Node::id)
+                .doesNotContain(victim);
+            assertThat(firstPartition(admin).isr())
+                .extracting(Node::id)
+                .hasSize(2)
+                .doesNotContain(victim);
+          });
 
       cluster.restart(victim);
       await()
@@ -147,11 +146,10 @@ class FailoverTest {
 
       await()
           .atMost(PATIENCE)
-          .untilAsserted(
-              () ->
-                  assertThat(admin.describeCluster().nodes().get())
-                      .extracting(node -> node.host() + ":" + node.port())
-                      .contains(cluster.address("kafka", 6)));
+          .untilAsserted(() ->
+              assertThat(admin.describeCluster().nodes().get())
+                  .extracting(node -> node.host() + ":" + node.port())
+                  .contains(cluster.address("kafka", 6)));
     }
   }
 
@@ -171,16 +169,14 @@ class FailoverTest {
     await()
         .atMost(PATIENCE)
         .pollInSameThread()
-        .until(
-            () -> {
-              for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
-                received
-                    .computeIfAbsent(record.partition(), _ -> new ArrayList<>())
-                    .add(record.value());
-              }
-              return received.values().stream().mapToInt(List::size).sum()
-                  >= acknowledgements.size();
-            });
+        .until(() -> {
+          for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(100))) {
+            received
+                .computeIfAbsent(record.partition(), _ -> new ArrayList<>())
+                .add(record.value());
+          }
+          return received.values().stream().mapToInt(List::size).sum() >= acknowledgements.size();
+        });
     assertThat(received).isEqualTo(sent);
   }
 

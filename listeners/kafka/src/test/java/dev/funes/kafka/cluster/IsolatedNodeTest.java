@@ -54,10 +54,9 @@ class IsolatedNodeTest {
           .until(() -> producer.partitionsFor(TOPIC).stream().allMatch(p -> p.leader() == null));
       await()
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  cluster.node(1).replica().monitor().replicas().stream()
-                      .allMatch(replica -> replica.leader() == null));
+          .until(() ->
+              cluster.node(1).replica().monitor().replicas().stream()
+                  .allMatch(replica -> replica.leader() == null));
       try (KafkaSocket socket = new KafkaSocket(isolated)) {
         assertThat(metadata(socket).brokers()).hasSize(3);
         socket.assertClosed();

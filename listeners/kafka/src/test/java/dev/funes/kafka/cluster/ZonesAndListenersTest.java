@@ -59,26 +59,24 @@ class ZonesAndListenersTest {
     Path file = Files.writeString(directory.resolve("cluster.yaml"), yaml);
     IntStream.rangeClosed(1, 3)
         .parallel()
-        .mapToObj(
-            id ->
-                FunesNode.start(
-                    NodeConfig.load(file, id),
-                    (message, cause) -> {
-                      throw new AssertionError(message, cause);
-                    }))
+        .mapToObj(id ->
+            FunesNode.start(
+                NodeConfig.load(file, id),
+                (message, cause) -> {
+                  throw new AssertionError(message, cause);
+                }))
         .forEachOrdered(NODES::add);
     try (Admin admin = admin(inside(1))) {
       // While the nodes connect to each other, a creation may end with an unknown outcome.
       eventually()
           .ignoreException(ExecutionException.class)
-          .until(
-              () -> {
-                if (!admin.listTopics().names().get().contains(TOPIC)) {
-                  admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
-                }
-                return partition(admin).isr().size() == 3
-                    && NODES.stream().allMatch(node -> node.replica().view().topic(TOPIC) != null);
-              });
+          .until(() -> {
+            if (!admin.listTopics().names().get().contains(TOPIC)) {
+              admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
+            }
+            return partition(admin).isr().size() == 3
+                && NODES.stream().allMatch(node -> node.replica().view().topic(TOPIC) != null);
+          });
     }
   }
 
@@ -124,22 +122,20 @@ class ZonesAndListenersTest {
       consumer.seekToBeginning(List.of());
       List<Long> offsets = new ArrayList<>();
       eventually()
-          .until(
-              () -> {
-                producer.send(new ProducerRecord<>(TOPIC, "x")).get();
-                consumer.poll(Duration.ofMillis(200)).forEach(each -> offsets.add(each.offset()));
-                return offsets.size() >= 10
-                    && consumer.metrics().values().stream()
-                        .filter(each -> each.metricName().name().equals("preferred-read-replica"))
-                        .anyMatch(each -> each.metricValue().equals(follower));
-              });
+          .until(() -> {
+            producer.send(new ProducerRecord<>(TOPIC, "x")).get();
+            consumer.poll(Duration.ofMillis(200)).forEach(each -> offsets.add(each.offset()));
+            return offsets.size() >= 10
+                && consumer.metrics().values().stream()
+                    .filter(each -> each.metricName().name().equals("preferred-read-replica"))
+                    .anyMatch(each -> each.metricValue().equals(follower));
+          });
       long last = producer.send(new ProducerRecord<>(TOPIC, "last")).get().offset();
       eventually()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(200)).forEach(each -> offsets.add(each.offset()));
-                return offsets.contains(last);
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(200)).forEach(each -> offsets.add(each.offset()));
+            return offsets.contains(last);
+          });
 
       assertThat(offsets).hasSize((int) last + 1).isSorted().doesNotHaveDuplicates();
     }

@@ -74,17 +74,15 @@ final class ConsumerProtocolTest {
                   .poll(Duration.ofMillis(20))
                   .forEach(each -> read.add(each.partition() + "@" + each.offset()));
       funes.subscribe(Subscription.to(group.name));
-      group.pollUntil(
-          () -> {
-            poll.run();
-            return funes.assignment().size() == 2;
-          });
+      group.pollUntil(() -> {
+        poll.run();
+        return funes.assignment().size() == 2;
+      });
       group.produce(1);
-      group.pollUntil(
-          () -> {
-            poll.run();
-            return read.size() >= 2 && kafka.read.size() >= 6;
-          });
+      group.pollUntil(() -> {
+        poll.run();
+        return read.size() >= 2 && kafka.read.size() >= 6;
+      });
       read.addAll(kafka.read);
       assertThat(read).containsExactlyInAnyOrderElementsOf(records(0, 2));
 

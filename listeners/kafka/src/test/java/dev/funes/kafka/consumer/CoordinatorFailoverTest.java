@@ -40,10 +40,9 @@ final class CoordinatorFailoverTest {
       first.consumer.commitSync();
       second.consumer.commitSync();
       assertThat(group.committed()).containsExactly(2L, 2L, 2L, 2L);
-      group.pollUntil(
-          () ->
-              group.admin().describeGroup(group.name).members().stream()
-                  .allMatch(GroupMember::connected));
+      group.pollUntil(() ->
+          group.admin().describeGroup(group.name).members().stream()
+              .allMatch(GroupMember::connected));
       assertThat(Stream.of(first.revoked, first.lost, second.revoked, second.lost))
           .allMatch(each -> each.isEmpty());
 

@@ -152,36 +152,33 @@ final class GroupFixture implements AutoCloseable {
         .atMost(PATIENCE)
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              members.stream().filter(member -> member.polls).forEach(Member::poll);
-              return condition.call();
-            });
+        .until(() -> {
+          members.stream().filter(member -> member.polls).forEach(Member::poll);
+          return condition.call();
+        });
   }
 
   /** Polls until the members share all partitions in a stable group of this type. */
   void pollUntilStable(GroupType type) {
-    pollUntil(
-        () -> {
-          if (members.stream().anyMatch(member -> member.owned.isEmpty())
-              || members.stream().mapToInt(member -> member.owned.size()).sum() < PARTITIONS) {
-            return false;
-          }
-          ConsumerGroupDescription described = describe();
-          return described.type() == type
-              && described.groupState() == GroupState.STABLE
-              && described.members().stream().noneMatch(this::isRejoining);
-        });
+    pollUntil(() -> {
+      if (members.stream().anyMatch(member -> member.owned.isEmpty())
+          || members.stream().mapToInt(member -> member.owned.size()).sum() < PARTITIONS) {
+        return false;
+      }
+      ConsumerGroupDescription described = describe();
+      return described.type() == type
+          && described.groupState() == GroupState.STABLE
+          && described.members().stream().noneMatch(this::isRejoining);
+    });
   }
 
   private boolean isRejoining(MemberDescription described) {
     return !described.upgraded().orElse(true)
         && members.stream()
             .map(member -> member.consumer.groupMetadata())
-            .anyMatch(
-                own ->
-                    own.memberId().equals(described.consumerId())
-                        && own.generationId() != described.memberEpoch().orElseThrow());
+            .anyMatch(own ->
+                own.memberId().equals(described.consumerId())
+                    && own.generationId() != described.memberEpoch().orElseThrow());
   }
 
   /** The client asks for each type in turn, so it misses a group that migrates in between. */

@@ -183,17 +183,14 @@ final class HeartbeatProtocolTest {
     await()
         .atMost(PATIENCE)
         .pollInSameThread()
-        .until(
-            () -> {
-              next.replaceAll((_, request) -> following(request));
-              return next.values().stream().map(each -> each.memberEpoch()).distinct().count() == 1
-                  && next.values().stream()
-                      .map(each -> each.topicPartitions())
-                      .allMatch(
-                          owned ->
-                              owned.size() == 1
-                                  && owned.getFirst().partitions().size() == partitions);
-            });
+        .until(() -> {
+          next.replaceAll((_, request) -> following(request));
+          return next.values().stream().map(each -> each.memberEpoch()).distinct().count() == 1
+              && next.values().stream()
+                  .map(each -> each.topicPartitions())
+                  .allMatch(owned ->
+                      owned.size() == 1 && owned.getFirst().partitions().size() == partitions);
+        });
   }
 
   /** Sends a heartbeat, and returns the one that accepts the response's assignment. */
@@ -204,11 +201,10 @@ final class HeartbeatProtocolTest {
             response.assignment() == null
                 ? request.topicPartitions()
                 : response.assignment().topicPartitions().stream()
-                    .map(
-                        each ->
-                            new ConsumerGroupHeartbeatRequestData.TopicPartitions()
-                                .setTopicId(each.topicId())
-                                .setPartitions(each.partitions()))
+                    .map(each ->
+                        new ConsumerGroupHeartbeatRequestData.TopicPartitions()
+                            .setTopicId(each.topicId())
+                            .setPartitions(each.partitions()))
                     .toList());
   }
 
@@ -254,11 +250,8 @@ final class HeartbeatProtocolTest {
   private List<Errors> commit(String group, String member, int epoch, long offset) {
     var partitions =
         IntStream.range(0, GroupFixture.PARTITIONS)
-            .mapToObj(
-                i ->
-                    new OffsetCommitRequestPartition()
-                        .setPartitionIndex(i)
-                        .setCommittedOffset(offset))
+            .mapToObj(i ->
+                new OffsetCommitRequestPartition().setPartitionIndex(i).setCommittedOffset(offset))
             .toList();
     var request =
         new OffsetCommitRequestData()

@@ -118,14 +118,13 @@ final class CommitDelayingProxy implements AutoCloseable {
   private static void start(SocketTask task) {
     Thread.ofPlatform()
         .daemon()
-        .start(
-            () -> {
-              try {
-                task.run();
-              } catch (IOException e) {
-                // One side has closed.
-              }
-            });
+        .start(() -> {
+          try {
+            task.run();
+          } catch (IOException e) {
+            // One side has closed.
+          }
+        });
   }
 
   /** One relayed connection. */

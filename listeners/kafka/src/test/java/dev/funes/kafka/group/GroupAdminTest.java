@@ -184,12 +184,11 @@ final class GroupAdminTest {
   private static void awaitListed(ListGroupsOptions options, String prefix, List<String> expected) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () ->
-                assertThat(kafka.listGroups(options).all().get())
-                    .extracting(GroupListing::groupId)
-                    .filteredOn(id -> id.startsWith(prefix))
-                    .containsExactlyInAnyOrderElementsOf(expected));
+        .untilAsserted(() ->
+            assertThat(kafka.listGroups(options).all().get())
+                .extracting(GroupListing::groupId)
+                .filteredOn(id -> id.startsWith(prefix))
+                .containsExactlyInAnyOrderElementsOf(expected));
   }
 
   private static KafkaFuture<Void> commit(String group, TopicPartition partition, long offset) {

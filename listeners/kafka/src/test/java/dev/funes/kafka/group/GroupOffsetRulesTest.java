@@ -97,11 +97,10 @@ class GroupOffsetRulesTest {
         new ListGroupsOptions().withTypes(Set.of(type)).inGroupStates(Set.of(GroupState.EMPTY));
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(BROKER.admin().listGroups(empty).all().get())
-                    .map(GroupListing::groupId)
-                    .contains(group));
+        .untilAsserted(() ->
+            assertThat(BROKER.admin().listGroups(empty).all().get())
+                .map(GroupListing::groupId)
+                .contains(group));
     var described = BROKER.admin().describeConsumerGroups(List.of(group)).all().get().get(group);
     assertThat(described.type()).isEqualTo(type);
     assertThat(described.groupState()).isEqualTo(GroupState.EMPTY);
@@ -113,11 +112,10 @@ class GroupOffsetRulesTest {
             Map.of("group.id", group, "group.protocol", type.name(), "enable.auto.commit", false));
     member.subscribe(List.of(read.topic()));
     eventually()
-        .until(
-            () -> {
-              member.poll(Duration.ofMillis(100));
-              return !member.assignment().isEmpty();
-            });
+        .until(() -> {
+          member.poll(Duration.ofMillis(100));
+          return !member.assignment().isEmpty();
+        });
     return member;
   }
 }

@@ -350,16 +350,15 @@ class LateCommitsTest {
   private void moveCoordinator(int to) {
     eventually()
         .ignoreExceptions()
-        .until(
-            () -> {
-              FunesNode from = BROKER.cluster().node(coordinator());
-              CompletableFuture<Void> moved =
-                  from.replica().self().value() == to
-                      ? CompletableFuture.completedFuture(null)
-                      : from.replica().transferLeadership(raftGroup(from).id(), new NodeId(to));
-              moved.get();
-              return coordinator() == to;
-            });
+        .until(() -> {
+          FunesNode from = BROKER.cluster().node(coordinator());
+          CompletableFuture<Void> moved =
+              from.replica().self().value() == to
+                  ? CompletableFuture.completedFuture(null)
+                  : from.replica().transferLeadership(raftGroup(from).id(), new NodeId(to));
+          moved.get();
+          return coordinator() == to;
+        });
   }
 
   private KafkaSocket socket() {

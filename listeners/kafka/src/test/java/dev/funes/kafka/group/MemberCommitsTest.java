@@ -76,12 +76,11 @@ class MemberCommitsTest {
           .pollInterval(Duration.ofMillis(200))
           .during(Duration.ofSeconds(8))
           .atMost(Duration.ofSeconds(30))
-          .untilAsserted(
-              () -> {
-                var response = socket.call(commit, 7, new OffsetCommitResponseData());
-                short code = response.topics().getFirst().partitions().getFirst().errorCode();
-                assertThat(Errors.forCode(code)).isEqualTo(Errors.NONE);
-              });
+          .untilAsserted(() -> {
+            var response = socket.call(commit, 7, new OffsetCommitResponseData());
+            short code = response.topics().getFirst().partitions().getFirst().errorCode();
+            assertThat(Errors.forCode(code)).isEqualTo(Errors.NONE);
+          });
     }
   }
 

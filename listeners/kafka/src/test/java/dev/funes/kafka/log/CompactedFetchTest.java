@@ -57,11 +57,10 @@ class CompactedFetchTest {
       // Kafka compacts a segment only after a later append has closed it.
       eventually()
           .pollInterval(Duration.ofMillis(1_100))
-          .until(
-              () -> {
-                producer.send(new ProducerRecord<>(topic, "last", "value")).get();
-                return !batches(0, KAFKA_GO_VERSION, 1 << 20).contains("1: 1 records");
-              });
+          .until(() -> {
+            producer.send(new ProducerRecord<>(topic, "last", "value")).get();
+            return !batches(0, KAFKA_GO_VERSION, 1 << 20).contains("1: 1 records");
+          });
     }
 
     assertThat(batches(0, KAFKA_GO_VERSION, 1 << 20))
@@ -98,11 +97,10 @@ class CompactedFetchTest {
         consumer.seek(partition, 0);
         List<String> keys = new ArrayList<>();
         eventually()
-            .until(
-                () -> {
-                  consumer.poll(Duration.ofMillis(100)).forEach(each -> keys.add(each.key()));
-                  return consumer.position(partition) == 2;
-                });
+            .until(() -> {
+              consumer.poll(Duration.ofMillis(100)).forEach(each -> keys.add(each.key()));
+              return consumer.position(partition) == 2;
+            });
         assertThat(keys).containsExactly("a");
       }
     }

@@ -100,11 +100,10 @@ class JavaClientTest {
       consumer.seekToBeginning(consumer.assignment());
       List<LogRecord> read = new ArrayList<>();
       eventually()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(200)).forEach(each -> read.add(each.record()));
-                return read.size() >= 6;
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(200)).forEach(each -> read.add(each.record()));
+            return read.size() >= 6;
+          });
       assertThat(read).isEqualTo(expected);
     }
   }
@@ -123,10 +122,9 @@ class JavaClientTest {
 
       assertThat(poll(consumer, count))
           .hasSize(count)
-          .allSatisfy(
-              each ->
-                  assertThat(each.value())
-                      .isEqualTo("" + (each.offset() * partitions + each.partition())));
+          .allSatisfy(each ->
+              assertThat(each.value())
+                  .isEqualTo("" + (each.offset() * partitions + each.partition())));
     }
   }
 
@@ -136,10 +134,8 @@ class JavaClientTest {
     String value = "x".repeat(150_000); // Two of these exceed the limit.
     List<KafkaProducer<String, String>> producers =
         IntStream.range(0, 4)
-            .mapToObj(
-                _ ->
-                    fixture.producer(
-                        Map.of("retries", 0, "max.in.flight.requests.per.connection", 1)))
+            .mapToObj(_ ->
+                fixture.producer(Map.of("retries", 0, "max.in.flight.requests.per.connection", 1)))
             .toList();
     List<Future<RecordMetadata>> sent = new ArrayList<>();
     try {
@@ -164,10 +160,9 @@ class JavaClientTest {
             .mapToObj(i -> i + "x".repeat(i % 3 == 2 ? 20_000 : 150_000))
             .toList();
     try (var producer = fixture.producer(Map.of())) {
-      values.forEach(
-          value -> {
-            var _ = producer.send(new ProducerRecord<>(topic, value));
-          });
+      values.forEach(value -> {
+        var _ = producer.send(new ProducerRecord<>(topic, value));
+      });
       producer.flush();
 
       assertThat(producer.metrics().entrySet())

@@ -101,33 +101,31 @@ class LeaderChangeTest {
   void aFollowerDoesNotForward() {
     // Leadership can move to the chosen node at any time.
     eventually()
-        .untilAsserted(
-            () -> {
-              try (KafkaSocket socket = fixture.socket(leader() % 3 + 1)) {
-                assertThat(Messages.produce(socket, topic, Messages.batch("v")).errorCode())
-                    .isEqualTo(NOT_LEADER);
-                assertThat(Messages.fetch(socket, topic, 0).errorCode()).isEqualTo(NOT_LEADER);
-                assertThat(Messages.listOffset(socket, topic, -1, LIST_OFFSETS_VERSION).errorCode())
-                    .isEqualTo(NOT_LEADER);
-              }
-            });
+        .untilAsserted(() -> {
+          try (KafkaSocket socket = fixture.socket(leader() % 3 + 1)) {
+            assertThat(Messages.produce(socket, topic, Messages.batch("v")).errorCode())
+                .isEqualTo(NOT_LEADER);
+            assertThat(Messages.fetch(socket, topic, 0).errorCode()).isEqualTo(NOT_LEADER);
+            assertThat(Messages.listOffset(socket, topic, -1, LIST_OFFSETS_VERSION).errorCode())
+                .isEqualTo(NOT_LEADER);
+          }
+        });
   }
 
   private void moveLeadershipFrom(int leader) {
     eventually()
-        .until(
-            () -> {
-              if (leads(leader)) {
-                // A transfer is rejected while the successor has a backlog.
-                CLUSTER
-                    .node(leader)
-                    .replica()
-                    .transferLeadership(group, new NodeId(leader % 3 + 1))
-                    .exceptionally(_ -> null)
-                    .join();
-              }
-              return !leads(leader);
-            });
+        .until(() -> {
+          if (leads(leader)) {
+            // A transfer is rejected while the successor has a backlog.
+            CLUSTER
+                .node(leader)
+                .replica()
+                .transferLeadership(group, new NodeId(leader % 3 + 1))
+                .exceptionally(_ -> null)
+                .join();
+          }
+          return !leads(leader);
+        });
   }
 
   private int leader() {

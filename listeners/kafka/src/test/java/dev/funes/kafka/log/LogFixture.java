@@ -59,11 +59,10 @@ public final class LogFixture {
       KafkaConsumer<String, String> consumer, int count) {
     List<ConsumerRecord<String, String>> records = new ArrayList<>();
     eventually()
-        .until(
-            () -> {
-              consumer.poll(Duration.ofMillis(200)).forEach(records::add);
-              return records.size() >= count;
-            });
+        .until(() -> {
+          consumer.poll(Duration.ofMillis(200)).forEach(records::add);
+          return records.size() >= count;
+        });
     return records;
   }
 
@@ -92,12 +91,11 @@ public final class LogFixture {
       for (FunesNode node : cluster().nodes()) {
         Replica replica = node.replica();
         eventually()
-            .until(
-                () -> {
-                  var topic = replica.view().topic(id);
-                  return topic != null
-                      && topic.partitions().allMatch(each -> replica.log(each) != null);
-                });
+            .until(() -> {
+              var topic = replica.view().topic(id);
+              return topic != null
+                  && topic.partitions().allMatch(each -> replica.log(each) != null);
+            });
       }
     }
   }

@@ -249,10 +249,9 @@ class TopicSchemasTest {
                               new AlterConfigOp(new ConfigEntry("schema.subject", subject), type))))
                   .all();
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(alter.apply("absent", AlterConfigOp.OpType.SET)::get)
-                      .hasCauseInstanceOf(InvalidConfigurationException.class));
+          .untilAsserted(() ->
+              assertThatThrownBy(alter.apply("absent", AlterConfigOp.OpType.SET)::get)
+                  .hasCauseInstanceOf(InvalidConfigurationException.class));
       eventually()
           .ignoreExceptions()
           .untilAsserted(() -> alter.apply("amounts", AlterConfigOp.OpType.SET).get());
@@ -295,10 +294,10 @@ class TopicSchemasTest {
       quoteCharacter = '`',
       textBlock =
           """
-      AVRO | {'type':'record','name':'R','fields':[{'name':'n','type':['null','int']}]} | {"n":#} | json.n == 2
-      PROTOBUF | syntax = 'proto3'; message R { int64 n = 1; } | {"n":#} | json.n == 2
-      XSD | <s:schema xmlns:s='http://www.w3.org/2001/XMLSchema'><s:element name='r'><s:complexType><s:sequence><s:element name='n' type='s:int'/></s:sequence></s:complexType></s:element></s:schema> | <r><n>#</n></r> | json.n == 2
-      """)
+          AVRO | {'type':'record','name':'R','fields':[{'name':'n','type':['null','int']}]} | {"n":#} | json.n == 2
+          PROTOBUF | syntax = 'proto3'; message R { int64 n = 1; } | {"n":#} | json.n == 2
+          XSD | <s:schema xmlns:s='http://www.w3.org/2001/XMLSchema'><s:element name='r'><s:complexType><s:sequence><s:element name='n' type='s:int'/></s:sequence></s:complexType></s:element></s:schema> | <r><n>#</n></r> | json.n == 2
+          """)
   void fetchesAndQueuesFilterOnDecodedFields(
       String type, String schema, String value, String filter) {
     register(0, type, SchemaType.valueOf("SCHEMA_TYPE_" + type), schema);
@@ -308,10 +307,8 @@ class TopicSchemasTest {
         .forEach(n -> encode.addValues(ByteString.copyFromUtf8(value.replace("#", n))));
     try (Producer producer = Producer.open(LOG.config())) {
       for (EncodedValue encoded :
-          retried(
-                  () ->
-                      SchemaServiceGrpc.newBlockingStub(CHANNELS.get(1))
-                          .encodeValues(encode.build()))
+          retried(() ->
+                  SchemaServiceGrpc.newBlockingStub(CHANNELS.get(1)).encodeValues(encode.build()))
               .getValuesList()) {
         assertThat(encoded.getProblem()).isEmpty();
         producer.send(ProducerRecord.of(topic, null, encoded.getValue().toByteArray())).join();
@@ -377,10 +374,8 @@ class TopicSchemasTest {
   private static SubjectVersion register(int node, String subject, SchemaType type, String text) {
     var request = RegisterSchemaRequest.newBuilder().setSubject(subject);
     request.getSchemaBuilder().setType(type).setText(text.replace('\'', '"'));
-    return retried(
-            () ->
-                SchemaServiceGrpc.newBlockingStub(CHANNELS.get(node))
-                    .registerSchema(request.build()))
+    return retried(() ->
+            SchemaServiceGrpc.newBlockingStub(CHANNELS.get(node)).registerSchema(request.build()))
         .getVersion();
   }
 
@@ -397,19 +392,16 @@ class TopicSchemasTest {
             .setSchema(TopicSchema.newBuilder().setSubject(subject));
     retried(() -> TopicServiceGrpc.newBlockingStub(CHANNELS.get(2)).alterTopic(request.build()));
     eventually()
-        .until(
-            () ->
-                CLUSTER.nodes().stream()
-                    .allMatch(
-                        node ->
-                            subject.equals(node.replica().view().topic(topic).schemaSubject())));
+        .until(() ->
+            CLUSTER.nodes().stream()
+                .allMatch(
+                    node -> subject.equals(node.replica().view().topic(topic).schemaSubject())));
   }
 
   private static long producerId() {
-    return retried(
-            () ->
-                LogServiceGrpc.newBlockingStub(CHANNELS.get(0))
-                    .allocateProducerId(AllocateProducerIdRequest.getDefaultInstance()))
+    return retried(() ->
+            LogServiceGrpc.newBlockingStub(CHANNELS.get(0))
+                .allocateProducerId(AllocateProducerIdRequest.getDefaultInstance()))
         .getProducerId();
   }
 
@@ -441,10 +433,9 @@ class TopicSchemasTest {
 
   private static <T> T retried(Callable<T> call) {
     return eventually()
-        .ignoreExceptionsMatching(
-            e ->
-                ErrorMapping.detail(e) != null
-                    && TRANSIENT.contains(ErrorMapping.detail(e).getCode().name()))
+        .ignoreExceptionsMatching(e ->
+            ErrorMapping.detail(e) != null
+                && TRANSIENT.contains(ErrorMapping.detail(e).getCode().name()))
         .until(call, Objects::nonNull);
   }
 }

@@ -99,11 +99,10 @@ final class SecureClientsTest {
           .atMost(PATIENCE)
           .pollInSameThread()
           .pollInterval(Duration.ofMillis(5))
-          .until(
-              () -> {
-                send.run();
-                return total(producer, "successful-reauthentication-total") >= 3;
-              });
+          .until(() -> {
+            send.run();
+            return total(producer, "successful-reauthentication-total") >= 3;
+          });
       ISSUER.removeOlderKeys();
       send.run();
 
@@ -141,11 +140,10 @@ final class SecureClientsTest {
       await()
           .atMost(PATIENCE)
           .pollInSameThread()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-                return !values.isEmpty();
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            return !values.isEmpty();
+          });
     }
     assertThat(values).containsExactly(value);
   }

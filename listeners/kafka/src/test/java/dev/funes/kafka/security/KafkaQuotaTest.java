@@ -131,21 +131,19 @@ final class KafkaQuotaTest {
 
       eventually()
           .during(Duration.ofSeconds(2)) // Longer than the throttle time that the node reports.
-          .untilAsserted(
-              () -> {
-                poll.run();
-                assertThat(offsets).containsExactly(0L);
-              });
+          .untilAsserted(() -> {
+            poll.run();
+            assertThat(offsets).containsExactly(0L);
+          });
       consumer.commitSync();
       assertThat(metric(consumer.metrics(), "fetch-throttle-time-max")).isPositive();
 
       set("carol", quota -> quota.setFetchBytesPerSecond(0));
       eventually()
-          .untilAsserted(
-              () -> {
-                poll.run();
-                assertThat(offsets).containsExactly(0L, 1L, 2L, 3L, 4L);
-              });
+          .untilAsserted(() -> {
+            poll.run();
+            assertThat(offsets).containsExactly(0L, 1L, 2L, 3L, 4L);
+          });
     }
   }
 
@@ -169,10 +167,8 @@ final class KafkaQuotaTest {
 
   private static void set(String user, UnaryOperator<AlterQuotaRequest.Builder> change)
       throws IOException {
-    CLIENTS.security(
-        stub ->
-            stub.alterQuota(
-                change.apply(AlterQuotaRequest.newBuilder().setPrincipal(user)).build()));
+    CLIENTS.security(stub ->
+        stub.alterQuota(change.apply(AlterQuotaRequest.newBuilder().setPrincipal(user)).build()));
   }
 
   private static ProducerRecord<byte[], byte[]> record(String topic) {

@@ -233,10 +233,9 @@ final class SecretsTest {
       headers.put(
           Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), authorization);
     }
-    CLIENTS.security(
-        stub ->
-            stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                .alterUser(user("carol", password).build()));
+    CLIENTS.security(stub ->
+        stub.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+            .alterUser(user("carol", password).build()));
   }
 
   private static void setPassword(String name, String password, UserCondition condition)

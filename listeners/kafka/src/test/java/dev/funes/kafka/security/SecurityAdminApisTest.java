@@ -164,15 +164,14 @@ final class SecurityAdminApisTest {
             .createAcls(Stream.concat(invalid.keySet().stream(), Stream.of(valid)).toList())
             .values();
 
-    results.forEach(
-        (binding, result) -> {
-          String text = invalid.get(binding);
-          if (text == null) {
-            assertThat(result).succeedsWithin(SecurityFixture.PATIENCE);
-          } else {
-            assertFails(result, InvalidRequestException.class, text);
-          }
-        });
+    results.forEach((binding, result) -> {
+      String text = invalid.get(binding);
+      if (text == null) {
+        assertThat(result).succeedsWithin(SecurityFixture.PATIENCE);
+      } else {
+        assertFails(result, InvalidRequestException.class, text);
+      }
+    });
     assertThat(admin.describeAcls(AclBindingFilter.ANY).values().get()).containsExactly(valid);
   }
 
@@ -281,12 +280,11 @@ final class SecurityAdminApisTest {
             quota(user("grace"), PRODUCE, 0.0), "whole number",
             quota(user("grace"), PRODUCE, 1.5), "whole number",
             quota(user("grace"), PRODUCE, Double.NaN), "whole number")
-        .forEach(
-            (quota, text) ->
-                assertFails(
-                    admin.alterClientQuotas(List.of(quota)).all(),
-                    InvalidRequestException.class,
-                    text));
+        .forEach((quota, text) ->
+            assertFails(
+                admin.alterClientQuotas(List.of(quota)).all(),
+                InvalidRequestException.class,
+                text));
     assertThatThrownBy(() -> quotas(ClientQuotaFilterComponent.ofEntityType("ip")))
         .hasCauseInstanceOf(InvalidRequestException.class)
         .hasMessageContaining("only to a user");

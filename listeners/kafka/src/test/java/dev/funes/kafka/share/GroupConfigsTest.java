@@ -105,11 +105,10 @@ final class GroupConfigsTest {
     awaitValue(group, "consumer.session.timeout.ms", "50000");
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(listed(ConfigResource.Type.GROUP))
-                    .contains(resource(group))
-                    .allMatch(each -> each.type() == ConfigResource.Type.GROUP));
+        .untilAsserted(() ->
+            assertThat(listed(ConfigResource.Type.GROUP))
+                .contains(resource(group))
+                .allMatch(each -> each.type() == ConfigResource.Type.GROUP));
     assertThat(listed())
         .contains(resource(group), topic, new ConfigResource(ConfigResource.Type.BROKER, "1"));
     assertThat(listed(ConfigResource.Type.CLIENT_METRICS)).isEmpty();
@@ -155,17 +154,16 @@ final class GroupConfigsTest {
     eventually()
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofMillis(500))
-        .until(
-            () -> {
-              var consumers = BROKER.admin().describeConsumerGroups(List.of(group)).all().get();
-              var sharers = BROKER.admin().describeShareGroups(List.of(shared)).all().get();
-              int members =
-                  consumers.get(group).members().size() + sharers.get(shared).members().size();
-              if (System.nanoTime() - startNanos < timeout.minusSeconds(1).toNanos()) {
-                assertThat(members).isEqualTo(2);
-              }
-              return members == 0;
-            });
+        .until(() -> {
+          var consumers = BROKER.admin().describeConsumerGroups(List.of(group)).all().get();
+          var sharers = BROKER.admin().describeShareGroups(List.of(shared)).all().get();
+          int members =
+              consumers.get(group).members().size() + sharers.get(shared).members().size();
+          if (System.nanoTime() - startNanos < timeout.minusSeconds(1).toNanos()) {
+            assertThat(members).isEqualTo(2);
+          }
+          return members == 0;
+        });
   }
 
   @Test
@@ -234,13 +232,12 @@ final class GroupConfigsTest {
 
   private static void awaitValue(String id, String key, String value) {
     eventually()
-        .untilAsserted(
-            () -> {
-              var all = BROKER.admin().describeConfigs(List.of(resource(id))).all().get();
-              assertThat(all.get(resource(id)).get(key))
-                  .isNotNull()
-                  .extracting(ConfigEntry::value, ConfigEntry::source)
-                  .containsExactly(value, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
-            });
+        .untilAsserted(() -> {
+          var all = BROKER.admin().describeConfigs(List.of(resource(id))).all().get();
+          assertThat(all.get(resource(id)).get(key))
+              .isNotNull()
+              .extracting(ConfigEntry::value, ConfigEntry::source)
+              .containsExactly(value, ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG);
+        });
   }
 }

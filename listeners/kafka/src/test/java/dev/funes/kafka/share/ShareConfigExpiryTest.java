@@ -54,10 +54,9 @@ final class ShareConfigExpiryTest {
       metadata.changeCatalog(recent).join();
 
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, "").size())
-                      .isEqualTo(ShareGroupStore.GROUPS_MAX / 2 + 1));
+          .untilAsserted(() ->
+              assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, "").size())
+                  .isEqualTo(ShareGroupStore.GROUPS_MAX / 2 + 1));
       eventually().until(() -> stored("readers").idle().sinceMillis() > 0);
       reader.close();
       assertThat(metadata.catalog().scan(CatalogKind.SHARE_GROUP, ""))

@@ -87,15 +87,14 @@ final class ShareConsumerTest {
       commit(consumer);
 
       assertThat(byTopic.get("implicit"))
-          .map(
-              r ->
-                  tuple(
-                      r.partition(),
-                      r.offset(),
-                      r.timestamp(),
-                      r.key(),
-                      r.value(),
-                      List.of(r.headers().toArray())))
+          .map(r ->
+              tuple(
+                  r.partition(),
+                  r.offset(),
+                  r.timestamp(),
+                  r.key(),
+                  r.value(),
+                  List.of(r.headers().toArray())))
           .containsExactlyInAnyOrder(
               tuple(0, 0L, 2_000L, "k", "a", headers),
               tuple(0, 1L, 1_000L, null, "", List.of()),
@@ -104,15 +103,13 @@ final class ShareConsumerTest {
           .map(r -> tuple(r.timestampType(), r.timestamp() > 4_000))
           .containsExactly(tuple(TimestampType.LOG_APPEND_TIME, true));
       eventually()
-          .untilAsserted(
-              () -> {
-                assertThat(consumer.poll(Duration.ZERO)).isEmpty();
-                assertThat(Stream.of("implicit", "implicit.stamped"))
-                    .map(
-                        queue ->
-                            group.funes().queues().describe(queue).summary().figures().ackedTotal())
-                    .containsExactly(3L, 1L);
-              });
+          .untilAsserted(() -> {
+            assertThat(consumer.poll(Duration.ZERO)).isEmpty();
+            assertThat(Stream.of("implicit", "implicit.stamped"))
+                .map(queue ->
+                    group.funes().queues().describe(queue).summary().figures().ackedTotal())
+                .containsExactly(3L, 1L);
+          });
     }
   }
 
@@ -235,11 +232,10 @@ final class ShareConsumerTest {
       group.produce("before");
       var consumer = group.join(Map.of("group.id", id, "client.id", "worker"));
       eventually()
-          .until(
-              () -> {
-                assertThat(consumer.poll(Duration.ofMillis(20))).isEmpty();
-                return offsets(admin, id).containsKey(partition);
-              });
+          .until(() -> {
+            assertThat(consumer.poll(Duration.ofMillis(20))).isEmpty();
+            return offsets(admin, id).containsKey(partition);
+          });
       group.produce("a", "b", "c");
       assertThat(readValues(consumer, 3)).containsExactly("a", "b", "c");
       assertThat(offsets(admin, id))
@@ -305,11 +301,10 @@ final class ShareConsumerTest {
               "share.session.timeout", "50000",
               "share.delivery.count.limit", "0",
               "share.auto.offset.reset", "by_duration:-PT1H")
-          .forEach(
-              (key, value) ->
-                  assertThatThrownBy(() -> group.configure("configured", key, value))
-                      .hasCauseInstanceOf(InvalidConfigurationException.class)
-                      .hasMessageContaining(key));
+          .forEach((key, value) ->
+              assertThatThrownBy(() -> group.configure("configured", key, value))
+                  .hasCauseInstanceOf(InvalidConfigurationException.class)
+                  .hasMessageContaining(key));
     }
   }
 
@@ -331,17 +326,15 @@ final class ShareConsumerTest {
           .all()
           .get();
       Map.of("consumer", "kinds is a share group", "classic", "protocol")
-          .forEach(
-              (protocol, message) -> {
-                var config = group.config(Map.of("group.id", "kinds", "group.protocol", protocol));
-                try (var consumer =
-                    new KafkaConsumer<>(
-                        config, new StringDeserializer(), new StringDeserializer())) {
-                  consumer.subscribe(List.of("kinds"));
-                  assertThatThrownBy(() -> consumer.poll(ShareFixture.PATIENCE))
-                      .hasMessageContaining(message);
-                }
-              });
+          .forEach((protocol, message) -> {
+            var config = group.config(Map.of("group.id", "kinds", "group.protocol", protocol));
+            try (var consumer =
+                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+              consumer.subscribe(List.of("kinds"));
+              assertThatThrownBy(() -> consumer.poll(ShareFixture.PATIENCE))
+                  .hasMessageContaining(message);
+            }
+          });
     }
   }
 

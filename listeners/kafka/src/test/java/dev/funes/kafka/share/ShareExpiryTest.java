@@ -37,11 +37,10 @@ final class ShareExpiryTest {
       settleOneAndLeave(unused, AcknowledgeType.ACCEPT);
 
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(live.admin.listGroups().all().get())
-                      .map(GroupListing::groupId)
-                      .containsOnly("live", "failed"));
+          .untilAsserted(() ->
+              assertThat(live.admin.listGroups().all().get())
+                  .map(GroupListing::groupId)
+                  .containsOnly("live", "failed"));
 
       assertThat(unused.funes().queues().list("unused")).isEmpty();
       assertThat(failed.figures().dead()).isEqualTo(1);

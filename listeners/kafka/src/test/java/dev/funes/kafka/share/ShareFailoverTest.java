@@ -46,16 +46,15 @@ final class ShareFailoverTest {
       var consumer = group.join(settings);
       // A leadership transfer can fail an acknowledgement, and its record then comes again.
       eventually()
-          .until(
-              () -> {
-                for (var r : consumer.poll(Duration.ofMillis(50))) {
-                  consumer.acknowledge(
-                      r, r.offset() == 0 ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
-                }
-                consumer.commitSync();
-                return !group.funes().queues().list("failover").isEmpty()
-                    && group.funes().queues().describe(id).summary().figures().ackedTotal() == 1;
-              });
+          .until(() -> {
+            for (var r : consumer.poll(Duration.ofMillis(50))) {
+              consumer.acknowledge(
+                  r, r.offset() == 0 ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
+            }
+            consumer.commitSync();
+            return !group.funes().queues().list("failover").isEmpty()
+                && group.funes().queues().describe(id).summary().figures().ackedTotal() == 1;
+          });
 
       int leader =
           eventually()
@@ -73,15 +72,13 @@ final class ShareFailoverTest {
       assertThat(counts).containsOnlyKeys("retried", "later");
       assertThat(counts.get("retried")).isGreaterThan((short) 1);
       eventually()
-          .untilAsserted(
-              () -> {
-                consumer.poll(Duration.ofMillis(20)).forEach(consumer::acknowledge);
-                assertThat(group.funes().queues().describe(id).summary().figures().ackedTotal())
-                    .isEqualTo(3);
-                assertThat(
-                        group.admin.describeShareGroups(List.of(id)).all().get().get(id).members())
-                    .hasSize(1);
-              });
+          .untilAsserted(() -> {
+            consumer.poll(Duration.ofMillis(20)).forEach(consumer::acknowledge);
+            assertThat(group.funes().queues().describe(id).summary().figures().ackedTotal())
+                .isEqualTo(3);
+            assertThat(group.admin.describeShareGroups(List.of(id)).all().get().get(id).members())
+                .hasSize(1);
+          });
     }
   }
 }

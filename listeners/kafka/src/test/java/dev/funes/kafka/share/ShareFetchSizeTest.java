@@ -45,11 +45,10 @@ class ShareFetchSizeTest {
         new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       member.subscribe(List.of(topic));
       eventually()
-          .until(
-              () -> {
-                counts.add(member.poll(Duration.ofMillis(200)).count());
-                return counts.stream().mapToInt(count -> count).sum() == 4;
-              });
+          .until(() -> {
+            counts.add(member.poll(Duration.ofMillis(200)).count());
+            return counts.stream().mapToInt(count -> count).sum() == 4;
+          });
     }
 
     assertThat(counts).allMatch(count -> count <= 1);

@@ -76,11 +76,10 @@ final class ShareFixture implements AutoCloseable {
       Consumer<ConsumerRecord<String, String>> action) {
     List<ConsumerRecord<String, String>> all = new ArrayList<>();
     eventually()
-        .until(
-            () -> {
-              consumer.poll(Duration.ofMillis(50)).forEach(action.andThen(all::add));
-              return all.size() >= count;
-            });
+        .until(() -> {
+          consumer.poll(Duration.ofMillis(50)).forEach(action.andThen(all::add));
+          return all.size() >= count;
+        });
     return all;
   }
 
@@ -149,18 +148,15 @@ final class ShareFixture implements AutoCloseable {
                   .setTopic(name)
                   .setPartitions(List.of(new FetchPartition().setPartitionMaxBytes(1 << 20))));
       eventually()
-          .until(
-              () -> {
-                var fetched =
-                    socket.call(
-                        new FetchRequestData().setTopics(topics), 12, new FetchResponseData());
-                var log =
-                    FetchResponse.recordsOrFail(
-                        fetched.responses().getFirst().partitions().getFirst());
-                return log.sizeInBytes() > 0
-                    && StreamSupport.stream(log.records().spliterator(), false)
-                        .noneMatch(record -> record.offset() == offset);
-              });
+          .until(() -> {
+            var fetched =
+                socket.call(new FetchRequestData().setTopics(topics), 12, new FetchResponseData());
+            var log =
+                FetchResponse.recordsOrFail(fetched.responses().getFirst().partitions().getFirst());
+            return log.sizeInBytes() > 0
+                && StreamSupport.stream(log.records().spliterator(), false)
+                    .noneMatch(record -> record.offset() == offset);
+          });
     }
   }
 

@@ -44,11 +44,10 @@ final class ShareMoveTest {
         held.forEach(consumer::acknowledge);
         long acknowledged = moves + 1L;
         eventually()
-            .until(
-                () -> {
-                  consumer.poll(Duration.ofMillis(20)).forEach(consumer::acknowledge);
-                  return group.figures().ackedTotal() == acknowledged;
-                });
+            .until(() -> {
+              consumer.poll(Duration.ofMillis(20)).forEach(consumer::acknowledge);
+              return group.figures().ackedTotal() == acknowledged;
+            });
       }
     }
   }

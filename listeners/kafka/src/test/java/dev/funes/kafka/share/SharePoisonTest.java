@@ -38,21 +38,20 @@ final class SharePoisonTest {
       List<Integer> pollsWithRetry = new ArrayList<>();
 
       eventually()
-          .until(
-              () -> {
-                var records = consumer.poll(Duration.ofMillis(50));
-                for (var each : records) {
-                  if (each.deliveryCount().orElseThrow() == 1) {
-                    consumer.acknowledge(each, AcknowledgeType.RELEASE);
-                  } else {
-                    consumer.acknowledge(each);
-                    accepted.add(each.value());
-                    pollsWithRetry.add(records.count());
-                  }
-                }
-                consumer.commitSync();
-                return accepted.size() == RECORDS;
-              });
+          .until(() -> {
+            var records = consumer.poll(Duration.ofMillis(50));
+            for (var each : records) {
+              if (each.deliveryCount().orElseThrow() == 1) {
+                consumer.acknowledge(each, AcknowledgeType.RELEASE);
+              } else {
+                consumer.acknowledge(each);
+                accepted.add(each.value());
+                pollsWithRetry.add(records.count());
+              }
+            }
+            consumer.commitSync();
+            return accepted.size() == RECORDS;
+          });
 
       assertThat(pollsWithRetry).containsOnly(1);
     }

@@ -159,10 +159,9 @@ final class AdminDetailsTest {
         .describeShareGroups(List.of(group))
         .all()
         .toCompletionStage()
-        .thenApply(
-            all ->
-                all.get(group).members().stream()
-                    .anyMatch(member -> !member.assignment().topicPartitions().isEmpty()))
+        .thenApply(all ->
+            all.get(group).members().stream()
+                .anyMatch(member -> !member.assignment().topicPartitions().isEmpty()))
         .exceptionally(_ -> false) // The group does not exist yet.
         .toCompletableFuture()
         .join();

@@ -113,11 +113,10 @@ class ConfigEffectsTest {
       await()
           .atMost(Duration.ofMinutes(1))
           .pollInSameThread()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(100)).forEach(read::add);
-                return read.size() == 2;
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(read::add);
+            return read.size() == 2;
+          });
     }
     assertThat(read)
         .allMatch(

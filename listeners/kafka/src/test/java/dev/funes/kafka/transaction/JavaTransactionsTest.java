@@ -90,10 +90,9 @@ final class JavaTransactionsTest {
               Map.of("group.id", id, "group.protocol", protocol, "enable.auto.commit", false))) {
         consumer.subscribe(List.of(topic));
         eventually()
-            .until(
-                () ->
-                    consumer.poll(Duration.ofMillis(50)).isEmpty()
-                        && consumer.assignment().size() == 2);
+            .until(() ->
+                consumer.poll(Duration.ofMillis(50)).isEmpty()
+                    && consumer.assignment().size() == 2);
         // Otherwise committed() may reuse an offset request that the last poll left unfinished.
         assertThat(consumer.position(first)).isZero();
         member = consumer.groupMetadata();
@@ -177,11 +176,10 @@ final class JavaTransactionsTest {
                   .get()
                   .activeProducers())
           .singleElement()
-          .satisfies(
-              each -> {
-                assertThat(each.producerId()).isEqualTo(open.producerId());
-                assertThat(each.currentTransactionStartOffset()).hasValue(0);
-              });
+          .satisfies(each -> {
+            assertThat(each.producerId()).isEqualTo(open.producerId());
+            assertThat(each.currentTransactionStartOffset()).hasValue(0);
+          });
       assertThat(listed(options().filterStates(List.of(TransactionState.ONGOING)))).contains(id);
       assertThat(listed(options().filterProducerIds(List.of(open.producerId())))).containsOnly(id);
       assertThat(listed(options().filterOnTransactionalIdPattern(".*" + id.substring(3))))

@@ -92,10 +92,9 @@ record RawProducer(String id, long producerId, short epoch) {
             .setProducerId(producerId)
             .setProducerEpoch(epoch)
             .setGroupId(group);
-    return retried(
-        () ->
-            Errors.forCode(
-                socket.call(request, version, new AddOffsetsToTxnResponseData()).errorCode()));
+    return retried(() ->
+        Errors.forCode(
+            socket.call(request, version, new AddOffsetsToTxnResponseData()).errorCode()));
   }
 
   /** Stages an offset for partition 0. */
@@ -112,16 +111,15 @@ record RawProducer(String id, long producerId, short epoch) {
             .setProducerEpoch(epoch)
             .setGroupId(group)
             .setTopics(List.of(offsets));
-    return retried(
-        () ->
-            Errors.forCode(
-                socket
-                    .call(request, version, new TxnOffsetCommitResponseData())
-                    .topics()
-                    .getFirst()
-                    .partitions()
-                    .getFirst()
-                    .errorCode()));
+    return retried(() ->
+        Errors.forCode(
+            socket
+                .call(request, version, new TxnOffsetCommitResponseData())
+                .topics()
+                .getFirst()
+                .partitions()
+                .getFirst()
+                .errorCode()));
   }
 
   /** One record for partition 0. */

@@ -36,12 +36,11 @@ record TransactionFixture(LogFixture log) {
       Map<TopicPartition, Long> ends = all.endOffsets(all.assignment());
       List<String> values = new ArrayList<>();
       eventually()
-          .until(
-              () -> {
-                consumer.poll(Duration.ofMillis(50)).forEach(record -> values.add(record.value()));
-                return ends.keySet().stream()
-                    .allMatch(each -> consumer.position(each) >= ends.get(each));
-              });
+          .until(() -> {
+            consumer.poll(Duration.ofMillis(50)).forEach(record -> values.add(record.value()));
+            return ends.keySet().stream()
+                .allMatch(each -> consumer.position(each) >= ends.get(each));
+          });
       return values;
     }
   }

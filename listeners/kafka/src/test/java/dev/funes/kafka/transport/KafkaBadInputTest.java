@@ -227,10 +227,9 @@ final class KafkaBadInputTest {
     closeSockets();
     await()
         .atMost(PATIENCE)
-        .until(
-            () ->
-                IntStream.range(0, CONNECTIONS_MAX / 2).allMatch(_ -> isServed(connect()))
-                    || closeAndRetry());
+        .until(() ->
+            IntStream.range(0, CONNECTIONS_MAX / 2).allMatch(_ -> isServed(connect()))
+                || closeAndRetry());
   }
 
   private boolean closeAndRetry() throws IOException {
@@ -267,11 +266,10 @@ final class KafkaBadInputTest {
   private static OffsetCommitRequestData commit(String group, int partitions, String metadata) {
     var offsets =
         IntStream.range(0, partitions)
-            .mapToObj(
-                index ->
-                    new OffsetCommitRequestPartition()
-                        .setPartitionIndex(index)
-                        .setCommittedMetadata(metadata))
+            .mapToObj(index ->
+                new OffsetCommitRequestPartition()
+                    .setPartitionIndex(index)
+                    .setCommittedMetadata(metadata))
             .toList();
     return new OffsetCommitRequestData()
         .setGroupId(group)

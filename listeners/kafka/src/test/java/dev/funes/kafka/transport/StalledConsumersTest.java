@@ -71,19 +71,18 @@ final class StalledConsumersTest {
       await()
           .atMost(PATIENCE)
           .ignoreException(UncheckedIOException.class)
-          .untilAsserted(
-              () -> {
-                try (KafkaSocket reader = new KafkaSocket(CLUSTER.addresses("kafka"))) {
-                  var partition =
-                      reader
-                          .call(fetch, VERSION, new FetchResponseData())
-                          .responses()
-                          .getFirst()
-                          .partitions()
-                          .getFirst();
-                  assertThat(partition.records().sizeInBytes()).isGreaterThan(VALUE_BYTES);
-                }
-              });
+          .untilAsserted(() -> {
+            try (KafkaSocket reader = new KafkaSocket(CLUSTER.addresses("kafka"))) {
+              var partition =
+                  reader
+                      .call(fetch, VERSION, new FetchResponseData())
+                      .responses()
+                      .getFirst()
+                      .partitions()
+                      .getFirst();
+              assertThat(partition.records().sizeInBytes()).isGreaterThan(VALUE_BYTES);
+            }
+          });
     } finally {
       for (KafkaSocket socket : stalled) {
         socket.close();

@@ -46,10 +46,8 @@ public final class InboundMqttMessage {
       long nowMillis) {
     InboundMqttMessage published = new InboundMqttMessage();
     timeToLive(properties)
-        .ifPresent(
-            ttl ->
-                published.add(
-                    MessageHeaders.EXPIRES_AT, Long.toString(nowMillis + ttl.toMillis())));
+        .ifPresent(ttl ->
+            published.add(MessageHeaders.EXPIRES_AT, Long.toString(nowMillis + ttl.toMillis())));
     return published.convert(topic, payload, qos, retain, properties);
   }
 

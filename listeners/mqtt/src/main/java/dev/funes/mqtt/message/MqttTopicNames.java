@@ -58,12 +58,9 @@ final class MqttTopicNames {
     swap(routingKey)
         .codePoints()
         .limit(MqttStrings.BYTES_MAX / 4)
-        .forEach(
-            each ->
-                name.appendCodePoint(
-                    each == '+' || each == '#' || !MqttStrings.isAllowed(each)
-                        ? REPLACEMENT
-                        : each));
+        .forEach(each ->
+            name.appendCodePoint(
+                each == '+' || each == '#' || !MqttStrings.isAllowed(each) ? REPLACEMENT : each));
     return name.toString();
   }
 }

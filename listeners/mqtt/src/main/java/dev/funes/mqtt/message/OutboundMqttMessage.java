@@ -137,10 +137,9 @@ public final class OutboundMqttMessage {
 
   private boolean hasNote(String note) {
     return message.headers().stream()
-        .anyMatch(
-            header ->
-                header.name().equals(MqttHeader.HEADER)
-                    && note.equals(MqttStrings.decode(header.value())));
+        .anyMatch(header ->
+            header.name().equals(MqttHeader.HEADER)
+                && note.equals(MqttStrings.decode(header.value())));
   }
 
   private static @Nullable String text(Message message, String name) {

@@ -168,17 +168,16 @@ final class MqttPublishes {
   private static CompletableFuture<Void> explainMissing(
       CompletableFuture<Void> stored, String queue) {
     boolean isReply = queue.startsWith("amq.") || queue.startsWith(ReplyAddress.PREFIX);
-    return stored.exceptionallyCompose(
-        failure -> {
-          if (GatewayException.from(failure).kind() != GatewayException.Kind.NOT_FOUND) {
-            return failedFuture(failure);
-          }
-          return isReply
-              ? MqttSessionContext.DONE
-              : failedFuture(
-                  ReasonCode.TOPIC_NAME_INVALID.error(
-                      "no queue '" + GatewayException.shown(queue) + "'"));
-        });
+    return stored.exceptionallyCompose(failure -> {
+      if (GatewayException.from(failure).kind() != GatewayException.Kind.NOT_FOUND) {
+        return failedFuture(failure);
+      }
+      return isReply
+          ? MqttSessionContext.DONE
+          : failedFuture(
+              ReasonCode.TOPIC_NAME_INVALID.error(
+                  "no queue '" + GatewayException.shown(queue) + "'"));
+    });
   }
 
   private void add(Pending message) {

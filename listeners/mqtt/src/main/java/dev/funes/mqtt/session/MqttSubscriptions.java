@@ -84,11 +84,10 @@ final class MqttSubscriptions {
     if (!patterns.isEmpty()) {
       done =
           done.thenCompose(_ -> session.unsubscribe(List.copyOf(patterns.values())))
-              .thenAccept(
-                  found -> {
-                    Iterator<Boolean> results = found.iterator();
-                    patterns.keySet().forEach(index -> existed[index] = results.next());
-                  });
+              .thenAccept(found -> {
+                Iterator<Boolean> results = found.iterator();
+                patterns.keySet().forEach(index -> existed[index] = results.next());
+              });
     }
     return done.thenRunAsync(
         () -> link.output().unsubAck(packet.variableHeader().messageId(), existed), link.loop());
@@ -172,28 +171,25 @@ final class MqttSubscriptions {
       Map<Integer, CompletableFuture<Void>> checks = new LinkedHashMap<>();
       plain.forEach((index, each) -> checks.put(index, session.authorize(each.pattern())));
       return Futures.ended(Futures.all(checks.values()))
-          .thenCompose(
-              _ -> {
-                checks.forEach(
-                    (index, check) -> {
-                      if (check.isCompletedExceptionally()) {
-                        plain.remove(index);
-                        reject(List.of(index), MqttFailures.of(check.exceptionNow()));
-                      }
-                    });
-                return plain.isEmpty()
-                    ? MqttSessionContext.DONE
-                    : noting(plain.keySet(), session.subscribe(List.copyOf(plain.values())));
-              });
+          .thenCompose(_ -> {
+            checks.forEach((index, check) -> {
+              if (check.isCompletedExceptionally()) {
+                plain.remove(index);
+                reject(List.of(index), MqttFailures.of(check.exceptionNow()));
+              }
+            });
+            return plain.isEmpty()
+                ? MqttSessionContext.DONE
+                : noting(plain.keySet(), session.subscribe(List.copyOf(plain.values())));
+          });
     }
 
     private CompletableFuture<Void> noting(
         Collection<Integer> indexes, CompletableFuture<Void> result) {
-      return result.exceptionally(
-          failure -> {
-            reject(indexes, MqttFailures.of(failure));
-            return null;
-          });
+      return result.exceptionally(failure -> {
+        reject(indexes, MqttFailures.of(failure));
+        return null;
+      });
     }
 
     private void reject(Collection<Integer> indexes, MqttException cause) {

@@ -80,21 +80,19 @@ final class QueueFeed implements MessageSink {
     return switch (options.filter()) {
       case MqttTopicFilter.Shared shared ->
           authorize()
-              .thenCompose(
-                  _ ->
-                      session.joinShared(
-                          shared.queue(),
-                          shared.bindingKey(),
-                          options.noteSuffix(),
-                          hasMembers -> openShared(shared, hasMembers)));
+              .thenCompose(_ ->
+                  session.joinShared(
+                      shared.queue(),
+                      shared.bindingKey(),
+                      options.noteSuffix(),
+                      hasMembers -> openShared(shared, hasMembers)));
       case MqttTopicFilter.Named(_, String queue) ->
           authorize()
               .thenCompose(_ -> consume(queue))
-              .exceptionallyCompose(
-                  failure ->
-                      GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                          ? declare(queue, QueueArguments.NONE).thenCompose(_ -> consume(queue))
-                          : failedFuture(failure));
+              .exceptionallyCompose(failure ->
+                  GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                      ? declare(queue, QueueArguments.NONE).thenCompose(_ -> consume(queue))
+                      : failedFuture(failure));
     };
   }
 
@@ -130,29 +128,27 @@ final class QueueFeed implements MessageSink {
         messages.stream().mapToLong(each -> OutboundMqttMessage.payload(each).length).sum();
     link.output().expect(bytes);
     link.loop()
-        .execute(
-            () -> {
-              link.output().expect(-bytes);
-              CompletableFuture<Void> allowed = authorize();
-              if (allowed.state() != Future.State.SUCCESS) {
-                giveBack(leases, allowed);
-                return;
-              }
-              for (int i = 0; i < leases.size(); i++) {
-                send(leases.get(i), messages.get(i));
-              }
-            });
+        .execute(() -> {
+          link.output().expect(-bytes);
+          CompletableFuture<Void> allowed = authorize();
+          if (allowed.state() != Future.State.SUCCESS) {
+            giveBack(leases, allowed);
+            return;
+          }
+          for (int i = 0; i < leases.size(); i++) {
+            send(leases.get(i), messages.get(i));
+          }
+        });
   }
 
   @Override
   public void fail(GatewayException cause) {
     link.loop()
-        .execute(
-            () -> {
-              if (!cancelled) {
-                link.fail(cause);
-              }
-            });
+        .execute(() -> {
+          if (!cancelled) {
+            link.fail(cause);
+          }
+        });
   }
 
   private CompletableFuture<Void> openShared(MqttTopicFilter.Shared shared, boolean hasMembers) {
@@ -162,11 +158,10 @@ final class QueueFeed implements MessageSink {
             TopicSession.EXCHANGE, queue, false, shared.bindingKey(), Map.of(), Set.of());
     return declare(queue, hasMembers ? QueueArguments.NONE : OF_SHARE)
         // The queue may be from an earlier feature level.
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == GatewayException.Kind.INEQUIVALENT
-                    ? declare(queue, OF_SHARE)
-                    : failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            GatewayException.from(failure).kind() == GatewayException.Kind.INEQUIVALENT
+                ? declare(queue, OF_SHARE)
+                : failedFuture(failure))
         .thenCompose(_ -> link.gateway().bind(binding))
         .thenCompose(_ -> consume(queue));
   }

@@ -38,10 +38,9 @@ final class QueueFeeds {
     CompletableFuture<Void> all = MqttSessionContext.DONE;
     for (String note : session.notes()) {
       all =
-          all.thenCompose(
-              _ ->
-                  open(SharedSubscriptionOptions.ofNote(note))
-                      .exceptionallyCompose(failure -> forget(note, failure)));
+          all.thenCompose(_ ->
+              open(SharedSubscriptionOptions.ofNote(note))
+                  .exceptionallyCompose(failure -> forget(note, failure)));
     }
     return all.thenRun(this::start);
   }
@@ -85,11 +84,10 @@ final class QueueFeeds {
     }
     QueueFeed feed = new QueueFeed(link, session, outbox, options);
     return feed.open()
-        .exceptionallyCompose(
-            failure ->
-                MqttFailures.of(failure).reason().rejectsFilter()
-                    ? leave(options.filter()).thenCompose(_ -> failedFuture(failure))
-                    : failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            MqttFailures.of(failure).reason().rejectsFilter()
+                ? leave(options.filter()).thenCompose(_ -> failedFuture(failure))
+                : failedFuture(failure))
         .thenRunAsync(() -> feeds.put(text, feed), link.loop());
   }
 

@@ -156,10 +156,9 @@ final class MqttConnection extends ProtocolConnection {
   /** The packets that arrived before the socket closed still take effect. */
   @Override
   protected CompletableFuture<?> release() {
-    run(
-        () -> {
-          while (state == State.RUNNING && readPacket()) {}
-        });
+    run(() -> {
+      while (state == State.RUNNING && readPacket()) {}
+    });
     state = State.ENDED;
     input.clear();
     codec.close();

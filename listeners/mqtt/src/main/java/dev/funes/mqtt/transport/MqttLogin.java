@@ -48,20 +48,17 @@ final class MqttLogin {
                 .passwordOrCertificate(null, null)
                 .thenCompose(holder -> certified(holder, login))
             : parse(login)
-                .thenCompose(
-                    name ->
-                        logins
-                            .passwordOrCertificate(name.user, password)
-                            .thenApply(
-                                principal ->
-                                    new Verified(principal, virtualHost(principal, name))));
-    return verified.exceptionally(
-        failure -> {
-          GatewayException cause = GatewayException.from(failure);
-          throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
-              ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
-              : cause;
-        });
+                .thenCompose(name ->
+                    logins
+                        .passwordOrCertificate(name.user, password)
+                        .thenApply(
+                            principal -> new Verified(principal, virtualHost(principal, name))));
+    return verified.exceptionally(failure -> {
+      GatewayException cause = GatewayException.from(failure);
+      throw cause.kind() == GatewayException.Kind.UNAUTHENTICATED
+          ? ReasonCode.BAD_USER_NAME_OR_PASSWORD.error(cause.getMessage())
+          : cause;
+    });
   }
 
   /** Returns the error that ends the connection, if its credential is no longer valid. */
@@ -113,11 +110,8 @@ final class MqttLogin {
     }
     // A plaintext client may send any name, such as a MAC address.
     return BrokerCalls.retryIdempotent(server.broker().catalog()::sync)
-        .thenApply(
-            _ ->
-                !isUser(login) && (client.tls() != null || isInUse(split.virtualHost))
-                    ? split
-                    : whole);
+        .thenApply(_ ->
+            !isUser(login) && (client.tls() != null || isInUse(split.virtualHost)) ? split : whole);
   }
 
   private boolean isUser(String name) {

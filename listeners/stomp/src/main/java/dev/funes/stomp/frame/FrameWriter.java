@@ -60,14 +60,13 @@ public final class FrameWriter extends SocketOutput {
   private String head(StompCommand command, Map<String, String> headers, byte @Nullable [] body) {
     StompVersion escapes = command == StompCommand.CONNECTED ? StompVersion.V1_0 : version;
     StringBuilder head = new StringBuilder(command.name()).append('\n');
-    headers.forEach(
-        (name, value) -> {
-          if (canWrite(name, value)) {
-            escapes.appendEscaped(name, head);
-            escapes.appendEscaped(value, head.append(':'));
-            head.append('\n');
-          }
-        });
+    headers.forEach((name, value) -> {
+      if (canWrite(name, value)) {
+        escapes.appendEscaped(name, head);
+        escapes.appendEscaped(value, head.append(':'));
+        head.append('\n');
+      }
+    });
     if (body != null) {
       head.append("content-length:").append(body.length).append('\n');
     }

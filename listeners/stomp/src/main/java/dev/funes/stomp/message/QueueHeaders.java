@@ -47,15 +47,14 @@ public final class QueueHeaders {
     Map<String, Object> values = new LinkedHashMap<>();
     frame
         .headers()
-        .forEach(
-            (name, text) -> {
-              if (TEXTS.contains(name)) {
-                values.put(name, text);
-              } else if (OTHERS.contains(name)
-                  || (name.equals(DeclarationArguments.SEGMENT_BYTES) && declaresStream(frame))) {
-                values.put(name, typed(text));
-              }
-            });
+        .forEach((name, text) -> {
+          if (TEXTS.contains(name)) {
+            values.put(name, text);
+          } else if (OTHERS.contains(name)
+              || (name.equals(DeclarationArguments.SEGMENT_BYTES) && declaresStream(frame))) {
+            values.put(name, typed(text));
+          }
+        });
     return values.isEmpty()
         ? QueueArguments.NONE
         : new DeclarationArguments(values, "the queue of " + frame.command()).ofQueue();
@@ -80,16 +79,15 @@ public final class QueueHeaders {
     Map<String, Object> values = new LinkedHashMap<>();
     subscribe
         .headers()
-        .forEach(
-            (name, text) -> {
-              switch (name) {
-                case StreamOptions.OFFSET -> values.put(name, offset(text));
-                case StreamOptions.FILTER -> values.put(name, List.of(text.split(",", -1)));
-                case StreamOptions.PARTITION, StreamOptions.MATCH_UNFILTERED ->
-                    values.put(name, typed(text));
-                default -> {}
-              }
-            });
+        .forEach((name, text) -> {
+          switch (name) {
+            case StreamOptions.OFFSET -> values.put(name, offset(text));
+            case StreamOptions.FILTER -> values.put(name, List.of(text.split(",", -1)));
+            case StreamOptions.PARTITION, StreamOptions.MATCH_UNFILTERED ->
+                values.put(name, typed(text));
+            default -> {}
+          }
+        });
     return new DeclarationArguments(values, "a subscription").ofStreamConsumer();
   }
 

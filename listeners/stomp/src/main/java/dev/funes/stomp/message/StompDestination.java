@@ -36,11 +36,10 @@ public record StompDestination(Type type, String exchange, String key) {
   /** Throws INVALID if the text is no destination. */
   public static StompDestination parse(String text) {
     return find(text)
-        .orElseThrow(
-            () ->
-                StompRejections.invalid(
-                    "the destination %s must be /queue/NAME, /topic/KEY, /exchange/NAME/KEY, /amq/queue/NAME or /reply-queue/NAME"
-                        .formatted(StompRejections.quoted(text))));
+        .orElseThrow(() ->
+            StompRejections.invalid(
+                "the destination %s must be /queue/NAME, /topic/KEY, /exchange/NAME/KEY, /amq/queue/NAME or /reply-queue/NAME"
+                    .formatted(StompRejections.quoted(text))));
   }
 
   public static Optional<StompDestination> find(String text) {

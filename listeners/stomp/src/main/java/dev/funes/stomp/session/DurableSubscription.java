@@ -118,16 +118,11 @@ final class DurableSubscription {
         .filter(entry -> entry.name().contains(SubscriptionQueue.PREFIX))
         .map(ExchangeEntries::binding)
         .filter(stored -> stored.getBinding().getRoutingKey().equals(from.key()))
-        .flatMap(
-            stored ->
-                owner(stored)
-                    .map(
-                        owner ->
-                            new Owned(
-                                owner,
-                                stored.getAuthor().getTokenGroupsList(),
-                                stored.getBinding()))
-                    .stream())
+        .flatMap(stored ->
+            owner(stored)
+                .map(owner ->
+                    new Owned(owner, stored.getAuthor().getTokenGroupsList(), stored.getBinding()))
+                .stream())
         .toList();
   }
 

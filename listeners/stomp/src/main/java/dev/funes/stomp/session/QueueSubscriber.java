@@ -83,27 +83,25 @@ final class QueueSubscriber extends StompSubscriber<ReceivedMessage> implements 
     context.output().expect(bytes);
     context
         .loop()
-        .execute(
-            () -> {
-              context.output().expect(-bytes);
-              if (!discarded.isEmpty()) {
-                expected -= discarded.size();
-                var _ = gateway.settle(discarded, Disposition.ACK);
-              }
-              send(received, messages);
-            });
+        .execute(() -> {
+          context.output().expect(-bytes);
+          if (!discarded.isEmpty()) {
+            expected -= discarded.size();
+            var _ = gateway.settle(discarded, Disposition.ACK);
+          }
+          send(received, messages);
+        });
   }
 
   @Override
   public void fail(GatewayException cause) {
     context
         .loop()
-        .execute(
-            () -> {
-              if (!cancelled) {
-                context.fail().accept(cause);
-              }
-            });
+        .execute(() -> {
+          if (!cancelled) {
+            context.fail().accept(cause);
+          }
+        });
   }
 
   @Override

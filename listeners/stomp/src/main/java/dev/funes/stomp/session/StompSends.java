@@ -48,11 +48,10 @@ final class StompSends {
     return new FrameProgress(
         send.next(),
         send.result()
-            .exceptionallyCompose(
-                failure ->
-                    GatewayException.from(failure).kind() == GatewayException.Kind.FULL
-                        ? completedFuture(null)
-                        : CompletableFuture.failedFuture(failure)));
+            .exceptionallyCompose(failure ->
+                GatewayException.from(failure).kind() == GatewayException.Kind.FULL
+                    ? completedFuture(null)
+                    : CompletableFuture.failedFuture(failure)));
   }
 
   private FrameAction prepareSend(ClientFrame frame) {
@@ -103,15 +102,12 @@ final class StompSends {
     CompletableFuture<Void> stored =
         (queue == null ? publish(target, message) : publishToQueue(target, message, queue, isFirst))
             .thenAccept(routed -> requireQueue(routed, to))
-            .whenComplete(
-                (_, failure) ->
-                    context
-                        .meters()
-                        .count(
-                            failure == null
-                                ? StompMeters.Event.PUBLISHED
-                                : StompMeters.Event.FAILED,
-                            1));
+            .whenComplete((_, failure) ->
+                context
+                    .meters()
+                    .count(
+                        failure == null ? StompMeters.Event.PUBLISHED : StompMeters.Event.FAILED,
+                        1));
     if (queue == null || !isFirst) {
       return new FrameProgress(target.capacity(), stored);
     }
@@ -135,14 +131,10 @@ final class StompSends {
     return (!isFirst || QueueHeaders.isDefault(queue)
             ? publish(target, message)
             : completedFuture(false))
-        .thenCompose(
-            routed ->
-                routed
-                    ? completedFuture(true)
-                    : context
-                        .gateway()
-                        .declareQueue(queue)
-                        .thenCompose(_ -> publish(target, message)));
+        .thenCompose(routed ->
+            routed
+                ? completedFuture(true)
+                : context.gateway().declareQueue(queue).thenCompose(_ -> publish(target, message)));
   }
 
   private CompletableFuture<Boolean> publish(MessageOperations target, Message message) {

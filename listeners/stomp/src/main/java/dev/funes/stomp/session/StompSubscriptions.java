@@ -113,24 +113,23 @@ final class StompSubscriptions {
 
   /** Subscribes to a temporary queue on first use, and returns the address that reaches it. */
   CompletableFuture<String> replyAddress(StompDestination temporary) {
-    return Futures.call(
-        () ->
-            replyAddresses.computeIfAbsent(
-                temporary.text(),
-                id -> {
-                  var options =
-                      new StompSubscriber.Options(
-                          id,
-                          temporary,
-                          StompSubscriber.AckMode.AUTO,
-                          StompSubscriber.Options.UNLIMITED,
-                          ConsumerOptions.of(true),
-                          null,
-                          true);
-                  var subscriber =
-                      add(new QueueSubscriber(context, gateway, options, deliveries), null);
-                  return subscriber.start(gateway.subscribeToReplies(subscriber));
-                }));
+    return Futures.call(() ->
+        replyAddresses.computeIfAbsent(
+            temporary.text(),
+            id -> {
+              var options =
+                  new StompSubscriber.Options(
+                      id,
+                      temporary,
+                      StompSubscriber.AckMode.AUTO,
+                      StompSubscriber.Options.UNLIMITED,
+                      ConsumerOptions.of(true),
+                      null,
+                      true);
+              var subscriber =
+                  add(new QueueSubscriber(context, gateway, options, deliveries), null);
+              return subscriber.start(gateway.subscribeToReplies(subscriber));
+            }));
   }
 
   void resume() {
@@ -169,11 +168,10 @@ final class StompSubscriptions {
     return BrokerCalls.retryIdempotent(
             () -> caller.broker().queueLookup().find(caller.queueResource(name)))
         .thenApply(queue -> queue.getSettings().hasStream())
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                    ? completedFuture(false)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                ? completedFuture(false)
+                : CompletableFuture.failedFuture(failure));
   }
 
   private CompletableFuture<?> subscribeToExchange(
@@ -248,11 +246,10 @@ final class StompSubscriptions {
     }
     return gateway
         .checkQueue(queue.name())
-        .exceptionallyCompose(
-            failure ->
-                GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                    ? gateway.declareQueue(queue)
-                    : CompletableFuture.failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                ? gateway.declareQueue(queue)
+                : CompletableFuture.failedFuture(failure))
         .thenApply(QueueStatus::name);
   }
 

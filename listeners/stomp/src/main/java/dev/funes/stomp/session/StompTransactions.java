@@ -71,10 +71,9 @@ final class StompTransactions {
     Transaction transaction = find(frame);
     (frame.command() == StompCommand.SEND ? transaction.sends : transaction.settlements)
         .add(encodeHead(frame), frame.body())
-        .ifPresent(
-            limit -> {
-              throw new GatewayException(GatewayException.Kind.LIMIT, limit);
-            });
+        .ifPresent(limit -> {
+          throw new GatewayException(GatewayException.Kind.LIMIT, limit);
+        });
     return FrameProgress.DONE;
   }
 

@@ -45,16 +45,14 @@ record SubscriptionQueue(
     return gateway
         .checkExchange(from.exchange())
         .thenCompose(_ -> gateway.declareQueue(spec))
-        .thenCompose(
-            queue ->
-                gateway
-                    .bind(binding(from, queue.name(), arguments))
-                    .thenCompose(
-                        _ ->
-                            replaced == null
-                                ? SessionContext.DONE
-                                : gateway.unbind(binding(from, queue.name(), replaced)))
-                    .thenApply(_ -> queue.name()));
+        .thenCompose(queue ->
+            gateway
+                .bind(binding(from, queue.name(), arguments))
+                .thenCompose(_ ->
+                    replaced == null
+                        ? SessionContext.DONE
+                        : gateway.unbind(binding(from, queue.name(), replaced)))
+                .thenApply(_ -> queue.name()));
   }
 
   private static BindingSpec binding(

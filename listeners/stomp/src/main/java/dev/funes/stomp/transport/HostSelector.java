@@ -48,11 +48,10 @@ final class HostSelector {
       return completedFuture(selects ? host : DEFAULT);
     }
     return BrokerCalls.retryIdempotent(broker.catalog()::sync)
-        .thenCompose(
-            _ -> {
-              caughtUp = true;
-              return select(host, user);
-            });
+        .thenCompose(_ -> {
+          caughtUp = true;
+          return select(host, user);
+        });
   }
 
   boolean mayBeAddress(String host) {

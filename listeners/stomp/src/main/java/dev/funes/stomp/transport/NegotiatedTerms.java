@@ -31,11 +31,10 @@ record NegotiatedTerms(StompVersion version, String host, long sendMillis, long 
         VERSIONS.stream()
             .filter(each -> offered.contains(each.text()))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    StompRejections.unsupported(
-                        "STOMP %s; accept-version must include 1.0, 1.1 or 1.2"
-                            .formatted(StompRejections.quoted(accepted))));
+            .orElseThrow(() ->
+                StompRejections.unsupported(
+                    "STOMP %s; accept-version must include 1.0, 1.1 or 1.2"
+                        .formatted(StompRejections.quoted(accepted))));
     String heartbeat = connect.headers().getOrDefault("heart-beat", "0,0").replace(" ", "");
     if (!heartbeat.matches("\\d{1,10},\\d{1,10}")) {
       throw connect.invalid("heart-beat", "two numbers of milliseconds, such as 10000,10000");

@@ -163,12 +163,11 @@ final class StompConnection extends ProtocolConnection {
     return server
         .hosts()
         .select(agreed.host(), user)
-        .thenCompose(
-            host ->
-                server
-                    .gateway()
-                    .connect(RequestContext.ofClient(user, client.connection()), host)
-                    .thenAcceptAsync(gateway -> open(gateway, user, host, agreed), this));
+        .thenCompose(host ->
+            server
+                .gateway()
+                .connect(RequestContext.ofClient(user, client.connection()), host)
+                .thenAcceptAsync(gateway -> open(gateway, user, host, agreed), this));
   }
 
   private GatewayCaller caller(Principal user, String virtualHost) {

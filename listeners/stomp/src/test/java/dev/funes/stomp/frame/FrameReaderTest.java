@@ -49,11 +49,10 @@ class FrameReaderTest {
             Map.entry("SEND\n\n" + "x".repeat(101), "body must not exceed 100"),
             Map.entry("SEND\n" + "a:b\n".repeat(257), "must not exceed 256"),
             Map.entry("SEND\na:" + "x".repeat(65_536), "must not exceed 65536"))
-        .forEach(
-            (text, cause) ->
-                assertThatThrownBy(() -> read(text.getBytes(UTF_8), 7))
-                    .isInstanceOf(GatewayException.class)
-                    .hasMessageContaining(cause));
+        .forEach((text, cause) ->
+            assertThatThrownBy(() -> read(text.getBytes(UTF_8), 7))
+                .isInstanceOf(GatewayException.class)
+                .hasMessageContaining(cause));
     assertThatThrownBy(() -> read(new byte[] {(byte) 0xff, '\n'}, 1)).hasMessageContaining("UTF-8");
   }
 

@@ -45,9 +45,8 @@ class HeaderMappingTest {
     assertThat(message.exchange() + " " + message.routingKey()).isEqualTo("amq.topic a.b");
     assertThat(message.key()).asString().isEqualTo("k");
     assertThat(message.headers())
-        .extracting(
-            header ->
-                header.name() + "=" + new String(Objects.requireNonNull(header.value()), UTF_8))
+        .extracting(header ->
+            header.name() + "=" + new String(Objects.requireNonNull(header.value()), UTF_8))
         .contains(
             "funes-correlation-id=c",
             "funes-reply-to=amq.topic/r",

@@ -106,11 +106,10 @@ final class ClassicCoordinator implements AutoCloseable {
           var _ =
               ifNative
                   .get()
-                  .handle(
-                      (value, failure) ->
-                          failure == null
-                              ? request.complete(value)
-                              : request.completeExceptionally(failure));
+                  .handle((value, failure) ->
+                      failure == null
+                          ? request.complete(value)
+                          : request.completeExceptionally(failure));
           return;
         }
         if (group == null && leadership.groups.size() >= GROUPS_MAX) {
@@ -142,23 +141,22 @@ final class ClassicCoordinator implements AutoCloseable {
 
   /** Drops a group that has become native, or loads one that has become classic. */
   void followMigration(String name) {
-    thread.execute(
-        () -> {
-          Leadership leadership = leadership(replica.placement().raftGroupOfConsumerGroup(name));
-          if (leadership == null) {
-            return;
-          }
-          StoredGroup stored = replica.consumerGroups().storedGroup(name);
-          if (stored instanceof ClassicRecord) {
-            leadership.groups.computeIfAbsent(name, _ -> load(name, stored));
-            return;
-          }
-          StoringGroup former = leadership.groups.remove(name);
-          if (former != null) {
-            former.close(
-                new BrokerException(BrokerErrors.unavailable(GroupProblem.migrated(name).text())));
-          }
-        });
+    thread.execute(() -> {
+      Leadership leadership = leadership(replica.placement().raftGroupOfConsumerGroup(name));
+      if (leadership == null) {
+        return;
+      }
+      StoredGroup stored = replica.consumerGroups().storedGroup(name);
+      if (stored instanceof ClassicRecord) {
+        leadership.groups.computeIfAbsent(name, _ -> load(name, stored));
+        return;
+      }
+      StoringGroup former = leadership.groups.remove(name);
+      if (former != null) {
+        former.close(
+            new BrokerException(BrokerErrors.unavailable(GroupProblem.migrated(name).text())));
+      }
+    });
   }
 
   /** The groups in memory for the Raft group that has the most. */
@@ -173,9 +171,8 @@ final class ClassicCoordinator implements AutoCloseable {
       Leadership leadership = leadership(raftGroup);
       if (leadership != null) {
         // The sessions of a group whose write failed must still expire.
-        leadership.groups.replaceAll(
-            (name, group) ->
-                group.isClosed() ? load(name, replica.consumerGroups().storedGroup(name)) : group);
+        leadership.groups.replaceAll((name, group) ->
+            group.isClosed() ? load(name, replica.consumerGroups().storedGroup(name)) : group);
         leadership.groups.values().forEach(group -> group.run(group.state()::tick));
         leadership.groups.values().removeIf(StoringGroup::isIdle);
       }
@@ -259,11 +256,10 @@ final class ClassicCoordinator implements AutoCloseable {
   /** Fails the requests that wait. Members have their session timeout to find the next node. */
   @Override
   public void close() {
-    thread.execute(
-        () -> {
-          closed = true;
-          List.copyOf(leaderships.keySet()).forEach(this::leadership);
-        });
+    thread.execute(() -> {
+      closed = true;
+      List.copyOf(leaderships.keySet()).forEach(this::leadership);
+    });
     thread.close();
   }
 

@@ -51,21 +51,19 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
     return routing
         .features()
         .require(FeatureLevel.KAFKA, "joining a classic group")
-        .thenCompose(
-            _ ->
-                route(
-                    name,
-                    (group, request) -> {
-                      if (!group.state().hasMembers() && excludesClassic(name)) {
-                        group.respond(
-                            request,
-                            Joined.rejected(
-                                Status.INCONSISTENT_PROTOCOL, join.member().memberId()));
-                      } else {
-                        group.state().join(join, context.connection().host(), request);
-                      }
-                    },
-                    () -> mixed.join(name, join, context.connection().host())));
+        .thenCompose(_ ->
+            route(
+                name,
+                (group, request) -> {
+                  if (!group.state().hasMembers() && excludesClassic(name)) {
+                    group.respond(
+                        request,
+                        Joined.rejected(Status.INCONSISTENT_PROTOCOL, join.member().memberId()));
+                  } else {
+                    group.state().join(join, context.connection().host(), request);
+                  }
+                },
+                () -> mixed.join(name, join, context.connection().host())));
   }
 
   /**
@@ -119,13 +117,12 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
       Supplier<CompletableFuture<T>> ifNative) {
     return coordinator
         .call(name, ifClassic, ifNative)
-        .exceptionallyCompose(
-            failure ->
-                BrokerErrors.unwrap(failure) instanceof BrokerException e
-                        && (e.error().code() == ErrorCode.UNAVAILABLE
-                            || e.error().code() == ErrorCode.RETRY)
-                    ? coordinator.call(name, ifClassic, ifNative)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            BrokerErrors.unwrap(failure) instanceof BrokerException e
+                    && (e.error().code() == ErrorCode.UNAVAILABLE
+                        || e.error().code() == ErrorCode.RETRY)
+                ? coordinator.call(name, ifClassic, ifNative)
+                : CompletableFuture.failedFuture(failure));
   }
 
   @Override
@@ -170,15 +167,14 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
   public CompletableFuture<Void> kick(String name, String member) {
     return coordinator
         .<Boolean>call(name, (group, request) -> group.respond(request, group.state().kick(member)))
-        .thenAccept(
-            found -> {
-              if (!found) {
-                throw new BrokerException(
-                    BrokerErrors.of(
-                            ErrorCode.UNKNOWN_MEMBER, "group " + name + " has no member " + member)
-                        .withField("member_id"));
-              }
-            });
+        .thenAccept(found -> {
+          if (!found) {
+            throw new BrokerException(
+                BrokerErrors.of(
+                        ErrorCode.UNKNOWN_MEMBER, "group " + name + " has no member " + member)
+                    .withField("member_id"));
+          }
+        });
   }
 
   public void registerCapacity(MeterRegistry registry) {

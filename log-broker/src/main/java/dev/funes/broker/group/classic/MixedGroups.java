@@ -45,19 +45,18 @@ final class MixedGroups {
       return CompletableFuture.completedFuture(Joined.rejected(Status.MEMBER_ID_REQUIRED, id));
     }
     return call(group, new ClassicRequest.Join(member, !presented.isEmpty()))
-        .thenApply(
-            result ->
-                result instanceof ClassicResult.Admitted(int generation)
-                    ? new Joined(
-                        Status.OK,
-                        id,
-                        generation,
-                        ConsumerProtocol.TYPE,
-                        join.protocols().getFirst().name(),
-                        "",
-                        List.of(),
-                        false)
-                    : Joined.rejected(status(result), presented));
+        .thenApply(result ->
+            result instanceof ClassicResult.Admitted(int generation)
+                ? new Joined(
+                    Status.OK,
+                    id,
+                    generation,
+                    ConsumerProtocol.TYPE,
+                    join.protocols().getFirst().name(),
+                    "",
+                    List.of(),
+                    false)
+                : Joined.rejected(status(result), presented));
   }
 
   private static Status validate(Join join) {
@@ -82,11 +81,10 @@ final class MixedGroups {
         new ClassicRequest.Sync(
             member.memberId(), member.instanceId(), sync.generation(), sync.protocol());
     return call(group, request)
-        .thenApply(
-            result ->
-                result instanceof ClassicResult.Assigned(var protocol, var assignment, var topics)
-                    ? new Synced(Status.OK, ConsumerProtocol.TYPE, protocol, assignment, topics)
-                    : Synced.rejected(status(result)));
+        .thenApply(result ->
+            result instanceof ClassicResult.Assigned(var protocol, var assignment, var topics)
+                ? new Synced(Status.OK, ConsumerProtocol.TYPE, protocol, assignment, topics)
+                : Synced.rejected(status(result)));
   }
 
   CompletableFuture<Status> heartbeat(String group, Identity member, int generation) {
@@ -107,16 +105,15 @@ final class MixedGroups {
   private CompletableFuture<ClassicResult> call(String group, ClassicRequest request) {
     return coordinator
         .classic(group, request)
-        .exceptionallyCompose(
-            failure -> {
-              if (!(BrokerErrors.unwrap(failure) instanceof GroupProblem problem)) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              return problem.kind() instanceof GroupProblem.Kind.TooLarge
-                  ? CompletableFuture.completedFuture(Code.FULL)
-                  : CompletableFuture.failedFuture(
-                      new BrokerException(BrokerErrors.unavailable(problem.text())));
-            });
+        .exceptionallyCompose(failure -> {
+          if (!(BrokerErrors.unwrap(failure) instanceof GroupProblem problem)) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          return problem.kind() instanceof GroupProblem.Kind.TooLarge
+              ? CompletableFuture.completedFuture(Code.FULL)
+              : CompletableFuture.failedFuture(
+                  new BrokerException(BrokerErrors.unavailable(problem.text())));
+        });
   }
 
   private static Status status(ClassicResult result) {

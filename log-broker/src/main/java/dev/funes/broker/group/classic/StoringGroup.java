@@ -83,17 +83,16 @@ final class StoringGroup {
     var _ =
         store
             .apply(group.record(version + 1))
-            .whenComplete(
-                (_, failure) -> {
-                  writing = false;
-                  if (failure != null) {
-                    close(failure);
-                    return;
-                  }
-                  version++;
-                  sendHeld();
-                  run(() -> {});
-                });
+            .whenComplete((_, failure) -> {
+              writing = false;
+              if (failure != null) {
+                close(failure);
+                return;
+              }
+              version++;
+              sendHeld();
+              run(() -> {});
+            });
   }
 
   private void sendHeld() {

@@ -74,15 +74,14 @@ final class ClassicBridge {
             RecordConversion.ids(subscription.owned(), subscriptions().view()));
     return group
         .submit(event)
-        .thenApply(
-            result ->
-                switch (result) {
-                  case EventResult.Joined joined -> admit(joined, before);
-                  case EventResult.Full _ -> Code.FULL;
-                  case EventResult.Replaced _ -> Code.REPLACED;
-                  case EventResult.Incompatible _ -> Code.INCOMPATIBLE;
-                  default -> Code.UNKNOWN_MEMBER;
-                });
+        .thenApply(result ->
+            switch (result) {
+              case EventResult.Joined joined -> admit(joined, before);
+              case EventResult.Full _ -> Code.FULL;
+              case EventResult.Replaced _ -> Code.REPLACED;
+              case EventResult.Incompatible _ -> Code.INCOMPATIBLE;
+              default -> Code.UNKNOWN_MEMBER;
+            });
   }
 
   private ClassicResult admit(EventResult.Joined joined, @Nullable Member before) {
@@ -139,11 +138,10 @@ final class ClassicBridge {
     }
     return group
         .submit(new GroupEvent.Leave(member.id(), GroupEvent.LeaveReason.ITSELF))
-        .thenApply(
-            _ -> {
-              sessions.end(member.id(), GroupProblem.unknownMember(group.name(), member.id()));
-              return Code.OK;
-            });
+        .thenApply(_ -> {
+          sessions.end(member.id(), GroupProblem.unknownMember(group.name(), member.id()));
+          return Code.OK;
+        });
   }
 
   /**
@@ -155,12 +153,11 @@ final class ClassicBridge {
     boolean ready =
         isReturning()
             && members().stream()
-                .allMatch(
-                    member ->
-                        synced.contains(member.id())
-                            && !isBehind(member)
-                            && !member.isReconciling()
-                            && knowsTopics(member));
+                .allMatch(member ->
+                    synced.contains(member.id())
+                        && !isBehind(member)
+                        && !member.isReconciling()
+                        && knowsTopics(member));
     if (!ready) {
       return null;
     }
@@ -172,10 +169,9 @@ final class ClassicBridge {
   /** True if only classic members remain, and no partition is moving between them. */
   private boolean isReturning() {
     return members().stream()
-        .allMatch(
-            member ->
-                member.isClassic()
-                    && member.held().values().stream().noneMatch(OwnedPartition::revoking));
+        .allMatch(member ->
+            member.isClassic()
+                && member.held().values().stream().noneMatch(OwnedPartition::revoking));
   }
 
   private boolean isBehind(Member member) {

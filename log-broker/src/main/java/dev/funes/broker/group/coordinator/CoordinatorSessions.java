@@ -138,12 +138,11 @@ final class CoordinatorSessions {
 
   Set<String> connected() {
     Set<String> connected = new HashSet<>();
-    byId.forEach(
-        (id, session) -> {
-          if (session.isConnected()) {
-            connected.add(id);
-          }
-        });
+    byId.forEach((id, session) -> {
+      if (session.isConnected()) {
+        connected.add(id);
+      }
+    });
     return connected;
   }
 
@@ -257,24 +256,23 @@ final class CoordinatorSessions {
     List<FullAssignment.Revoked> revoked = new ArrayList<>();
     member
         .held()
-        .forEach(
-            (partition, held) -> {
-              Topic topic = subscriptions.get().view().topic(partition.topicId());
-              if (topic == null) {
-                throw new IllegalStateException("expected topic " + partition.topicId());
-              }
-              if (held.revoking()) {
-                revoked.add(new FullAssignment.Revoked(topic.name(), partition.partition()));
-              } else if (!withheld.contains(partition)) {
-                granted.add(
-                    new FullAssignment.Granted(
-                        topic.name(),
-                        partition.topicId(),
-                        partition.partition(),
-                        held.grantedGeneration(),
-                        store.offset(group, partition)));
-              }
-            });
+        .forEach((partition, held) -> {
+          Topic topic = subscriptions.get().view().topic(partition.topicId());
+          if (topic == null) {
+            throw new IllegalStateException("expected topic " + partition.topicId());
+          }
+          if (held.revoking()) {
+            revoked.add(new FullAssignment.Revoked(topic.name(), partition.partition()));
+          } else if (!withheld.contains(partition)) {
+            granted.add(
+                new FullAssignment.Granted(
+                    topic.name(),
+                    partition.topicId(),
+                    partition.partition(),
+                    held.grantedGeneration(),
+                    store.offset(group, partition)));
+          }
+        });
     return new FullAssignment(record.generation(), granted, revoked, record.paused());
   }
 }

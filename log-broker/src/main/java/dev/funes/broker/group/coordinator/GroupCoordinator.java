@@ -92,14 +92,13 @@ public final class GroupCoordinator implements AutoCloseable {
   /** Adds a member, reconnects one, or changes its subscription. The sink receives the result. */
   public void join(String group, ValidatedJoin joining, MemberSink sink) {
     boolean accepted =
-        thread.execute(
-            () -> {
-              try {
-                live(group).join(joining, sink);
-              } catch (GroupProblem e) {
-                sink.ended(e);
-              }
-            });
+        thread.execute(() -> {
+          try {
+            live(group).join(joining, sink);
+          } catch (GroupProblem e) {
+            sink.ended(e);
+          }
+        });
     if (!accepted) {
       sink.ended(closing());
     }
@@ -307,30 +306,27 @@ public final class GroupCoordinator implements AutoCloseable {
       String group, Function<LiveGroup, CompletableFuture<T>> call, boolean mustExist) {
     CompletableFuture<T> result = new CompletableFuture<>();
     boolean accepted =
-        thread.execute(
-            () -> {
-              try {
-                LiveGroup live = live(group);
-                if (mustExist && live.record().version() == 0 && !store.exists(group)) {
-                  live.evictWhenIdle();
-                  throw new GroupProblem(
-                      new Kind.UnknownGroup(), "group " + group + " does not exist");
-                }
-                var _ =
-                    call.apply(live)
-                        .whenComplete(
-                            (value, failure) -> {
-                              if (failure != null) {
-                                result.completeExceptionally(failure);
-                              } else {
-                                result.complete(value);
-                              }
-                            });
-                live.evictWhenIdle();
-              } catch (RuntimeException e) {
-                result.completeExceptionally(e);
-              }
-            });
+        thread.execute(() -> {
+          try {
+            LiveGroup live = live(group);
+            if (mustExist && live.record().version() == 0 && !store.exists(group)) {
+              live.evictWhenIdle();
+              throw new GroupProblem(new Kind.UnknownGroup(), "group " + group + " does not exist");
+            }
+            var _ =
+                call.apply(live)
+                    .whenComplete((value, failure) -> {
+                      if (failure != null) {
+                        result.completeExceptionally(failure);
+                      } else {
+                        result.complete(value);
+                      }
+                    });
+            live.evictWhenIdle();
+          } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+          }
+        });
     if (!accepted) {
       result.completeExceptionally(closing());
     }
@@ -338,23 +334,21 @@ public final class GroupCoordinator implements AutoCloseable {
   }
 
   private void ifLive(String group, Consumer<LiveGroup> call) {
-    thread.execute(
-        () -> {
-          LiveGroup live = groups.get(group);
-          if (live != null) {
-            call.accept(live);
-          }
-        });
+    thread.execute(() -> {
+      LiveGroup live = groups.get(group);
+      if (live != null) {
+        call.accept(live);
+      }
+    });
   }
 
   /** Schedules a refresh of the subscriptions, unless one is pending. */
   void viewChanged() {
     if (topicsChanged.compareAndSet(false, true)) {
-      thread.execute(
-          () -> {
-            topicsChanged.set(false);
-            refresh(store.view());
-          });
+      thread.execute(() -> {
+        topicsChanged.set(false);
+        refresh(store.view());
+      });
     }
   }
 

@@ -64,10 +64,9 @@ record GroupStep(
     holdings.removeIf(partition -> !subscriptions.mayExist(partition.topicId()));
     Set<PartitionId> resetting = resetting(draft.pendingReset());
     Map<PartitionId, String> target = target(draft, holdings, subscriptions, resetting);
-    holdings.revokeIf(
-        (member, partition) ->
-            resetting.contains(partition)
-                || (subscriptions.knows(partition) && !member.id().equals(target.get(partition))));
+    holdings.revokeIf((member, partition) ->
+        resetting.contains(partition)
+            || (subscriptions.knows(partition) && !member.id().equals(target.get(partition))));
     PendingReset reset = draft.pendingReset();
     OffsetUpdate offsets = null;
     Set<PartitionId> unassigned = resetting; // These stay unassigned.
@@ -110,14 +109,13 @@ record GroupStep(
     for (Member member : members) {
       holdings
           .of(member)
-          .forEach(
-              (partition, held) -> {
-                if (!held.revoking()) {
-                  sticky.put(partition, member.id());
-                } else if (resetting.contains(partition)) {
-                  sticky.putIfAbsent(partition, member.id());
-                }
-              });
+          .forEach((partition, held) -> {
+            if (!held.revoking()) {
+              sticky.put(partition, member.id());
+            } else if (resetting.contains(partition)) {
+              sticky.putIfAbsent(partition, member.id());
+            }
+          });
     }
     List<AssignorMember> subscribers = new ArrayList<>(members.size());
     for (Member member : members) {

@@ -188,10 +188,9 @@ final class LiveGroup {
     return inFlight
         || sessions.isAnyAssignmentUnsent()
         || record.members().stream()
-            .anyMatch(
-                member ->
-                    !member.topicPattern().isEmpty()
-                        || member.topics().stream().anyMatch(topicNames::contains));
+            .anyMatch(member ->
+                !member.topicPattern().isEmpty()
+                    || member.topics().stream().anyMatch(topicNames::contains));
   }
 
   /** Removes timed-out members, and sends partitions that are no longer withheld. */
@@ -227,11 +226,10 @@ final class LiveGroup {
   private void advanceSoon() {
     if (!advancing && !inFlight) {
       advancing = true;
-      coordinator.enqueue(
-          () -> {
-            advancing = false;
-            guarded(List.of(), this::advance);
-          });
+      coordinator.enqueue(() -> {
+        advancing = false;
+        guarded(List.of(), this::advance);
+      });
     }
   }
 

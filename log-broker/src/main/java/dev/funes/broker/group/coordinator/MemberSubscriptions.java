@@ -61,11 +61,10 @@ final class MemberSubscriptions {
   /** Names of the topics that were created, deleted or given more partitions. */
   static Set<String> changedNames(ClusterView former, ClusterView view) {
     return view.changesSince(former).stream()
-        .filter(
-            change ->
-                change.before() == null
-                    || change.after() == null
-                    || change.before().partitionCount() < change.after().partitionCount())
+        .filter(change ->
+            change.before() == null
+                || change.after() == null
+                || change.before().partitionCount() < change.after().partitionCount())
         .map(change -> change.topic().name())
         .collect(Collectors.toSet());
   }

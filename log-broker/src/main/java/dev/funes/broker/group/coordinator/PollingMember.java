@@ -48,12 +48,10 @@ final class PollingMember {
     PollingMember state = new PollingMember(epoch, nowMillis);
     member
         .held()
-        .forEach(
-            (partition, held) ->
-                state.inUse.put(
-                    partition,
-                    new Use(
-                        held.grantedGeneration(), paused || held.revoking() ? 0 : NOT_WITHDRAWN)));
+        .forEach((partition, held) ->
+            state.inUse.put(
+                partition,
+                new Use(held.grantedGeneration(), paused || held.revoking() ? 0 : NOT_WITHDRAWN)));
     return state;
   }
 
@@ -78,17 +76,16 @@ final class PollingMember {
     reported = owned == null ? before : owned;
     return inUse
         .entrySet()
-        .removeIf(
-            each -> {
-              Use use = each.getValue();
-              boolean offerWasLost = use.offeredEpoch > seenEpoch;
-              boolean dropped =
-                  use.withdrawnEpoch <= seenEpoch
-                      && owned != null
-                      && !owned.contains(each.getKey())
-                      && (isCurrent || before.contains(each.getKey()));
-              return offerWasLost || dropped;
-            });
+        .removeIf(each -> {
+          Use use = each.getValue();
+          boolean offerWasLost = use.offeredEpoch > seenEpoch;
+          boolean dropped =
+              use.withdrawnEpoch <= seenEpoch
+                  && owned != null
+                  && !owned.contains(each.getKey())
+                  && (isCurrent || before.contains(each.getKey()));
+          return offerWasLost || dropped;
+        });
   }
 
   private boolean hasAllKept(Set<PartitionId> owned, long seenEpoch) {
@@ -103,16 +100,15 @@ final class PollingMember {
     inUse.keySet().retainAll(member.held().keySet());
     member
         .held()
-        .forEach(
-            (partition, held) -> {
-              Use use = inUse.get(partition);
-              if (isOffered(held, paused)) {
-                inUse.put(
-                    partition, new Use(use == null ? generation : use.offeredEpoch, NOT_WITHDRAWN));
-              } else if (use != null && use.withdrawnEpoch == NOT_WITHDRAWN) {
-                inUse.put(partition, new Use(use.offeredEpoch, generation));
-              }
-            });
+        .forEach((partition, held) -> {
+          Use use = inUse.get(partition);
+          if (isOffered(held, paused)) {
+            inUse.put(
+                partition, new Use(use == null ? generation : use.offeredEpoch, NOT_WITHDRAWN));
+          } else if (use != null && use.withdrawnEpoch == NOT_WITHDRAWN) {
+            inUse.put(partition, new Use(use.offeredEpoch, generation));
+          }
+        });
     return member.held().entrySet().stream()
         .filter(each -> isOffered(each.getValue(), paused))
         .map(Map.Entry::getKey)
@@ -128,12 +124,11 @@ final class PollingMember {
     Set<PartitionId> partitions = new HashSet<>();
     member
         .held()
-        .forEach(
-            (partition, held) -> {
-              if (held.revoking() && !inUse.containsKey(partition)) {
-                partitions.add(partition);
-              }
-            });
+        .forEach((partition, held) -> {
+          if (held.revoking() && !inUse.containsKey(partition)) {
+            partitions.add(partition);
+          }
+        });
     return partitions;
   }
 

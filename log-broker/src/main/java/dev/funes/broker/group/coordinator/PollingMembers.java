@@ -206,14 +206,13 @@ final class PollingMembers {
       Set<String> waiting = new HashSet<>();
       group
           .target()
-          .forEach(
-              (partition, id) -> {
-                Member member = members.get(id);
-                OwnedPartition held = member == null ? null : member.held().get(partition);
-                if (held == null || held.revoking()) {
-                  waiting.add(id);
-                }
-              });
+          .forEach((partition, id) -> {
+            Member member = members.get(id);
+            OwnedPartition held = member == null ? null : member.held().get(partition);
+            if (held == null || held.revoking()) {
+              waiting.add(id);
+            }
+          });
       index = new Index(members, waiting);
     }
     return index;

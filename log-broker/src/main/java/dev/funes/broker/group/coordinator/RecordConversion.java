@@ -102,18 +102,17 @@ final class RecordConversion {
   static ClassicRecord toClassic(GroupRecord record, ClusterView view) {
     List<ClassicMember> members =
         record.members().stream()
-            .map(
-                member ->
-                    new ClassicMember(
-                        member.id(),
-                        member.instanceId(),
-                        member.clientId(),
-                        member.host(),
-                        member.sessionTimeoutMillis(),
-                        member.rebalanceTimeoutMillis(),
-                        member.joinedMillis(),
-                        requireNonNull(member.classic()).protocols(),
-                        assignment(member, view)))
+            .map(member ->
+                new ClassicMember(
+                    member.id(),
+                    member.instanceId(),
+                    member.clientId(),
+                    member.host(),
+                    member.sessionTimeoutMillis(),
+                    member.rebalanceTimeoutMillis(),
+                    member.joinedMillis(),
+                    requireNonNull(member.classic()).protocols(),
+                    assignment(member, view)))
             .toList();
     return new ClassicRecord(
         record.version() + 1,
@@ -170,13 +169,12 @@ final class RecordConversion {
     List<ConsumerProtocol.Partition> partitions = new ArrayList<>();
     member
         .held()
-        .forEach(
-            (partition, held) -> {
-              Topic topic = view.topic(partition.topicId());
-              if (topic != null && !held.revoking() && held.grantedGeneration() <= generation) {
-                partitions.add(new ConsumerProtocol.Partition(topic.name(), partition.partition()));
-              }
-            });
+        .forEach((partition, held) -> {
+          Topic topic = view.topic(partition.topicId());
+          if (topic != null && !held.revoking() && held.grantedGeneration() <= generation) {
+            partitions.add(new ConsumerProtocol.Partition(topic.name(), partition.partition()));
+          }
+        });
     return ConsumerProtocol.encodeAssignment(partitions);
   }
 

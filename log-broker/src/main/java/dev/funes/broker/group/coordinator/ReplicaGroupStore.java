@@ -117,12 +117,11 @@ final class ReplicaGroupStore implements GroupStore {
     return replica
         .consumerGroups()
         .deleteGroup(group, expectedVersion)
-        .whenComplete(
-            (outcome, _) -> {
-              if (outcome instanceof Outcome.Done) {
-                LOG.info("deleted group {}", group);
-              }
-            });
+        .whenComplete((outcome, _) -> {
+          if (outcome instanceof Outcome.Done) {
+            LOG.info("deleted group {}", group);
+          }
+        });
   }
 
   @Override

@@ -54,12 +54,11 @@ final class DefinitionRetries {
     try {
       return attempt
           .make(catalog.current())
-          .exceptionallyCompose(
-              failure ->
-                  switch (BrokerErrors.from(failure).code()) {
-                    case DISK_FULL, LIMIT_EXCEEDED -> completedFuture(Optional.empty());
-                    default -> CompletableFuture.failedFuture(failure);
-                  });
+          .exceptionallyCompose(failure ->
+              switch (BrokerErrors.from(failure).code()) {
+                case DISK_FULL, LIMIT_EXCEEDED -> completedFuture(Optional.empty());
+                default -> CompletableFuture.failedFuture(failure);
+              });
     } catch (BrokerException _) {
       return completedFuture(Optional.empty()); // A rejection counts only after a barrier.
     }
@@ -69,19 +68,18 @@ final class DefinitionRetries {
     return catalog
         .sync()
         .thenCompose(attempt::make)
-        .thenCompose(
-            result -> {
-              if (result.isPresent()) {
-                return completedFuture(result.get());
-              }
-              if (number == ATTEMPTS_MAX) {
-                throw new BrokerException(
-                    BrokerErrors.unavailable(
-                        "the queue was not changed, because it is being changed concurrently or a partition of its topic has no leader"));
-              }
-              return new CompletableFuture<Integer>()
-                  .completeOnTimeout(number + 1, 10L * number * number, TimeUnit.MILLISECONDS)
-                  .thenCompose(next -> repeat(attempt, next));
-            });
+        .thenCompose(result -> {
+          if (result.isPresent()) {
+            return completedFuture(result.get());
+          }
+          if (number == ATTEMPTS_MAX) {
+            throw new BrokerException(
+                BrokerErrors.unavailable(
+                    "the queue was not changed, because it is being changed concurrently or a partition of its topic has no leader"));
+          }
+          return new CompletableFuture<Integer>()
+              .completeOnTimeout(number + 1, 10L * number * number, TimeUnit.MILLISECONDS)
+              .thenCompose(next -> repeat(attempt, next));
+        });
   }
 }

@@ -195,26 +195,24 @@ public final class QueueDefinitions {
     // Starting at the log start offset keeps records that were already removed out of lost_total.
     List<OffsetQuery> queries =
         IntStream.range(0, topic.partitionCount())
-            .mapToObj(
-                partition ->
-                    request.getStartAtEnd() || isRecreated
-                        ? OffsetQuery.latest(topic.name(), partition)
-                        : OffsetQuery.earliest(topic.name(), partition))
+            .mapToObj(partition ->
+                request.getStartAtEnd() || isRecreated
+                    ? OffsetQuery.latest(topic.name(), partition)
+                    : OffsetQuery.earliest(topic.name(), partition))
             .toList();
     return routing
         .offsets()
         .list(queries, false, peers)
-        .thenCompose(
-            offsets -> {
-              if (offsets.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
-                return completedFuture(Optional.empty());
-              }
-              Queue.Builder started = queue.toBuilder();
-              if (offsets.stream().anyMatch(each -> each.offset() > 0)) {
-                offsets.forEach(each -> started.addStartOffsets(each.offset()));
-              }
-              return store(started.build(), topic.topicId(), change);
-            });
+        .thenCompose(offsets -> {
+          if (offsets.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
+            return completedFuture(Optional.empty());
+          }
+          Queue.Builder started = queue.toBuilder();
+          if (offsets.stream().anyMatch(each -> each.offset() > 0)) {
+            offsets.forEach(each -> started.addStartOffsets(each.offset()));
+          }
+          return store(started.build(), topic.topicId(), change);
+        });
   }
 
   private QueueSettings override(QueueSettings settings, QueueSettings given) {
@@ -276,27 +274,25 @@ public final class QueueDefinitions {
     byte[] value = QueueCache.encode(queue);
     return catalog
         .change(change.put(key(queue), CatalogChange.ABSENT, value, topicId, List.of()))
-        .thenApply(
-            result -> {
-              CatalogEntry entry = catalog.current().get(key(queue));
-              boolean stored = entry != null && Arrays.equals(entry.value(), value);
-              if (result instanceof CatalogResult.Conflict(_, boolean retried)
-                  && !(retried && stored)) {
-                return Optional.<Queue>empty();
-              }
-              if (entry == null) {
-                throw new BrokerException(
-                    BrokerErrors.unknownOutcome(
-                        "queue " + queue.getName() + " was created, but this node cannot find it"));
-              }
-              return Optional.of(cache.policies().applyTo(QueueCache.decode(entry)));
-            })
-        .exceptionallyCompose(
-            failure ->
-                switch (BrokerErrors.from(failure).code()) {
-                  case TOPIC_EXISTS, UNKNOWN_TOPIC -> completedFuture(Optional.empty());
-                  default -> CompletableFuture.failedFuture(failure);
-                });
+        .thenApply(result -> {
+          CatalogEntry entry = catalog.current().get(key(queue));
+          boolean stored = entry != null && Arrays.equals(entry.value(), value);
+          if (result instanceof CatalogResult.Conflict(_, boolean retried)
+              && !(retried && stored)) {
+            return Optional.<Queue>empty();
+          }
+          if (entry == null) {
+            throw new BrokerException(
+                BrokerErrors.unknownOutcome(
+                    "queue " + queue.getName() + " was created, but this node cannot find it"));
+          }
+          return Optional.of(cache.policies().applyTo(QueueCache.decode(entry)));
+        })
+        .exceptionallyCompose(failure ->
+            switch (BrokerErrors.from(failure).code()) {
+              case TOPIC_EXISTS, UNKNOWN_TOPIC -> completedFuture(Optional.empty());
+              default -> CompletableFuture.failedFuture(failure);
+            });
   }
 
   /** Changes the settings that are present in the request. See {@link #create}. */
@@ -348,15 +344,13 @@ public final class QueueDefinitions {
                   : CatalogChange.NONE;
           return check
               .apply(before, after)
-              .thenCompose(
-                  _ ->
-                      catalog.change(
-                          change.put(entry.key(), entry.version(), QueueCache.encode(after))))
-              .thenApply(
-                  result ->
-                      result instanceof CatalogResult.Changed
-                          ? Optional.of(cache.policies().applyTo(after))
-                          : Optional.empty());
+              .thenCompose(_ ->
+                  catalog.change(
+                      change.put(entry.key(), entry.version(), QueueCache.encode(after))))
+              .thenApply(result ->
+                  result instanceof CatalogResult.Changed
+                      ? Optional.of(cache.policies().applyTo(after))
+                      : Optional.empty());
         });
   }
 
@@ -378,18 +372,16 @@ public final class QueueDefinitions {
           boolean withTopic = entry.ownsTopic() && mayDeleteTopic;
           return catalog
               .change(withTopic ? change.deleteTopicIfUnused(entry.topicId()) : change)
-              .thenApply(
-                  result -> {
-                    if (result instanceof CatalogResult.Conflict(_, boolean retried)
-                        && !(retried && cache.isDeleted(entry.id()))) {
-                      return Optional.empty();
-                    }
-                    boolean topicDeleted =
-                        withTopic
-                            && TopicResolver.isDeleted(routing.replica().view(), entry.topicId());
-                    return Optional.of(
-                        DeleteQueueResponse.newBuilder().setTopicDeleted(topicDeleted).build());
-                  });
+              .thenApply(result -> {
+                if (result instanceof CatalogResult.Conflict(_, boolean retried)
+                    && !(retried && cache.isDeleted(entry.id()))) {
+                  return Optional.empty();
+                }
+                boolean topicDeleted =
+                    withTopic && TopicResolver.isDeleted(routing.replica().view(), entry.topicId());
+                return Optional.of(
+                    DeleteQueueResponse.newBuilder().setTopicDeleted(topicDeleted).build());
+              });
         });
   }
 

@@ -252,12 +252,11 @@ public final class QueueRules {
     QueueSettings.Builder stored = settings.toBuilder();
     POLICY_DEFAULTS
         .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (settings.getField(field).equals(value)) {
-                stored.clearField(field);
-              }
-            });
+        .forEach((field, value) -> {
+          if (settings.getField(field).equals(value)) {
+            stored.clearField(field);
+          }
+        });
     return stored.build();
   }
 

@@ -23,12 +23,11 @@ final class StreamRules {
   static void requireValid(QueueSettings settings) {
     FIXED
         .getAllFields()
-        .forEach(
-            (field, value) ->
-                QueueRules.require(
-                    settings.getField(field).equals(value),
-                    field.getName(),
-                    "not be changed for a stream"));
+        .forEach((field, value) ->
+            QueueRules.require(
+                settings.getField(field).equals(value),
+                field.getName(),
+                "not be changed for a stream"));
     StreamSettings stream = settings.getStream();
     QueueRules.require(
         stream.getRetentionMillis() >= 0

@@ -54,22 +54,17 @@ final class LeaderRenewals {
         new HashMap<>();
     request.getHoldersList().stream()
         .collect(Collectors.groupingBy(HolderRenewal::getParts))
-        .forEach(
-            (target, renewals) ->
-                results.put(
-                    target,
-                    queues
-                        .submit(target, new RenewCall(renewals, members))
-                        .thenApply(List::iterator)));
+        .forEach((target, renewals) ->
+            results.put(
+                target,
+                queues.submit(target, new RenewCall(renewals, members)).thenApply(List::iterator)));
     return CompletableFuture.allOf(results.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              var response = RenewHoldersResponse.newBuilder();
-              for (HolderRenewal each : request.getHoldersList()) {
-                response.addResults(
-                    Objects.requireNonNull(results.get(each.getParts())).join().next());
-              }
-              return response.setRoster(members.isEmpty() ? 0 : request.getRoster()).build();
-            });
+        .thenApply(_ -> {
+          var response = RenewHoldersResponse.newBuilder();
+          for (HolderRenewal each : request.getHoldersList()) {
+            response.addResults(Objects.requireNonNull(results.get(each.getParts())).join().next());
+          }
+          return response.setRoster(members.isEmpty() ? 0 : request.getRoster()).build();
+        });
   }
 }

@@ -181,10 +181,8 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
         context
             .queues()
             .find(target.queueId())
-            .thenCompose(
-                queue ->
-                    asLeader(
-                        raftGroup.value(), leadership -> leadership.runner(queue).submit(call))),
+            .thenCompose(queue ->
+                asLeader(raftGroup.value(), leadership -> leadership.runner(queue).submit(call))),
         end);
   }
 
@@ -261,19 +259,17 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
         leadership -> {
           List<CompletableFuture<DescribePartsResponse.Parts>> results =
               request.getQueuesList().stream()
-                  .map(
-                      target ->
-                          orIfDeleted(
-                              describe(leadership, target, request),
-                              DescribePartsResponse.Parts.getDefaultInstance()))
+                  .map(target ->
+                      orIfDeleted(
+                          describe(leadership, target, request),
+                          DescribePartsResponse.Parts.getDefaultInstance()))
                   .toList();
           return allOf(results)
               .thenCompose(_ -> leadership.confirm())
-              .thenApply(
-                  _ ->
-                      DescribePartsResponse.newBuilder()
-                          .addAllQueues(results.stream().map(CompletableFuture::join).toList())
-                          .build());
+              .thenApply(_ ->
+                  DescribePartsResponse.newBuilder()
+                      .addAllQueues(results.stream().map(CompletableFuture::join).toList())
+                      .build());
         });
   }
 
@@ -288,35 +284,33 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       QueueLeadership leadership, QueueParts target, DescribePartsRequest request) {
     return find(target)
         .thenApply(leadership::runner)
-        .thenCompose(
-            runner ->
-                request.getCountDelayed()
-                    ? runner.submit(new CountDelayedCall()).thenApply(_ -> runner)
-                    : CompletableFuture.completedFuture(runner))
-        .thenCompose(
-            runner ->
-                runner
-                    .submit(
-                        (request.getBacklogOnly()
-                                ? new BacklogCall()
-                                : new DescribeCall(request.getConsumerDetails()))
-                            .expectMoveEpoch(target.getMoveEpoch()))
-                    .thenApplyAsync(
-                        described -> {
-                          DescribePartsResponse.Parts.Builder response =
-                              described.consumers().toBuilder()
-                                  .setConsumersIncomplete(
-                                      leadership.awaitsConsumers(runner.queue())
-                                          || runner.awaitsConsumers());
-                          for (QueuePartitionFigures snapshot : described.partitions()) {
-                            QueuePartition.Builder partition = runner.figures().read(snapshot);
-                            Optional.ofNullable(described.blockingKeys().get(snapshot.partition()))
-                                .ifPresent(partition::setBlockingKey);
-                            response.addPartitions(partition);
-                          }
-                          return response.build();
-                        },
-                        context.fetches()));
+        .thenCompose(runner ->
+            request.getCountDelayed()
+                ? runner.submit(new CountDelayedCall()).thenApply(_ -> runner)
+                : CompletableFuture.completedFuture(runner))
+        .thenCompose(runner ->
+            runner
+                .submit(
+                    (request.getBacklogOnly()
+                            ? new BacklogCall()
+                            : new DescribeCall(request.getConsumerDetails()))
+                        .expectMoveEpoch(target.getMoveEpoch()))
+                .thenApplyAsync(
+                    described -> {
+                      DescribePartsResponse.Parts.Builder response =
+                          described.consumers().toBuilder()
+                              .setConsumersIncomplete(
+                                  leadership.awaitsConsumers(runner.queue())
+                                      || runner.awaitsConsumers());
+                      for (QueuePartitionFigures snapshot : described.partitions()) {
+                        QueuePartition.Builder partition = runner.figures().read(snapshot);
+                        Optional.ofNullable(described.blockingKeys().get(snapshot.partition()))
+                            .ifPresent(partition::setBlockingKey);
+                        response.addPartitions(partition);
+                      }
+                      return response.build();
+                    },
+                    context.fetches()));
   }
 
   private <T> CompletableFuture<T> submit(QueueParts target, QueueCall<T> call) {
@@ -328,16 +322,13 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       QueueLeadership leadership, QueueParts target, QueueCall<T> call) {
     var _ =
         find(target)
-            .thenAccept(
-                queue -> {
-                  var _ =
-                      leadership.runner(queue).submit(call.expectMoveEpoch(target.getMoveEpoch()));
-                })
-            .exceptionally(
-                failure -> {
-                  call.fail(BrokerErrors.from(failure), false);
-                  return null;
-                });
+            .thenAccept(queue -> {
+              var _ = leadership.runner(queue).submit(call.expectMoveEpoch(target.getMoveEpoch()));
+            })
+            .exceptionally(failure -> {
+              call.fail(BrokerErrors.from(failure), false);
+              return null;
+            });
     return call.result();
   }
 
@@ -390,14 +381,13 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   private static <T> CompletableFuture<T> confirmed(QueueLeadership leadership, T response) {
     return leadership
         .confirm()
-        .handle(
-            (_, failure) -> {
-              if (failure != null) {
-                throw new BrokerException(
-                    BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
-              }
-              return response;
-            });
+        .handle((_, failure) -> {
+          if (failure != null) {
+            throw new BrokerException(
+                BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
+          }
+          return response;
+        });
   }
 
   private long elapsedMillis() {
@@ -407,11 +397,10 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   }
 
   private static <T> CompletableFuture<T> orIfDeleted(CompletableFuture<T> result, T deleted) {
-    return result.exceptionallyCompose(
-        failure ->
-            BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_QUEUE
-                ? CompletableFuture.completedFuture(deleted)
-                : CompletableFuture.failedFuture(failure));
+    return result.exceptionallyCompose(failure ->
+        BrokerErrors.from(failure).code() == ErrorCode.UNKNOWN_QUEUE
+            ? CompletableFuture.completedFuture(deleted)
+            : CompletableFuture.failedFuture(failure));
   }
 
   private static CompletableFuture<Void> allOf(Collection<? extends CompletableFuture<?>> futures) {

@@ -220,13 +220,12 @@ final class QueueRunner {
   private void whenWritten(
       LoadedQueueState state, QueueStep step, CompletableFuture<StepWriter.Result> write) {
     var _ =
-        write.thenAccept(
-            result -> {
-              if (result instanceof StepWriter.Applied) {
-                participant.reserveNextEntry();
-              }
-              execute(() -> guarded(() -> written(state, step, result)));
-            });
+        write.thenAccept(result -> {
+          if (result instanceof StepWriter.Applied) {
+            participant.reserveNextEntry();
+          }
+          execute(() -> guarded(() -> written(state, step, result)));
+        });
   }
 
   private void written(LoadedQueueState state, QueueStep step, StepWriter.Result result) {
@@ -282,14 +281,13 @@ final class QueueRunner {
     var _ =
         leadership
             .confirm()
-            .whenComplete(
-                (_, failure) -> {
-                  if (failure == null) {
-                    complete(call);
-                  } else {
-                    call.fail(BrokerErrors.from(failure), false);
-                  }
-                });
+            .whenComplete((_, failure) -> {
+              if (failure == null) {
+                complete(call);
+              } else {
+                call.fail(BrokerErrors.from(failure), false);
+              }
+            });
   }
 
   private void complete(QueueCall<?> call) {

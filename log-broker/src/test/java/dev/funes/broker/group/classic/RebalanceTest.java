@@ -178,11 +178,9 @@ class RebalanceTest {
   @Test
   void metadataAndAssignmentsAreLimited() {
     OpaqueBytes large = OpaqueBytes.copyOf(new byte[ClassicLimits.METADATA_BYTES_MAX]);
-    assertThatThrownBy(
-            () ->
-                ClassicLimits.require(
-                    request(
-                        "", "", List.of(new Protocol("a", large), new Protocol("b", bytes("x"))))))
+    assertThatThrownBy(() ->
+            ClassicLimits.require(
+                request("", "", List.of(new Protocol("a", large), new Protocol("b", bytes("x"))))))
         .hasMessage("protocols.metadata must have at most 1048576 bytes, has 1048577");
     Join join = request("", "", List.of(new Protocol("range", large)));
     var first = group.join(join);

@@ -108,13 +108,12 @@ final class AssignmentFixture {
   static Map<PartitionId, String> moved(
       Map<PartitionId, String> before, Map<PartitionId, String> after) {
     Map<PartitionId, String> moved = new HashMap<>();
-    before.forEach(
-        (partition, owner) -> {
-          String now = after.getOrDefault(partition, "");
-          if (!now.equals(owner)) {
-            moved.put(partition, now);
-          }
-        });
+    before.forEach((partition, owner) -> {
+      String now = after.getOrDefault(partition, "");
+      if (!now.equals(owner)) {
+        moved.put(partition, now);
+      }
+    });
     return moved;
   }
 
@@ -127,26 +126,24 @@ final class AssignmentFixture {
           members.stream().anyMatch(member -> member.topicIds().contains(each.topicId()));
       assertThat(target.containsKey(each)).as("%s has an owner", each).isEqualTo(read);
     }
-    target.forEach(
-        (partition, owner) ->
-            assertThat(byId)
-                .extractingByKey(owner)
-                .matches(each -> each.topicIds().contains(partition.topicId())));
+    target.forEach((partition, owner) ->
+        assertThat(byId)
+            .extractingByKey(owner)
+            .matches(each -> each.topicIds().contains(partition.topicId())));
   }
 
   /** Asserts that no partition could move to a member that has at least two fewer. */
   void requireEven(Map<PartitionId, String> target) {
     Map<String, Integer> loads = loads(target);
-    target.forEach(
-        (partition, owner) -> {
-          for (AssignorMember other : members) {
-            if (other.topicIds().contains(partition.topicId())) {
-              assertThat(loads.getOrDefault(owner, 0) - loads.getOrDefault(other.memberId(), 0))
-                  .as("what %s has more than %s of %s", owner, other, loads)
-                  .isLessThanOrEqualTo(1);
-            }
-          }
-        });
+    target.forEach((partition, owner) -> {
+      for (AssignorMember other : members) {
+        if (other.topicIds().contains(partition.topicId())) {
+          assertThat(loads.getOrDefault(owner, 0) - loads.getOrDefault(other.memberId(), 0))
+              .as("what %s has more than %s of %s", owner, other, loads)
+              .isLessThanOrEqualTo(1);
+        }
+      }
+    });
   }
 
   /** Assumes equal subscriptions. The most loaded members keep the larger shares. */

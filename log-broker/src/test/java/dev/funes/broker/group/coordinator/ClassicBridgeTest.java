@@ -88,10 +88,8 @@ class ClassicBridgeTest {
                     consumed(clients), polling.assignment().stream().map(PartitionId::partition)))
             .doesNotHaveDuplicates();
       }
-      clients.removeIf(
-          client ->
-              store.record(GROUP).members().stream()
-                  .noneMatch(each -> each.id().equals(client.id)));
+      clients.removeIf(client ->
+          store.record(GROUP).members().stream().noneMatch(each -> each.id().equals(client.id)));
       send(new ClassicRequest.Leave("polling", ""));
       for (int step = 0; step < 5_000 && store.runningClassic(GROUP) == null; step++) {
         clients.get(random.nextInt(clients.size())).step(false);

@@ -185,13 +185,12 @@ class GroupStepTest {
     assertThat(group.member("a").held()).as("nothing before all have released").isEmpty();
     group.settle();
     Map<PartitionId, Map.Entry<String, OwnedPartition>> after = group.holders();
-    before.forEach(
-        (each, holder) -> {
-          Map.Entry<String, OwnedPartition> now = after.getOrDefault(each, holder);
-          assertThat(now.getKey()).isEqualTo(holder.getKey());
-          assertThat(now.getValue().grantedGeneration())
-              .isGreaterThan(holder.getValue().grantedGeneration());
-        });
+    before.forEach((each, holder) -> {
+      Map.Entry<String, OwnedPartition> now = after.getOrDefault(each, holder);
+      assertThat(now.getKey()).isEqualTo(holder.getKey());
+      assertThat(now.getValue().grantedGeneration())
+          .isGreaterThan(holder.getValue().grantedGeneration());
+    });
     assertThat(group.allHeld()).hasSize(topic.partitionCount());
   }
 
@@ -299,18 +298,17 @@ class GroupStepTest {
     Map<PartitionId, Map.Entry<String, OwnedPartition>> now = group.holders();
     Set<String> ids = new HashSet<>();
     group.record.members().forEach(member -> ids.add(member.id()));
-    before.forEach(
-        (partition, holder) -> {
-          Map.Entry<String, OwnedPartition> holds = now.get(partition);
-          boolean same = holds != null && holds.getKey().equals(holder.getKey());
-          if (!same && ids.contains(holder.getKey())) {
-            assertThat(holder.getValue().revoking()).as("%s was marked", partition).isTrue();
-          }
-          if (holds != null && same && !holder.getValue().revoking()) {
-            assertThat(holds.getValue().grantedGeneration())
-                .isEqualTo(holder.getValue().grantedGeneration());
-          }
-        });
+    before.forEach((partition, holder) -> {
+      Map.Entry<String, OwnedPartition> holds = now.get(partition);
+      boolean same = holds != null && holds.getKey().equals(holder.getKey());
+      if (!same && ids.contains(holder.getKey())) {
+        assertThat(holder.getValue().revoking()).as("%s was marked", partition).isTrue();
+      }
+      if (holds != null && same && !holder.getValue().revoking()) {
+        assertThat(holds.getValue().grantedGeneration())
+            .isEqualTo(holder.getValue().grantedGeneration());
+      }
+    });
     assertThat(step.next().reset() != null && step.offsets() != null).isFalse();
   }
 
@@ -323,17 +321,16 @@ class GroupStepTest {
         assertThat(holders).containsKey(topic.partition(number));
       }
     }
-    holders.forEach(
-        (partition, holder) -> {
-          assertThat(holder.getValue().revoking()).isFalse();
-          int most = group.member(holder.getKey()).held().size();
-          int least =
-              group.record.members().stream()
-                  .filter(each -> subscriptions.topicIds(each).contains(partition.topicId()))
-                  .map(each -> each.held().size())
-                  .min(Comparator.naturalOrder())
-                  .orElseThrow();
-          assertThat(most - least).isLessThanOrEqualTo(1);
-        });
+    holders.forEach((partition, holder) -> {
+      assertThat(holder.getValue().revoking()).isFalse();
+      int most = group.member(holder.getKey()).held().size();
+      int least =
+          group.record.members().stream()
+              .filter(each -> subscriptions.topicIds(each).contains(partition.topicId()))
+              .map(each -> each.held().size())
+              .min(Comparator.naturalOrder())
+              .orElseThrow();
+      assertThat(most - least).isLessThanOrEqualTo(1);
+    });
   }
 }

@@ -104,12 +104,11 @@ final class StepGroup {
     Set<PartitionId> revoking = new TreeSet<>();
     member(id)
         .held()
-        .forEach(
-            (partition, held) -> {
-              if (held.revoking()) {
-                revoking.add(partition);
-              }
-            });
+        .forEach((partition, held) -> {
+          if (held.revoking()) {
+            revoking.add(partition);
+          }
+        });
     return revoking;
   }
 

@@ -23,11 +23,10 @@ class QueueAttributesTest {
     assertThatThrownBy(
             () -> alter(AlterQueueRequest.newBuilder().addRemovedAttributes("gateway.name")))
         .hasMessageContaining("gateway.");
-    assertThatThrownBy(
-            () ->
-                alter(
-                    AlterQueueRequest.newBuilder()
-                        .putAttributes("b", "x".repeat(QueueRules.ATTRIBUTE_BYTES_MAX - 1))))
+    assertThatThrownBy(() ->
+            alter(
+                AlterQueueRequest.newBuilder()
+                    .putAttributes("b", "x".repeat(QueueRules.ATTRIBUTE_BYTES_MAX - 1))))
         .hasMessageContaining("at most 16384 bytes");
   }
 

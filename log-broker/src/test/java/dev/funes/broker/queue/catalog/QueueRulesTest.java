@@ -180,13 +180,12 @@ class QueueRulesTest {
             settings().setLeaseMillis(43_200_001),
             "delay_millis above 7 days",
             settings().setDelayMillis(604_800_001))
-        .forEach(
-            (name, given) -> {
-              QueueSettings all = QueueRules.override(QueueRules.DEFAULTS, given.build());
-              assertThat(QueueRules.beyondLevel(all, 6)).contains(name);
-              assertThat(QueueRules.beyondLevel(all, 7)).isEmpty();
-              assertThat(QueueRules.fromStored(QueueRules.toStored(all))).isEqualTo(all);
-            });
+        .forEach((name, given) -> {
+          QueueSettings all = QueueRules.override(QueueRules.DEFAULTS, given.build());
+          assertThat(QueueRules.beyondLevel(all, 6)).contains(name);
+          assertThat(QueueRules.beyondLevel(all, 7)).isEmpty();
+          assertThat(QueueRules.fromStored(QueueRules.toStored(all))).isEqualTo(all);
+        });
   }
 
   private static QueueSettings override(QueueSettings settings, QueueSettings.Builder given) {

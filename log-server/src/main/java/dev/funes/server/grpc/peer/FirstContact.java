@@ -61,17 +61,16 @@ public final class FirstContact {
         channels.add(channel);
         calls.add(
             call(channel, millisMax)
-                .handle(
-                    (response, failure) -> {
-                      if (failure == null) {
-                        PeerView view = view(response);
-                        responses.add(view);
-                        if (view.founded()) {
-                          enough.complete(null);
-                        }
-                      }
-                      return null;
-                    }));
+                .handle((response, failure) -> {
+                  if (failure == null) {
+                    PeerView view = view(response);
+                    responses.add(view);
+                    if (view.founded()) {
+                      enough.complete(null);
+                    }
+                  }
+                  return null;
+                }));
       }
       var _ =
           CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
@@ -90,12 +89,11 @@ public final class FirstContact {
   private static CompletableFuture<DescribeClusterResponse> call(
       ManagedChannel channel, long millisMax) {
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
-    return FutureObserver.call(
-        response ->
-            ClusterServiceGrpc.newStub(channel)
-                .withWaitForReady()
-                .withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS)
-                .describeCluster(request, response));
+    return FutureObserver.call(response ->
+        ClusterServiceGrpc.newStub(channel)
+            .withWaitForReady()
+            .withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS)
+            .describeCluster(request, response));
   }
 
   private static PeerView view(DescribeClusterResponse response) {

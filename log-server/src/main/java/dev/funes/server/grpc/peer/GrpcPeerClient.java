@@ -153,12 +153,11 @@ public final class GrpcPeerClient implements PeerClient {
     AllocateProducerIdRequest request =
         AllocateProducerIdRequest.newBuilder().setForwarded(true).build();
     return read(node, request, AllocateProducerIdResponse.class)
-        .thenApply(
-            response ->
-                new ProducerGrant(
-                    response.getProducerId(),
-                    response.getProducerEpoch(),
-                    response.getBatchBytesMax()));
+        .thenApply(response ->
+            new ProducerGrant(
+                response.getProducerId(),
+                response.getProducerEpoch(),
+                response.getBatchBytesMax()));
   }
 
   @Override
@@ -174,20 +173,18 @@ public final class GrpcPeerClient implements PeerClient {
   public CompletableFuture<DescribeClusterResponse> describe(NodeEndpoint node) {
     ManagedChannel channel = peers.dialer().channelTo(node).build();
     DescribeClusterRequest request = DescribeClusterRequest.newBuilder().setLocalOnly(true).build();
-    return FutureObserver.<DescribeClusterResponse>call(
-            observer ->
-                ClusterServiceGrpc.newStub(channel)
-                    .withDeadlineAfter(DESCRIBE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                    .describeCluster(request, observer))
-        .exceptionally(
-            failure -> {
-              throw new BrokerException(
-                  BrokerErrors.unavailable(
-                      "node "
-                          + node.id()
-                          + " did not respond: "
-                          + BrokerErrors.unwrap(failure).getMessage()));
-            })
+    return FutureObserver.<DescribeClusterResponse>call(observer ->
+            ClusterServiceGrpc.newStub(channel)
+                .withDeadlineAfter(DESCRIBE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .describeCluster(request, observer))
+        .exceptionally(failure -> {
+          throw new BrokerException(
+              BrokerErrors.unavailable(
+                  "node "
+                      + node.id()
+                      + " did not respond: "
+                      + BrokerErrors.unwrap(failure).getMessage()));
+        })
         .whenComplete((_, _) -> channel.shutdownNow());
   }
 
@@ -206,23 +203,20 @@ public final class GrpcPeerClient implements PeerClient {
       return CompletableFuture.failedFuture(e);
     }
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS);
-    return FutureObserver.<Message>call(
-            observer ->
-                ClientCalls.asyncUnaryCall(
-                    channel.newCall(method(request), options), request, observer))
-        .handle(
-            (message, failure) -> {
-              if (failure == null) {
-                return response.cast(message);
-              }
-              Throwable cause = BrokerErrors.unwrap(failure);
-              BrokerError carried = ErrorMapping.carried(cause);
-              throw new BrokerException(
-                  carried != null
-                      ? carried
-                      : noResponse.apply(
-                          "node " + node + " did not respond: " + cause.getMessage()));
-            });
+    return FutureObserver.<Message>call(observer ->
+            ClientCalls.asyncUnaryCall(
+                channel.newCall(method(request), options), request, observer))
+        .handle((message, failure) -> {
+          if (failure == null) {
+            return response.cast(message);
+          }
+          Throwable cause = BrokerErrors.unwrap(failure);
+          BrokerError carried = ErrorMapping.carried(cause);
+          throw new BrokerException(
+              carried != null
+                  ? carried
+                  : noResponse.apply("node " + node + " did not respond: " + cause.getMessage()));
+        });
   }
 
   @Override
@@ -243,24 +237,21 @@ public final class GrpcPeerClient implements PeerClient {
     // Dependent work must not inherit the context, which may be cancelled.
     CompletableFuture<R> result = new CompletableFuture<>();
     var _ =
-        call.whenComplete(
-            (message, failure) ->
-                Context.ROOT.run(
-                    () -> {
-                      if (failure == null) {
-                        result.complete(message);
-                      } else {
-                        result.completeExceptionally(failure);
-                      }
-                    }));
+        call.whenComplete((message, failure) ->
+            Context.ROOT.run(() -> {
+              if (failure == null) {
+                result.complete(message);
+              } else {
+                result.completeExceptionally(failure);
+              }
+            }));
     // A response arrives before the end of its stream, which cancelling would then reset.
     var _ =
-        result.whenComplete(
-            (_, _) -> {
-              if (!call.isDone()) {
-                detached.cancel(null);
-              }
-            });
+        result.whenComplete((_, _) -> {
+          if (!call.isDone()) {
+            detached.cancel(null);
+          }
+        });
     return result;
   }
 

@@ -62,21 +62,19 @@ public record IdentitySurvey(Map<NodeEndpoint, PeerIdentity> identities, boolean
             IdentityServiceGrpc.newStub(channels.getLast())
                 .withDeadlineAfter(millisMax, TimeUnit.MILLISECONDS);
         var _ =
-            FutureObserver.<IdentifyResponse>call(
-                    response ->
-                        (reconnects ? stub.withWaitForReady() : stub).identify(request, response))
+            FutureObserver.<IdentifyResponse>call(response ->
+                    (reconnects ? stub.withWaitForReady() : stub).identify(request, response))
                 .thenAccept(
                     response -> identities.put(node, IdentityText.decode(response.getIdentity())))
-                .whenComplete(
-                    (_, failure) -> {
-                      if (failure != null) {
-                        LOG.debug("{} did not identify itself", node.clientAddress(), failure);
-                        hasOlderVersion.compareAndSet(
-                            false,
-                            Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED);
-                      }
-                      ended.release();
-                    });
+                .whenComplete((_, failure) -> {
+                  if (failure != null) {
+                    LOG.debug("{} did not identify itself", node.clientAddress(), failure);
+                    hasOlderVersion.compareAndSet(
+                        false,
+                        Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED);
+                  }
+                  ended.release();
+                });
       }
       int left = nodes.size();
       while (left > 0

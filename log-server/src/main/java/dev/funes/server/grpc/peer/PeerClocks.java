@@ -51,9 +51,8 @@ final class PeerClocks implements AutoCloseable {
   CompletableFuture<Optional<PeerSample>> read(NodeId node, boolean changed) {
     return completedFuture(node)
         .thenCompose(_ -> sample(node, changed))
-        .thenCompose(
-            first ->
-                roundTrip(first) <= PRECISE_MICROS ? completedFuture(first) : sample(node, false))
+        .thenCompose(first ->
+            roundTrip(first) <= PRECISE_MICROS ? completedFuture(first) : sample(node, false))
         .thenApply(sample -> Optional.of(sample).filter(PeerClocks::isUsable))
         .exceptionally(_ -> Optional.empty());
   }
@@ -73,11 +72,10 @@ final class PeerClocks implements AutoCloseable {
     long sent = host.monotonicMicros();
     return FutureObserver.<ReadClockResponse>call(response -> stub.readClock(request, response))
         .thenApply(response -> reading(node, response))
-        .exceptionallyCompose(
-            failure ->
-                Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-                    ? ofEarlierRelease(channel)
-                    : failedFuture(failure))
+        .exceptionallyCompose(failure ->
+            Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
+                ? ofEarlierRelease(channel)
+                : failedFuture(failure))
         .thenApply(reading -> new PeerSample(reading, sent, host.monotonicMicros()));
   }
 

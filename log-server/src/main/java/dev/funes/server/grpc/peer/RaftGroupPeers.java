@@ -78,12 +78,11 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
             .withDeadlineAfter(APPLIED_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return FutureObserver.<DescribeReplicaResponse>call(
             observer -> stub.describeReplica(request, observer))
-        .thenCompose(
-            response ->
-                response.getStopping()
-                    ? CompletableFuture.failedFuture(
-                        new NodeStoppingException("node " + of.id() + " is shutting down"))
-                    : CompletableFuture.completedFuture(response.getAppliedIndex()));
+        .thenCompose(response ->
+            response.getStopping()
+                ? CompletableFuture.failedFuture(
+                    new NodeStoppingException("node " + of.id() + " is shutting down"))
+                : CompletableFuture.completedFuture(response.getAppliedIndex()));
   }
 
   @Override
@@ -111,10 +110,8 @@ final class RaftGroupPeers implements ReplicaPeers, AutoCloseable {
             .withDeadlineAfter(PROBE_MILLIS_MAX, TimeUnit.MILLISECONDS);
     return FutureObserver.<CompareSpeedResponse>call(
             observer -> stub.compareSpeed(request, observer))
-        .thenApply(
-            theirs ->
-                new NodeDelays(
-                    theirs.getDiskMillis(), theirs.getCpuMillis(), theirs.getLinkMillis()));
+        .thenApply(theirs ->
+            new NodeDelays(theirs.getDiskMillis(), theirs.getCpuMillis(), theirs.getLinkMillis()));
   }
 
   private static VoterRemovalOutcome outcome(ForgetReplicaResponse response) {

@@ -162,12 +162,11 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
         () ->
             replica
                 .reaches(nodes(request))
-                .thenApply(
-                    reach ->
-                        ProbeLinksResponse.newBuilder()
-                            .setAllReached(reach.allReached())
-                            .setEntriesPort(reach.entriesPort())
-                            .build()));
+                .thenApply(reach ->
+                    ProbeLinksResponse.newBuilder()
+                        .setAllReached(reach.allReached())
+                        .setEntriesPort(reach.entriesPort())
+                        .build()));
   }
 
   private static Set<NodeId> nodes(ProbeLinksRequest request) {
@@ -225,13 +224,12 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
             .setManifest(ByteString.copyFrom(listing.manifest().duplicate()));
     listing
         .files()
-        .forEach(
-            file ->
-                response.addFiles(
-                    CheckpointFile.newBuilder()
-                        .setName(file.name())
-                        .setSizeBytes(file.sizeBytes())
-                        .setCrc32C(file.crc32c())));
+        .forEach(file ->
+            response.addFiles(
+                CheckpointFile.newBuilder()
+                    .setName(file.name())
+                    .setSizeBytes(file.sizeBytes())
+                    .setCrc32C(file.crc32c())));
     return response.build();
   }
 

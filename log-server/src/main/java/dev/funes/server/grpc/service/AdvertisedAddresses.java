@@ -34,15 +34,14 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
     this.replica = replica;
     this.peers = peers;
     this.rounds = new PollRounds(replica.self());
-    configured.forEach(
-        (node, address) ->
-            byNodeId.put(
-                node.value(),
-                NodeAddress.newBuilder()
-                    .setNodeId(node.value())
-                    .setHost(address.host())
-                    .setPort(address.port())
-                    .build()));
+    configured.forEach((node, address) ->
+        byNodeId.put(
+            node.value(),
+            NodeAddress.newBuilder()
+                .setNodeId(node.value())
+                .setHost(address.host())
+                .setPort(address.port())
+                .build()));
   }
 
   boolean isEmpty() {

@@ -135,14 +135,13 @@ final class ConsumeCall implements StreamObserver<ConsumeRequest>, QueueSink {
     var _ =
         CompletableFuture.completedFuture(open)
             .thenCompose(_ -> queues.consume(context, open, this))
-            .whenComplete(
-                (started, failure) -> {
-                  if (failure == null) {
-                    begin(started);
-                  } else {
-                    fail(BrokerErrors.from(failure));
-                  }
-                });
+            .whenComplete((started, failure) -> {
+              if (failure == null) {
+                begin(started);
+              } else {
+                fail(BrokerErrors.from(failure));
+              }
+            });
   }
 
   private synchronized void begin(QueueSession started) {

@@ -53,16 +53,14 @@ final class FetchCall implements FetchSink {
     }
     responses.setOnReadyThreshold(session.unsentBytesMax());
     call.session = session;
-    responses.setOnReadyHandler(
-        () -> {
-          call.output.drain();
-          session.onReady();
-        });
-    responses.setOnCancelHandler(
-        () -> {
-          call.output.discard();
-          session.cancel();
-        });
+    responses.setOnReadyHandler(() -> {
+      call.output.drain();
+      session.onReady();
+    });
+    responses.setOnCancelHandler(() -> {
+      call.output.discard();
+      session.cancel();
+    });
     session.start();
   }
 

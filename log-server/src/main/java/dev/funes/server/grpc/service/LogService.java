@@ -61,11 +61,10 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
             .build();
     List<ServerMethodDefinition<?, ?>> methods =
         new ArrayList<>(LogServiceGrpc.bindService(this).getMethods());
-    methods.replaceAll(
-        method ->
-            method.getMethodDescriptor().equals(usual)
-                ? ServerMethodDefinition.create(inPlace, this::startProduce)
-                : method);
+    methods.replaceAll(method ->
+        method.getMethodDescriptor().equals(usual)
+            ? ServerMethodDefinition.create(inPlace, this::startProduce)
+            : method);
     ServiceDescriptor.Builder described =
         ServiceDescriptor.newBuilder(LogServiceGrpc.SERVICE_NAME)
             .setSchemaDescriptor(LogServiceGrpc.getServiceDescriptor().getSchemaDescriptor());
@@ -78,10 +77,9 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
   private ServerCall.Listener<ProduceRequest> startProduce(
       ServerCall<ProduceRequest, ProduceResponse> call, Metadata headers) {
     boolean notices = ThrottleNotices.areRequested(headers);
-    return ServerCalls.<ProduceRequest, ProduceResponse>asyncBidiStreamingCall(
-            responses ->
-                ProduceCall.open(
-                    log, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
+    return ServerCalls.<ProduceRequest, ProduceResponse>asyncBidiStreamingCall(responses ->
+            ProduceCall.open(
+                log, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
         .startCall(call, headers);
   }
 
@@ -128,12 +126,11 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
         request.getForwarded(),
         context ->
             log.allocateProducerId(context)
-                .thenApply(
-                    grant ->
-                        AllocateProducerIdResponse.newBuilder()
-                            .setProducerId(grant.producerId())
-                            .setProducerEpoch(grant.producerEpoch())
-                            .setBatchBytesMax(grant.batchBytesMax())
-                            .build()));
+                .thenApply(grant ->
+                    AllocateProducerIdResponse.newBuilder()
+                        .setProducerId(grant.producerId())
+                        .setProducerEpoch(grant.producerEpoch())
+                        .setBatchBytesMax(grant.batchBytesMax())
+                        .build()));
   }
 }

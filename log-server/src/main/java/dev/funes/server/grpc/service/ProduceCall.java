@@ -181,13 +181,12 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   /** A large batch gives way to small ones, so it can take longer than the client's timeout. */
   private void sendNoticesUntil(CompletableFuture<?> appended) {
-    NEXT_NOTICE.execute(
-        () -> {
-          if (!appended.isDone() && !responses.isCancelled()) {
-            onThrottled.run();
-            sendNoticesUntil(appended);
-          }
-        });
+    NEXT_NOTICE.execute(() -> {
+      if (!appended.isDone() && !responses.isCancelled()) {
+        onThrottled.run();
+        sendNoticesUntil(appended);
+      }
+    });
   }
 
   @Override

@@ -22,12 +22,11 @@ final class HandshakeFailures {
     var _ =
         handler
             .handshakeFuture()
-            .addListener(
-                handshake -> {
-                  if (handshake.cause() instanceof SSLException failure) {
-                    report(remote, failure);
-                  }
-                });
+            .addListener(handshake -> {
+              if (handshake.cause() instanceof SSLException failure) {
+                report(remote, failure);
+              }
+            });
   }
 
   private synchronized void report(SocketAddress remote, SSLException failure) {

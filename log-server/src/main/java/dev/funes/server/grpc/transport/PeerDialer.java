@@ -52,11 +52,8 @@ public final class PeerDialer {
             .proxyDetector(_ -> null) // The JVM's proxy is for outside services.
             .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS_MAX)
             .intercept(
-                NodeHeaders.fromNodeInterceptor(
-                    () ->
-                        identity == null
-                            ? NodeHeaders.NO_IDENTITY
-                            : identity.headerFor(node.id())));
+                NodeHeaders.fromNodeInterceptor(() ->
+                    identity == null ? NodeHeaders.NO_IDENTITY : identity.headerFor(node.id())));
     return tls == null ? builder.usePlaintext() : builder.sslContext(tls);
   }
 }

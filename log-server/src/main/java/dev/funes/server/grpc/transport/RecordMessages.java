@@ -57,14 +57,9 @@ public final class RecordMessages {
 
   static List<LogRecord> decode(RecordList list) {
     return list.getRecordsList().stream()
-        .map(
-            each ->
-                new LogRecord(
-                    each.getOffset(),
-                    each.getTimestampMillis(),
-                    key(each),
-                    value(each),
-                    headers(each)))
+        .map(each ->
+            new LogRecord(
+                each.getOffset(), each.getTimestampMillis(), key(each), value(each), headers(each)))
         .toList();
   }
 

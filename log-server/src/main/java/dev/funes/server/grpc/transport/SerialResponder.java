@@ -46,12 +46,11 @@ public final class SerialResponder<T> {
   }
 
   private void enqueue(Runnable action) {
-    executor.execute(
-        () -> {
-          if (!aborted) {
-            run(action);
-          }
-        });
+    executor.execute(() -> {
+      if (!aborted) {
+        run(action);
+      }
+    });
   }
 
   private void abort(Throwable failure) {

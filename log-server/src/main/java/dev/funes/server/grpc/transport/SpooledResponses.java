@@ -116,11 +116,10 @@ public final class SpooledResponses<R extends MessageLite> {
     if (unsent.isEmpty()) {
       action.run();
     } else {
-      unsent.add(
-          () -> {
-            action.run();
-            return true;
-          });
+      unsent.add(() -> {
+        action.run();
+        return true;
+      });
     }
   }
 

@@ -64,11 +64,10 @@ public final class UnaryResponder {
     var memory = new ResponseMemory(GrpcCaller.current().context(false).connection());
     var call = (ServerCallStreamObserver<?>) responses;
     call.setOnCloseHandler(memory::close);
-    call.setOnCancelHandler(
-        () -> {
-          memory.close();
-          onCancel.run();
-        });
+    call.setOnCancelHandler(() -> {
+      memory.close();
+      onCancel.run();
+    });
     return memory;
   }
 

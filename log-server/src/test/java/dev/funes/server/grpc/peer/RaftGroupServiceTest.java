@@ -105,11 +105,9 @@ class RaftGroupServiceTest {
       RaftGroupId unknown = new RaftGroupId(999);
       await()
           .atMost(WAIT_MAX)
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(
-                          () -> peers.appliedIndex(self, unknown).get(30, TimeUnit.SECONDS))
-                      .hasMessageContaining("raft group 999 has no replica on this node"));
+          .untilAsserted(() ->
+              assertThatThrownBy(() -> peers.appliedIndex(self, unknown).get(30, TimeUnit.SECONDS))
+                  .hasMessageContaining("raft group 999 has no replica on this node"));
     }
   }
 

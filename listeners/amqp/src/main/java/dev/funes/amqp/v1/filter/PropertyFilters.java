@@ -40,11 +40,10 @@ final class PropertyFilters {
       if (entry.getValue() != null) { // Null matches anything.
         Predicate<Object> test = matcher(name, entry.getValue());
         all =
-            all.and(
-                message -> {
-                  Object actual = SelectorValues.of(field.evaluate(message));
-                  return actual != null && test.test(actual);
-                });
+            all.and(message -> {
+              Object actual = SelectorValues.of(field.evaluate(message));
+              return actual != null && test.test(actual);
+            });
       }
     }
     return all;

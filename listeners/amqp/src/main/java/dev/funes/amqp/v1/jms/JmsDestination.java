@@ -84,15 +84,14 @@ public record JmsDestination(
       ConnectionContext connection, Supplier<CompletableFuture<T>> operation) {
     return operation
         .get()
-        .exceptionallyCompose(
-            failure ->
-                isCreatedOnUse
-                        && GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                    ? connection
-                        .gateway()
-                        .declareQueue(storedQueue(connection, node.routingKey(), true, Map.of()))
-                        .thenCompose(_ -> operation.get())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isCreatedOnUse
+                    && GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
+                ? connection
+                    .gateway()
+                    .declareQueue(storedQueue(connection, node.routingKey(), true, Map.of()))
+                    .thenCompose(_ -> operation.get())
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** Returns the arguments of a subscriber's exclusive queue, or of a temporary queue. */

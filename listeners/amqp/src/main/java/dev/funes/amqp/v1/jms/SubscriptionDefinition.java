@@ -36,12 +36,11 @@ record SubscriptionDefinition(NodeAddress topic, String selector, boolean noLoca
     String topic =
         table
             .text(TOPIC)
-            .orElseThrow(
-                () ->
-                    new Amqp10Exception(
-                        AmqpError.PRECONDITION_FAILED,
-                        "the queue '%s' is not that of a subscription"
-                            .formatted(GatewayException.shown(queue.name()))));
+            .orElseThrow(() ->
+                new Amqp10Exception(
+                    AmqpError.PRECONDITION_FAILED,
+                    "the queue '%s' is not that of a subscription"
+                        .formatted(GatewayException.shown(queue.name()))));
     return new SubscriptionDefinition(
         new NodeAddress(table.text(EXCHANGE).orElse(""), topic),
         table.text(SELECTOR).orElse(""),

@@ -85,9 +85,8 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
     Supplier<CompletableFuture<ConsumerSubscription>> attempt =
         () ->
             prepare(wanted)
-                .thenCompose(
-                    hasNewLock ->
-                        hasNewLock ? AWAIT_PREDECESSOR.nonIdempotent(subscribe) : subscribe.get())
+                .thenCompose(hasNewLock ->
+                    hasNewLock ? AWAIT_PREDECESSOR.nonIdempotent(subscribe) : subscribe.get())
                 .thenCompose(consumer -> bind(wanted, consumer));
     return requireTopic(wanted.topic()).thenCompose(_ -> repeat(attempt, ATTEMPTS_MAX));
   }
@@ -110,12 +109,11 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
     return connection
         .gateway()
         .lockQueue(name)
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    Amqp10Exception.of(failure).is(AmqpError.RESOURCE_LOCKED)
-                        ? conflict("belongs to another connection with the same client id")
-                        : failure));
+        .exceptionallyCompose(failure ->
+            CompletableFuture.failedFuture(
+                Amqp10Exception.of(failure).is(AmqpError.RESOURCE_LOCKED)
+                    ? conflict("belongs to another connection with the same client id")
+                    : failure));
   }
 
   /** Comes first, so that a refused link neither leaves a queue nor deletes one. */
@@ -131,22 +129,20 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
             topic.exchange(),
             RoutingKeyAccess.filterOf(topic.routingKey()),
             Scope.SOME)
-        .thenCompose(
-            _ ->
-                topic.exchange().equals(TopicSession.EXCHANGE)
-                    ? ConnectionContext.DONE
-                    : connection.gateway().checkExchange(topic.exchange()));
+        .thenCompose(_ ->
+            topic.exchange().equals(TopicSession.EXCHANGE)
+                ? ConnectionContext.DONE
+                : connection.gateway().checkExchange(topic.exchange()));
   }
 
   /** The last consumer of a shared subscription may delete it while another one joins. */
   private static <T> CompletableFuture<T> repeat(Supplier<CompletableFuture<T>> attempt, int left) {
     return attempt
         .get()
-        .exceptionallyCompose(
-            failure ->
-                left > 1 && Amqp10Exception.of(failure).is(AmqpError.NOT_FOUND)
-                    ? repeat(attempt, left - 1)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            left > 1 && Amqp10Exception.of(failure).is(AmqpError.NOT_FOUND)
+                ? repeat(attempt, left - 1)
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** Returns true if the connection has just taken the lock. */
@@ -171,17 +167,16 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
         wanted.shared() ? CompletableFuture.completedFuture(false) : lock();
     return locked
         .thenCompose(_ -> find())
-        .thenCompose(
-            found -> {
-              if (found.equals(Optional.of(wanted))) {
-                return ConnectionContext.DONE;
-              } else if (found.isPresent() && found.get().shared() != wanted.shared()) {
-                throw conflict(wanted.shared() ? "is not shared" : "is shared");
-              }
-              return (found.isPresent() ? delete() : ConnectionContext.DONE)
-                  .thenCompose(_ -> connection.gateway().declareQueue(spec))
-                  .thenRun(() -> {});
-            })
+        .thenCompose(found -> {
+          if (found.equals(Optional.of(wanted))) {
+            return ConnectionContext.DONE;
+          } else if (found.isPresent() && found.get().shared() != wanted.shared()) {
+            throw conflict(wanted.shared() ? "is not shared" : "is shared");
+          }
+          return (found.isPresent() ? delete() : ConnectionContext.DONE)
+              .thenCompose(_ -> connection.gateway().declareQueue(spec))
+              .thenRun(() -> {});
+        })
         .thenCompose(_ -> locked);
   }
 

@@ -77,12 +77,11 @@ public final class TopicSource implements LinkSource {
         .thenComposeAsync(
             found -> {
               SubscriptionDefinition definition =
-                  found.orElseThrow(
-                      () ->
-                          new Amqp10Exception(
-                              AmqpError.NOT_FOUND,
-                              "the link has no source, and no durable subscription is named '%s'"
-                                  .formatted(GatewayException.shown(link.getName()))));
+                  found.orElseThrow(() ->
+                      new Amqp10Exception(
+                          AmqpError.NOT_FOUND,
+                          "the link has no source, and no durable subscription is named '%s'"
+                              .formatted(GatewayException.shown(link.getName()))));
               link.setSource(definition.toSource());
               return open(connection, link, definition.topic(), 0, sink);
             },

@@ -284,14 +284,13 @@ public final class ConsumerLink extends SendingLink {
       connection.output().expect(bytes);
       connection
           .loop()
-          .execute(
-              () -> {
-                try {
-                  arrived(encoded);
-                } finally {
-                  connection.output().expect(-bytes);
-                }
-              });
+          .execute(() -> {
+            try {
+              arrived(encoded);
+            } finally {
+              connection.output().expect(-bytes);
+            }
+          });
     }
 
     private Encoded encode(ReceivedMessage received, long now) {

@@ -62,21 +62,19 @@ final class ConsumerOutcomes {
 
   /** Requeues the messages of a link that is ending. */
   void abandon() {
-    enlisted.forEach(
-        (transaction, outcomes) -> {
-          transaction.lose(this);
-          for (Provisional each : outcomes) {
-            settlements.add(each.message(), Disposition.ABANDON);
-            forget(each.delivery(), Released.getInstance());
-          }
-        });
+    enlisted.forEach((transaction, outcomes) -> {
+      transaction.lose(this);
+      for (Provisional each : outcomes) {
+        settlements.add(each.message(), Disposition.ABANDON);
+        forget(each.delivery(), Released.getInstance());
+      }
+    });
     enlisted.clear();
     boolean wereUnseen = link.isEndedByClient() && link.source().leavesOnlyPrefetched();
-    unsettled.forEach(
-        (delivery, message) -> {
-          settlements.add(message, wereUnseen ? Disposition.RETURN : Disposition.ABANDON);
-          forget(delivery, Released.getInstance());
-        });
+    unsettled.forEach((delivery, message) -> {
+      settlements.add(message, wereUnseen ? Disposition.RETURN : Disposition.ABANDON);
+      forget(delivery, Released.getInstance());
+    });
     unsettled.clear();
     held.clear();
   }
@@ -103,11 +101,10 @@ final class ConsumerOutcomes {
         unsettled.put(each.delivery(), each.message());
       }
     }
-    transaction.onRollBack(
-        () ->
-            link.source()
-                .subscription()
-                .rewind(settled.values().stream().flatMap(List::stream).toList()));
+    transaction.onRollBack(() ->
+        link.source()
+            .subscription()
+            .rewind(settled.values().stream().flatMap(List::stream).toList()));
     link.scheduleRefill();
     return Futures.all(
         settled.entrySet().stream()

@@ -57,10 +57,9 @@ public final class OpenTransaction {
     var _ = publication.convert(connection, decoded);
     messages
         .add(publication.encode(), payload)
-        .ifPresent(
-            limit -> {
-              throw new GatewayException(GatewayException.Kind.LIMIT, limit);
-            });
+        .ifPresent(limit -> {
+          throw new GatewayException(GatewayException.Kind.LIMIT, limit);
+        });
     if (addresses.size() < CHECKED_ADDRESSES_MAX) {
       addresses.put(to, publication);
     }
@@ -155,14 +154,12 @@ public final class OpenTransaction {
     CompletableFuture<Void> result =
         publication
             .publish(connection, target, InboundMessage.decode(stored.body()))
-            .thenAccept(
-                routed -> {
-                  if (!routed) {
-                    throw new Amqp10Exception(
-                        AmqpError.NOT_FOUND,
-                        "a message to " + publication.to() + " reached no queue");
-                  }
-                });
+            .thenAccept(routed -> {
+              if (!routed) {
+                throw new Amqp10Exception(
+                    AmqpError.NOT_FOUND, "a message to " + publication.to() + " reached no queue");
+              }
+            });
     return new TransactionReplay.Step(target.capacity(), result);
   }
 

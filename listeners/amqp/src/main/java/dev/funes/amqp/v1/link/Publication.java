@@ -52,11 +52,10 @@ public record Publication(NodeAddress to, boolean isTopic, boolean isReply, long
   public CompletableFuture<Void> check(GatewayClient gateway) {
     return gateway
         .checkPublish(to.exchange(), to.routingKey())
-        .exceptionallyCompose(
-            failure ->
-                isReply && Amqp10Exception.of(failure).is(AmqpError.NOT_FOUND)
-                    ? ConnectionContext.DONE
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isReply && Amqp10Exception.of(failure).is(AmqpError.NOT_FOUND)
+                ? ConnectionContext.DONE
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** The result is false if the message is unroutable. */
@@ -67,11 +66,10 @@ public record Publication(NodeAddress to, boolean isTopic, boolean isReply, long
     return (isTopic || isReply
             ? gateway.publish(message, inbound.moreRoutingKeys())
             : gateway.publishMandatory(message, inbound.moreRoutingKeys()))
-        .thenApply(
-            routed -> {
-              connection.meters().count(AmqpMeters.Event.PUBLISHED, 1);
-              return routed || isTopic || isReply;
-            });
+        .thenApply(routed -> {
+          connection.meters().count(AmqpMeters.Event.PUBLISHED, 1);
+          return routed || isTopic || isReply;
+        });
   }
 
   /** Throws INVALID if a delay or time to live exceeds its limit. */

@@ -65,13 +65,12 @@ record BindingRoutes(GatewayClient gateway) {
         ? gateway.unbind(plain)
         : gateway
             .bindingsLike(plain)
-            .thenCompose(
-                all ->
-                    Futures.all(
-                        all.stream()
-                            .filter(each -> hash(each).equals(hash))
-                            .map(gateway::unbind)
-                            .toList()));
+            .thenCompose(all ->
+                Futures.all(
+                    all.stream()
+                        .filter(each -> hash(each).equals(hash))
+                        .map(gateway::unbind)
+                        .toList()));
   }
 
   private static List<Map<String, Object>> entries(List<BindingSpec> bindings) {

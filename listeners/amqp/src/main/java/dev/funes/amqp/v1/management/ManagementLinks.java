@@ -124,12 +124,11 @@ public final class ManagementLinks {
     private CompletableFuture<byte[]> respond(byte[] payload) {
       MessageSections request = MessageSections.decode(payload);
       Properties properties = request.properties();
-      return Futures.call(
-              () ->
-                  routes.run(
-                      Objects.toString(properties.getSubject(), ""),
-                      Objects.toString(properties.getTo(), ""),
-                      request))
+      return Futures.call(() ->
+              routes.run(
+                  Objects.toString(properties.getSubject(), ""),
+                  Objects.toString(properties.getTo(), ""),
+                  request))
           .exceptionally(ManagementResponse::failed)
           .thenApply(response -> response.encode(properties.getMessageId()));
     }

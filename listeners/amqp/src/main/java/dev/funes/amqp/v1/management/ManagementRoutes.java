@@ -56,11 +56,10 @@ final class ManagementRoutes {
       case "GET /queues/*" ->
           gateway
               .checkQueue(name)
-              .thenCompose(
-                  queue ->
-                      isDepartedRequester(queue)
-                          ? CompletableFuture.failedFuture(connection.caller().noQueue(name))
-                          : describe(200, queue));
+              .thenCompose(queue ->
+                  isDepartedRequester(queue)
+                      ? CompletableFuture.failedFuture(connection.caller().noQueue(name))
+                      : describe(200, queue));
       case "PUT /queues/*" -> declareQueue(name, request);
       case "DELETE /queues/*" -> counted(gateway.deleteQueue(name, false, false));
       case "DELETE /queues/*/messages" -> counted(gateway.purge(name));
@@ -97,10 +96,9 @@ final class ManagementRoutes {
     return gateway
         .queueDeclaration(name)
         .handle((_, missing) -> missing == null ? 200 : 201)
-        .thenCompose(
-            status ->
-                explained(gateway.declareQueue(spec), subject)
-                    .thenCompose(queue -> describe(status, queue)));
+        .thenCompose(status ->
+            explained(gateway.declareQueue(spec), subject)
+                .thenCompose(queue -> describe(status, queue)));
   }
 
   private CompletableFuture<Void> declareExchange(String name, MessageSections request) {
@@ -154,16 +152,13 @@ final class ManagementRoutes {
 
   private static <T> CompletableFuture<T> explained(
       CompletableFuture<T> declaration, String subject) {
-    return declaration.exceptionally(
-        failure -> {
-          GatewayException cause = GatewayException.from(failure);
-          throw cause
-              .difference()
-              .map(
-                  each ->
-                      new GatewayException(cause.kind(), AmqpFailures.inequivalent(each, subject)))
-              .orElse(cause);
-        });
+    return declaration.exceptionally(failure -> {
+      GatewayException cause = GatewayException.from(failure);
+      throw cause
+          .difference()
+          .map(each -> new GatewayException(cause.kind(), AmqpFailures.inequivalent(each, subject)))
+          .orElse(cause);
+    });
   }
 
   private static CompletableFuture<ManagementResponse> counted(CompletableFuture<Long> removal) {

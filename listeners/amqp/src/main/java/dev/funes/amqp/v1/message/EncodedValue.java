@@ -73,11 +73,10 @@ final class EncodedValue {
 
   static EncodedValue map(Map<String, EncodedValue> entries, Function<String, EncodedValue> keys) {
     List<EncodedValue> elements = new ArrayList<>(2 * entries.size());
-    entries.forEach(
-        (name, value) -> {
-          elements.add(keys.apply(name));
-          elements.add(value);
-        });
+    entries.forEach((name, value) -> {
+      elements.add(keys.apply(name));
+      elements.add(value);
+    });
     return compound(EncodingCodes.MAP32, elements);
   }
 

@@ -171,21 +171,19 @@ public final class OutboundMessage {
     }
     exact
         .applicationProperties()
-        .forEach(
-            (name, value) -> {
-              if (!AnnotationNames.isHeader(name)) {
-                application.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!AnnotationNames.isHeader(name)) {
+            application.put(name, value);
+          }
+        });
     exact
         .annotations()
-        .forEach(
-            (name, value) -> {
-              if (EncodedValue.isSymbol(name)
-                  && (AnnotationNames.toHeader(name) == null || application.containsKey(name))) {
-                annotations.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (EncodedValue.isSymbol(name)
+              && (AnnotationNames.toHeader(name) == null || application.containsKey(name))) {
+            annotations.put(name, value);
+          }
+        });
   }
 
   private boolean isMarkedEncoded() {

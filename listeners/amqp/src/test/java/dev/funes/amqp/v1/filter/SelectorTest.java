@@ -150,11 +150,10 @@ class SelectorTest {
             "must not exceed 4096",
             "s LIKE '" + "%a".repeat(300) + "'",
             "must not exceed 512")
-        .forEach(
-            (selector, error) ->
-                assertThatThrownBy(() -> matches(selector))
-                    .isInstanceOf(GatewayException.class)
-                    .hasMessageContaining(error));
+        .forEach((selector, error) ->
+            assertThatThrownBy(() -> matches(selector))
+                .isInstanceOf(GatewayException.class)
+                .hasMessageContaining(error));
   }
 
   @Test

@@ -163,11 +163,10 @@ class MessageConversionTest {
             "unknown descriptor",
             "005375a000".repeat(9000),
             "8192 values")
-        .forEach(
-            (hex, error) ->
-                assertThatThrownBy(() -> store(HexFormat.of().parseHex(hex)))
-                    .isInstanceOf(GatewayException.class)
-                    .hasMessageContaining(error));
+        .forEach((hex, error) ->
+            assertThatThrownBy(() -> store(HexFormat.of().parseHex(hex)))
+                .isInstanceOf(GatewayException.class)
+                .hasMessageContaining(error));
   }
 
   @Test

@@ -71,13 +71,12 @@ public final class DescribeCall extends QueueCall<DescribeCall.Description> {
     holders.subscribers().stream()
         .limit(CONSUMERS_MAX)
         .map(SubscribedHolder::holder)
-        .forEach(
-            holder ->
-                consumers.addConsumers(
-                    QueueConsumerState.newBuilder()
-                        .setHolder(holder)
-                        .setLeased(leased.getOrDefault(holder, 0))
-                        .setActive(holders.mayLease(step.rules(), holder))));
+        .forEach(holder ->
+            consumers.addConsumers(
+                QueueConsumerState.newBuilder()
+                    .setHolder(holder)
+                    .setLeased(leased.getOrDefault(holder, 0))
+                    .setActive(holders.mayLease(step.rules(), holder))));
     if (consumerDetails) {
       HolderDescriptions.addTo(consumers, machine, leased);
       consumers.putAllWaits(WaitCauses.of(machine, step));

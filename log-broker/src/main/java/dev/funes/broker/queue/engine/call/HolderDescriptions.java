@@ -45,23 +45,21 @@ final class HolderDescriptions {
         .stream()
             .filter(name -> HolderNames.isConsumer(name) && !holders.isSubscribed(name))
             .limit(DescribeCall.CONSUMERS_MAX)
-            .forEach(
-                name ->
-                    parts
-                        .addOtherHoldersBuilder()
-                        .setHolder(name)
-                        .setLeased(leased.getOrDefault(name, 0)));
+            .forEach(name ->
+                parts
+                    .addOtherHoldersBuilder()
+                    .setHolder(name)
+                    .setLeased(leased.getOrDefault(name, 0)));
 
     Map<String, QueueConsumerState.Builder> listed = new HashMap<>();
     parts.getConsumersBuilderList().forEach(each -> listed.put(each.getHolder(), each));
     parts.getOtherHoldersBuilderList().forEach(each -> listed.put(each.getHolder(), each));
-    listed.forEach(
-        (name, each) -> {
-          ConsumerDetails details = holders.details(name);
-          if (details != null) {
-            each.setDetails(details);
-          }
-        });
+    listed.forEach((name, each) -> {
+      ConsumerDetails details = holders.details(name);
+      if (details != null) {
+        each.setDetails(details);
+      }
+    });
     listed.values().removeIf(each -> each.getLeased() == 0);
     machine.partitions().forEach(state -> addHeld(state, listed));
   }

@@ -99,14 +99,13 @@ public final class PeekCall extends PartitionReadCall<PeekQueueResponse> {
     state.waiting().scan(from, Long.MAX_VALUE, countMax).forEach(row -> offsets.add(row.offset()));
     // Of a passed lease, only the last offset is listed, which tells the caller how far this got.
     state.passed().from(from, countMax).stream()
-        .flatMap(
-            range ->
-                LongStream.range(
-                        range.state() == UnsettledRange.State.LEASED
-                            ? range.to() - 1
-                            : Math.max(from, range.from()),
-                        range.to())
-                    .boxed())
+        .flatMap(range ->
+            LongStream.range(
+                    range.state() == UnsettledRange.State.LEASED
+                        ? range.to() - 1
+                        : Math.max(from, range.from()),
+                    range.to())
+                .boxed())
         .limit(countMax)
         .forEach(offsets::add);
     while (offsets.size() > countMax) {

@@ -99,19 +99,18 @@ public final class RenewCall extends QueueCall<List<RenewHoldersResponse.Result>
   private static boolean release(QueueStateMachine machine, QueueStep step, HolderRenewal renewal) {
     String holder = renewal.getHolder();
     return machine.partitions().stream()
-        .allMatch(
-            state ->
-                renewal.getKind() == HolderRenewal.Kind.LEAVE
-                    ? state
-                        .endings()
-                        .release(step, holder, 0, RequeueCause.FAILED, UnsettledRange::released)
-                    : state
-                        .endings()
-                        .release(
-                            step,
-                            holder,
-                            renewal.getReceivedOrDefault(state.partition(), 0),
-                            RequeueCause.UNDELIVERED,
-                            UnsettledRange::returned));
+        .allMatch(state ->
+            renewal.getKind() == HolderRenewal.Kind.LEAVE
+                ? state
+                    .endings()
+                    .release(step, holder, 0, RequeueCause.FAILED, UnsettledRange::released)
+                : state
+                    .endings()
+                    .release(
+                        step,
+                        holder,
+                        renewal.getReceivedOrDefault(state.partition(), 0),
+                        RequeueCause.UNDELIVERED,
+                        UnsettledRange::returned));
   }
 }

@@ -30,9 +30,8 @@ public final class CreditHistory {
   void update(QueueStep step, LeaseHolders holders, boolean hasCredit) {
     starting
         .entrySet()
-        .removeIf(
-            each ->
-                each.getValue() <= step.elapsedMillis() || !holders.isSubscribed(each.getKey()));
+        .removeIf(each ->
+            each.getValue() <= step.elapsedMillis() || !holders.isSubscribed(each.getKey()));
     boolean isStarting =
         starting.keySet().stream().anyMatch(each -> holders.mayLease(step.rules(), each));
     starting.values().forEach(end -> step.wakeIn(end - step.elapsedMillis()));

@@ -223,12 +223,11 @@ public final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
   public @Nullable QueueCall<?> undo(LeaseRecordsResponse unwanted) {
     List<Settlement> returns =
         unwanted.getDeliveriesList().stream()
-            .map(
-                each ->
-                    Settlement.newBuilder()
-                        .setReceipt(each.getReceipt())
-                        .setAction(Settlement.Action.RETURN)
-                        .build())
+            .map(each ->
+                Settlement.newBuilder()
+                    .setReceipt(each.getReceipt())
+                    .setAction(Settlement.Action.RETURN)
+                    .build())
             .toList();
     return returns.isEmpty() ? null : new SettleCall(returns);
   }

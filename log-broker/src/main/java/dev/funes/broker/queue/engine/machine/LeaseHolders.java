@@ -91,11 +91,10 @@ public final class LeaseHolders {
     holder.leaveRoster();
     holder.member = member;
     rosterChanged = true;
-    member.accept(
-        () -> {
-          rosterChanged = true;
-          wake.run();
-        });
+    member.accept(() -> {
+      rosterChanged = true;
+      wake.run();
+    });
   }
 
   /** Makes the holders register again, with the state machine that replaces this one. */

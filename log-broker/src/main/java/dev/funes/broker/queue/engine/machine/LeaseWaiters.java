@@ -302,17 +302,16 @@ public final class LeaseWaiters {
     open.removeIf(call -> !prepare(step, call, requireNonNull(grants.get(call))));
     while (!open.isEmpty()) {
       boolean isAlone = open.size() == 1;
-      open.removeIf(
-          call -> {
-            LeaseGrant grant = requireNonNull(grants.get(call));
-            int before = grant.deliveries().size();
-            int portion = isAlone ? call.recordsMax() - before : Math.max(1, before / 8);
-            grant.allow((int) permits.limit(call, portion));
-            take(step, call, grant, sources);
-            return isAlone
-                || grant.deliveries().size() - before < portion
-                || grant.isolation().isAlone();
-          });
+      open.removeIf(call -> {
+        LeaseGrant grant = requireNonNull(grants.get(call));
+        int before = grant.deliveries().size();
+        int portion = isAlone ? call.recordsMax() - before : Math.max(1, before / 8);
+        grant.allow((int) permits.limit(call, portion));
+        take(step, call, grant, sources);
+        return isAlone
+            || grant.deliveries().size() - before < portion
+            || grant.isolation().isAlone();
+      });
     }
   }
 

@@ -195,12 +195,10 @@ public final class QueueStateMachine {
           step,
           holder ->
               partitions().stream()
-                  .allMatch(
-                      state ->
-                          state
-                              .endings()
-                              .release(
-                                  step, holder, 0, RequeueCause.FAILED, UnsettledRange::expired)));
+                  .allMatch(state ->
+                      state
+                          .endings()
+                          .release(step, holder, 0, RequeueCause.FAILED, UnsettledRange::expired)));
     }
 
     step.beginPhase();

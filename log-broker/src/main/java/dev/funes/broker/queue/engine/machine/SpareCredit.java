@@ -39,11 +39,10 @@ final class SpareCredit {
   void expire(QueueStep step, LeaseHolders holders) {
     byHolder
         .entrySet()
-        .removeIf(
-            each ->
-                each.getValue().sinceMillis + LIFETIME_MILLIS <= step.elapsedMillis()
-                    || !holders.isCurrent(each.getKey(), each.getValue().epoch)
-                    || !holders.mayLease(step.rules(), each.getKey()));
+        .removeIf(each ->
+            each.getValue().sinceMillis + LIFETIME_MILLIS <= step.elapsedMillis()
+                || !holders.isCurrent(each.getKey(), each.getValue().epoch)
+                || !holders.mayLease(step.rules(), each.getKey()));
   }
 
   long total(QueueStep step) {

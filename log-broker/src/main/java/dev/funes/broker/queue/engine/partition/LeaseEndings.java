@@ -41,11 +41,10 @@ public final class LeaseEndings {
     }
     List<UnsettledRange> held =
         window.from(0).stream()
-            .filter(
-                range ->
-                    range.state() == UnsettledRange.State.LEASED
-                        && range.leaseId() > afterLeaseId
-                        && range.holder().equals(holder))
+            .filter(range ->
+                range.state() == UnsettledRange.State.LEASED
+                    && range.leaseId() > afterLeaseId
+                    && range.holder().equals(holder))
             .toList();
     for (UnsettledRange range : held) {
       for (long from = range.from(); from < range.to(); from += QueueStep.SLICE_RECORDS) {

@@ -198,9 +198,8 @@ final class LevelCursor {
     return step.rules().hasKeys(level) && state.window().ready() > 0
         ? state
             .window()
-            .first(
-                each ->
-                    each.state() == UnsettledRange.State.READY && each.traits().level() == level)
+            .first(each ->
+                each.state() == UnsettledRange.State.READY && each.traits().level() == level)
         : state.window().firstEligible(level);
   }
 

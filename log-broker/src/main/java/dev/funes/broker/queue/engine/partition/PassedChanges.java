@@ -87,10 +87,9 @@ final class PassedChanges implements PassedRecords.Listener {
   /** True if a key in one of the buckets may have become available to the holder. */
   boolean hasChanged(BitSet buckets, String holder, long since) {
     return buckets.stream()
-        .anyMatch(
-            each ->
-                changedForAll[each] > since
-                    || (changedForHolder[each] > since && holder.equals(holders[each])));
+        .anyMatch(each ->
+            changedForAll[each] > since
+                || (changedForHolder[each] > since && holder.equals(holders[each])));
   }
 
   /** Notes a range without a lease, which the walks along its key have to visit. */

@@ -202,12 +202,11 @@ final class PassedSearch {
     own.buckets.set(PassedChanges.bucket(range.key()));
     if (isShared) {
       everSkipped.add(range.from(), range.to());
-      revisits.forEach(
-          (other, each) -> {
-            if (!other.equals(holder)) {
-              each.pending.add(range.from(), range.to());
-            }
-          });
+      revisits.forEach((other, each) -> {
+        if (!other.equals(holder)) {
+          each.pending.add(range.from(), range.to());
+        }
+      });
     }
   }
 

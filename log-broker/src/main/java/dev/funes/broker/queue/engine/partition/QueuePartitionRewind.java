@@ -111,10 +111,9 @@ public final class QueuePartitionRewind {
   /** The records that this moves into the window are cleared there by the next step. */
   private boolean clearPassed() {
     List<UnsettledRange> slice = state.passed().sweep(clearsFrom(), Long.MAX_VALUE);
-    slice.forEach(
-        range ->
-            countSkipped(
-                state.passed().extract(range, Math.max(range.from(), clearsFrom()), range.to())));
+    slice.forEach(range ->
+        countSkipped(
+            state.passed().extract(range, Math.max(range.from(), clearsFrom()), range.to())));
     return !slice.isEmpty();
   }
 

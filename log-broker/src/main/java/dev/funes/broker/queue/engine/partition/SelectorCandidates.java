@@ -112,11 +112,10 @@ final class SelectorCandidates implements UnsettledWindow.Listener {
     state
         .window()
         .from(0)
-        .forEach(
-            range -> {
-              removed(range);
-              added(range);
-            });
+        .forEach(range -> {
+          removed(range);
+          added(range);
+        });
   }
 
   @Nullable Candidate after(long number) {

@@ -86,10 +86,9 @@ public final class StagedSettlements {
   private boolean apply(QueueStep step, QueueSlot slot) {
     List<UnsettledRange> staged =
         state.window().withoutDeadline().stream()
-            .filter(
-                range ->
-                    HolderNames.isStaged(range.holder())
-                        && producerOf(range.holder()) == slot.producerId())
+            .filter(range ->
+                HolderNames.isStaged(range.holder())
+                    && producerOf(range.holder()) == slot.producerId())
             .toList();
     for (UnsettledRange range : staged) {
       if (!step.hasBudget()) {
@@ -99,15 +98,14 @@ public final class StagedSettlements {
       decide(step, slot, range);
     }
     return Stream.of(Settlement.Action.ACK, Settlement.Action.REJECT)
-        .allMatch(
-            action ->
-                state
-                    .endings()
-                    .endPassedLeases(
-                        step,
-                        holder(slot.producerId(), action),
-                        0,
-                        range -> decide(step, slot, range)));
+        .allMatch(action ->
+            state
+                .endings()
+                .endPassedLeases(
+                    step,
+                    holder(slot.producerId(), action),
+                    0,
+                    range -> decide(step, slot, range)));
   }
 
   private void decide(QueueStep step, QueueSlot slot, UnsettledRange range) {

@@ -81,14 +81,13 @@ public final class RowDraft {
   /** Ends the step. The draft must not be used again until the changes are applied. */
   public Changes take() {
     Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
-    changed.forEach(
-        (key, value) -> {
-          if (value.length == 0) {
-            changes.deletes().add(key);
-          } else {
-            changes.puts().add(new StoredRows.Entry(key, value));
-          }
-        });
+    changed.forEach((key, value) -> {
+      if (value.length == 0) {
+        changes.deletes().add(key);
+      } else {
+        changes.puts().add(new StoredRows.Entry(key, value));
+      }
+    });
     changed.clear();
     bytes = 0;
     return changes;

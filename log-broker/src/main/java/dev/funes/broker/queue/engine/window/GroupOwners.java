@@ -73,19 +73,17 @@ public final class GroupOwners {
     }
     Set<String> asking = waiting.get();
     Map.copyOf(owners)
-        .forEach(
-            (holder, owner) -> {
-              boolean isBusy =
-                  asking.contains(holder) || window.leasedByHolder().containsKey(holder);
-              owner.idleSinceMillis =
-                  isBusy ? Long.MAX_VALUE : Math.min(owner.idleSinceMillis, step.elapsedMillis());
-              if (owner.idleSinceMillis <= step.elapsedMillis() - IDLE_MILLIS
-                  || !mayLease.test(holder)) {
-                List.copyOf(owner.keys).forEach(this::release);
-              } else if (window.ready() > 0) {
-                step.wakeIn(IDLE_MILLIS / 10);
-              }
-            });
+        .forEach((holder, owner) -> {
+          boolean isBusy = asking.contains(holder) || window.leasedByHolder().containsKey(holder);
+          owner.idleSinceMillis =
+              isBusy ? Long.MAX_VALUE : Math.min(owner.idleSinceMillis, step.elapsedMillis());
+          if (owner.idleSinceMillis <= step.elapsedMillis() - IDLE_MILLIS
+              || !mayLease.test(holder)) {
+            List.copyOf(owner.keys).forEach(this::release);
+          } else if (window.ready() > 0) {
+            step.wakeIn(IDLE_MILLIS / 10);
+          }
+        });
   }
 
   /** Lets any consumer lease the group once it has no leases. */

@@ -342,15 +342,14 @@ public final class UnsettledWindow {
 
   /** Writes the rows of the ranges that have changed. */
   public void flush() {
-    changed.forEach(
-        (to, existed) -> {
-          UnsettledRange range = ranges.get(to);
-          if (range != null) {
-            rows.put(RowKeys.of(partition, RowKeys.RANGE, to), RowValues.of(range));
-          } else if (existed) {
-            rows.delete(RowKeys.of(partition, RowKeys.RANGE, to));
-          }
-        });
+    changed.forEach((to, existed) -> {
+      UnsettledRange range = ranges.get(to);
+      if (range != null) {
+        rows.put(RowKeys.of(partition, RowKeys.RANGE, to), RowValues.of(range));
+      } else if (existed) {
+        rows.delete(RowKeys.of(partition, RowKeys.RANGE, to));
+      }
+    });
     changed.clear();
   }
 

@@ -97,10 +97,8 @@ public final class WaitingRows {
 
   public boolean hasDueAfter(long millis) {
     return levels.keySet().stream()
-        .anyMatch(
-            level ->
-                !rows.scan(RowKeys.due(partition, level, millis, 0), startOf(level + 1), 1)
-                    .isEmpty());
+        .anyMatch(level ->
+            !rows.scan(RowKeys.due(partition, level, millis, 0), startOf(level + 1), 1).isEmpty());
   }
 
   /** Returns the next lower priority level that may have due records, or else 0. */

@@ -99,12 +99,11 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
       assertThat(List.of(counts.ready(), counts.leased(), counts.delayed()))
           .isEqualTo(
               Stream.of(UnsettledRange.State.values())
-                  .map(
-                      kind ->
-                          passed.stream()
-                              .filter(range -> range.state() == kind)
-                              .mapToLong(UnsettledRange::size)
-                              .sum())
+                  .map(kind ->
+                      passed.stream()
+                          .filter(range -> range.state() == kind)
+                          .mapToLong(UnsettledRange::size)
+                          .sum())
                   .toList());
     }
     assertThat(copy.window().leasedByHolder()).isEqualTo(state.window().leasedByHolder());
@@ -167,13 +166,12 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
         .filteredOn(each -> each.partition == leased.partition && each.level > leased.level)
         .filteredOn(each -> each.key == null || !QueueAttributes.hasMessageGroups(test.queue))
         .as("the records that %s has overtaken", leased)
-        .noneMatch(
-            each ->
-                hasReadyRow(state, each.offset())
-                    || (each.delivery == null
-                        && !each.wasDead
-                        && !isExcused(each)
-                        && each.notBeforeMillis <= test.now));
+        .noneMatch(each ->
+            hasReadyRow(state, each.offset())
+                || (each.delivery == null
+                    && !each.wasDead
+                    && !isExcused(each)
+                    && each.notBeforeMillis <= test.now));
   }
 
   private boolean hasReadyRow(QueuePartitionState state, long offset) {

@@ -231,17 +231,15 @@ final class SettledRemovalTest {
         int kind = random.nextInt(5);
         long bytesMax = random.nextInt(4) == 0 ? 200 : -1;
         String filter = random.nextInt(10) == 0 ? "key != 'k0'" : "";
-        both(
-            topic ->
-                topic.add(
-                    settings ->
-                        settings
-                            .setOrderedByKey(kind == 0)
-                            .setPriorityMax(kind == 1 || kind == 2 ? 6 : 0)
-                            .setFairPriorities(kind == 3)
-                            .setLengthBytesMax(bytesMax)
-                            .setDeliveriesMax(4)
-                            .setFilter(filter)));
+        both(topic ->
+            topic.add(settings ->
+                settings
+                    .setOrderedByKey(kind == 0)
+                    .setPriorityMax(kind == 1 || kind == 2 ? 6 : 0)
+                    .setFairPriorities(kind == 3)
+                    .setLengthBytesMax(bytesMax)
+                    .setDeliveriesMax(4)
+                    .setFilter(filter)));
         received.add(new ArrayList<>());
       }
       for (int i = 0; i < 400; i++) {
