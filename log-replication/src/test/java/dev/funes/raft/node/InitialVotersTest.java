@@ -8,6 +8,7 @@ import dev.funes.cluster.RaftGroupId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica that has applied no configuration takes its voters anew at every start. */
 @Timeout(60)
+@Tag("cluster")
 class InitialVotersTest {
 
   private static final NodeId NODE = new NodeId(1);
