@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -124,7 +125,11 @@ final class WebIdentityTest {
       assertFails(store, "STS responded with HTTP 400 InvalidIdentityToken");
 
       stsStatus = 200;
-      assertThat(credentials(store)).contains("session-");
+      // The SDK repeats a rejection for up to five seconds, without asking STS.
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .ignoreException(StoreException.class)
+          .until(() -> credentials(store).contains("session-"));
     }
   }
 
