@@ -21,6 +21,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,7 +152,7 @@ class InterfaceConsistencyTest {
     QueueSettings expected = stored("plain");
 
     // In the second round, every other setting already differs from its default.
-    for (String field : Stream.concat(fields.stream(), fields.stream()).toList()) {
+    for (String field : Collections.nCopies(2, fields).stream().flatMap(List::stream).toList()) {
       Setting setting = setting(field);
       QueueSettings.Builder kept = expected.toBuilder();
       if (field.equals("dead_letters.action")) { // Discarding has no target.

@@ -162,7 +162,7 @@ final class HeldLeases {
       }
       long left = timeoutNanos - (now - started);
       if (!records.isEmpty() || left <= 0) {
-        return records;
+        return List.copyOf(records);
       }
       TimeUnit.NANOSECONDS.timedWait(this, left);
     }

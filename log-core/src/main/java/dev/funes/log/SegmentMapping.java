@@ -108,6 +108,7 @@ final class SegmentMapping {
     return map();
   }
 
+  @SuppressWarnings("MustBeClosedChecker") // The mapping owns the arena.
   private synchronized Mapped map() throws IOException {
     Mapped now = mapped;
     if (now != null) {

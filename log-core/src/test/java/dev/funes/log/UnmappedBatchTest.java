@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UnmappedBatchTest {
   @ParameterizedTest
   @EnumSource(Compression.class)
+  @SuppressWarnings("MustBeClosedChecker") // The arena is closed in the middle of the read.
   void aBatchThatIsUnmappedWhileItIsDecodedIsNotReportedAsCorrupt(Compression compression) {
     RecordBatchBuilder builder = new RecordBatchBuilder(compression, 4 << 20);
     Random random = new Random(1);

@@ -182,7 +182,7 @@ public final class NamePattern {
       }
     }
     conditions.add(condition(prefix + rest, true));
-    return conditions;
+    return List.copyOf(conditions);
   }
 
   /** Returns the end of the character, escape, class or group at an index. */

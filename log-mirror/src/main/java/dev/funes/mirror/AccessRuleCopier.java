@@ -68,7 +68,7 @@ public final class AccessRuleCopier {
     long copied = items.stream().filter(each -> each.result() == CheckedItem.Result.SAME).count();
     String caveat = enforcement();
     output.accept("access rules copied: " + copied + (caveat.isEmpty() ? "" : "; " + caveat));
-    return items;
+    return List.copyOf(items);
   }
 
   /** Returns an item for each selected ACL, and changes nothing. */
@@ -123,7 +123,7 @@ public final class AccessRuleCopier {
         items.add(AccessRulePlan.rejected(acl, absent));
       }
     }
-    return items;
+    return List.copyOf(items);
   }
 
   private List<SourceAcl> read() {

@@ -80,7 +80,7 @@ public final class Roles {
     for (String name : names) {
       roles.add(Objects.requireNonNull(byName.get(name)));
     }
-    return roles;
+    return List.copyOf(roles);
   }
 
   /** Those of the groups that are a member of some role, in order. */

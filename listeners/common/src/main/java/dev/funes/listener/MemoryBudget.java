@@ -73,7 +73,7 @@ public final class MemoryBudget {
       remove(worst);
       evicted.add(worst);
     }
-    return evicted;
+    return List.copyOf(evicted);
   }
 
   private synchronized void remove(Share share) {

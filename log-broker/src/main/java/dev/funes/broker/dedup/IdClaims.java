@@ -5,7 +5,8 @@ import dev.funes.broker.BrokerException;
 import dev.funes.cluster.PartitionId;
 import dev.funes.concurrent.Futures;
 import dev.funes.replication.ids.DeduplicationFingerprint;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -103,7 +104,7 @@ final class IdClaims {
       throw new BrokerException(
           BrokerErrors.retry("the leader has " + IDS_MAX + " ids in flight", RETRY_MILLIS));
     }
-    Set<CompletableFuture<Void>> earlier = new HashSet<>();
+    Set<CompletableFuture<Void>> earlier = Collections.newSetFromMap(new IdentityHashMap<>());
     for (RecordIds each : claim.records) {
       Claim other =
           each.windowed() == null

@@ -59,7 +59,7 @@ record SchemaGuids(RegistrySnapshot registry) {
         .catalog()
         .scan(CatalogKind.SCHEMA, prefix)
         .forEach(entry -> ids.add(Integer.valueOf(entry.name().substring(prefix.length()))));
-    return ids;
+    return List.copyOf(ids);
   }
 
   /** Records store the result, so it must never change. */

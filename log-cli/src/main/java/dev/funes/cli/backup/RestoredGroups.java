@@ -68,7 +68,7 @@ final class RestoredGroups {
                                 .map(each -> restored(mirror, each, partitions))
                                 .toList(),
                             /* promoting= */ false))));
-    return steps;
+    return List.copyOf(steps);
   }
 
   /** A client may have committed an offset beyond the end. */

@@ -118,7 +118,7 @@ final class DevNetwork {
     if (cluster.nodes().getFirst().config().security() != null && allowedHosts.isEmpty()) {
       notes.add("for TLS under the container's name, add --allowed-host NAME");
     }
-    return notes;
+    return List.copyOf(notes);
   }
 
   private boolean hasKafka() {

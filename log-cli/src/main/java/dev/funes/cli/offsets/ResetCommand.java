@@ -16,6 +16,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -162,7 +163,7 @@ final class ResetCommand implements Callable<Integer> {
       fixed.put("--by-duration", "--to");
       typedDuration().ifPresent(typed -> fixed.put(typed, instant));
     }
-    return fixed;
+    return Collections.unmodifiableMap(fixed);
   }
 
   private Optional<String> typedDuration() {

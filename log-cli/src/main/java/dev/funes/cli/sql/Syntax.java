@@ -98,7 +98,7 @@ record Syntax(Database database) {
         .forEach(operands::add);
     node.path("children").forEach(operands::add);
     node.path("arguments").forEach(argument -> operands.add(argument.path("expression")));
-    return operands;
+    return List.copyOf(operands);
   }
 
   /** The names that lead to a field, without the indexes of lists. Empty for another expression. */

@@ -54,7 +54,7 @@ final class LengthLimits implements AutoCloseable {
       }
       queues.add(queue);
     }
-    return queues;
+    return List.copyOf(queues);
   }
 
   /** The remaining copies hold their places until {@link MessageCopies#written} completes. */

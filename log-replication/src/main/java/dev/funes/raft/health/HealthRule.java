@@ -6,6 +6,7 @@ import dev.funes.raft.Impairment;
 import dev.funes.raft.Impairment.Cause;
 import dev.funes.raft.NodeDelays;
 import dev.funes.raft.paths.PathMap;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -219,7 +220,7 @@ public final class HealthRule {
         transfers.put(id, to);
       }
     }
-    return transfers;
+    return Collections.unmodifiableMap(transfers);
   }
 
   private boolean beginAttempt(long nowMillis) {

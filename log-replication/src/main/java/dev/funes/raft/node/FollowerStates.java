@@ -37,6 +37,6 @@ final class FollowerStates {
               follower.getLastRpcElapsedTimeMs(),
               RatisIds.isListener(division, RaftPeerId.valueOf(follower.getId().getId()))));
     }
-    return followers;
+    return List.copyOf(followers);
   }
 }

@@ -291,38 +291,33 @@ record MetadataSnapshot(
     Catalog catalog = Catalog.EMPTY;
     while (version >= VERSION_WITHOUT_CATALOG && in.hasRemaining()) {
       byte tag = WireFormat.readByte(in);
-      if (tag == SECTION_FEATURE_LEVEL) {
-        featureLevel = PlacementWire.readFeatureLevel(in);
-      } else if (tag == SECTION_TOPIC_CONFIGS) {
-        topics.replaceAll(
-            topic -> topic.with(topic.settings(), TopicMetadataCommand.readConfigs(in)));
-      } else if (tag == SECTION_GROWN_TOPICS) {
-        topics.replaceAll(topic -> WireFormat.readFlag(in) ? topic.asGrown() : topic);
-      } else if (tag == SECTION_SECURITY) {
-        security = SecurityCodec.readView(in);
-      } else if (tag == SECTION_PRODUCER_OWNERS) {
-        producerOwners = ProducerOwners.read(in);
-      } else if (tag == SECTION_ACCESS_KEYS) {
-        security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
-      } else if (tag == SECTION_ACCOUNTS) {
-        security = AccountCodec.readAccounts(in, security);
-      } else if (tag == SECTION_ROLES) {
-        security = security.withRoles(RoleCodec.readRoles(in));
-      } else if (tag == SECTION_CATALOG) {
-        catalog = CatalogCodec.readCatalog(in);
-      } else if (tag == SECTION_UUID) {
-        members = members.withUuid(WireFormat.readString(in));
-      } else if (tag == SECTION_GROWTH || tag == SECTION_MOVES) {
-        if (placement == null) {
-          throw new MalformedEntryException("partitions are placed, but Raft groups are not");
+      switch (tag) {
+        case SECTION_FEATURE_LEVEL -> featureLevel = PlacementWire.readFeatureLevel(in);
+        case SECTION_TOPIC_CONFIGS ->
+            topics.replaceAll(
+                topic -> topic.with(topic.settings(), TopicMetadataCommand.readConfigs(in)));
+        case SECTION_GROWN_TOPICS ->
+            topics.replaceAll(topic -> WireFormat.readFlag(in) ? topic.asGrown() : topic);
+        case SECTION_SECURITY -> security = SecurityCodec.readView(in);
+        case SECTION_PRODUCER_OWNERS -> producerOwners = ProducerOwners.read(in);
+        case SECTION_ACCESS_KEYS ->
+            security = security.withAccessKeys(SecurityCodec.readAccessKeys(in));
+        case SECTION_ACCOUNTS -> security = AccountCodec.readAccounts(in, security);
+        case SECTION_ROLES -> security = security.withRoles(RoleCodec.readRoles(in));
+        case SECTION_CATALOG -> catalog = CatalogCodec.readCatalog(in);
+        case SECTION_UUID -> members = members.withUuid(WireFormat.readString(in));
+        case SECTION_GROWTH, SECTION_MOVES -> {
+          if (placement == null) {
+            throw new MalformedEntryException("partitions are placed, but Raft groups are not");
+          }
+          placement =
+              tag == SECTION_GROWTH
+                  ? GrowthWire.read(in, placement)
+                  : placement.withPartitions(
+                      placement.partitions().withMoves(MoveWire.readMoves(in)));
         }
-        placement =
-            tag == SECTION_GROWTH
-                ? GrowthWire.read(in, placement)
-                : placement.withPartitions(
-                    placement.partitions().withMoves(MoveWire.readMoves(in)));
-      } else {
-        throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ROLES);
+        default ->
+            throw new UnknownCommandException("section", tag, "sections 1 to " + SECTION_ROLES);
       }
     }
     WireFormat.readEnd(in);

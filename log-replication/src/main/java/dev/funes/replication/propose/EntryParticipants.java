@@ -95,7 +95,7 @@ public final class EntryParticipants {
         break;
       }
     }
-    return added;
+    return List.copyOf(added);
   }
 
   private Map<EntryParticipant, Offer> offers(List<Pending> entry) {

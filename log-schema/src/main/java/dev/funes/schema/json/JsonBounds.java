@@ -66,8 +66,9 @@ final class JsonBounds {
       boolean implied = !reader.get(ours).isNumber();
       for (String theirs : List.of(closed, open)) {
         if (!implied && writer.get(theirs).isNumber()) {
-          int order =
-              sign * writer.get(theirs).decimalValue().compareTo(reader.get(ours).decimalValue());
+          int compared =
+              writer.get(theirs).decimalValue().compareTo(reader.get(ours).decimalValue());
+          int order = sign * Integer.signum(compared);
           implied =
               order > 0
                   || (order == 0 && (isOpen(writer, theirs, open) || !isOpen(reader, ours, open)));

@@ -89,7 +89,7 @@ final class JsonComparison {
     if (reader.has("$ref") || reader.has("allOf")) {
       List<Problem> problems = new ArrayList<>();
       parts(reader).forEach(part -> problems.addAll(covers(part, writer, path)));
-      return problems;
+      return List.copyOf(problems);
     }
     List<Problem> problems = union(reader, writer, path);
     if (!problems.isEmpty() && (writer.has("$ref") || writer.has("allOf"))) {
@@ -97,7 +97,7 @@ final class JsonComparison {
           ? List.of()
           : problems;
     }
-    return problems;
+    return List.copyOf(problems);
   }
 
   /** Subschemas that a value must all match. */

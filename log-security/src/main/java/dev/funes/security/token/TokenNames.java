@@ -2,6 +2,7 @@ package dev.funes.security.token;
 
 import dev.funes.security.Principal;
 import dev.funes.security.PrincipalName;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class TokenNames {
           "has %d groups in the claim %s, and the limit is %d"
               .formatted(groups.size(), path, Principal.GROUPS_MAX));
     }
-    return groups;
+    return Collections.unmodifiableSet(groups);
   }
 
   boolean isForbiddenSuperUser(String name) {

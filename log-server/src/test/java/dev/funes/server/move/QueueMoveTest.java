@@ -126,9 +126,9 @@ class QueueMoveTest {
               }
             }
           };
-      var consuming =
-          CompletableFuture.allOf(
-              CompletableFuture.runAsync(work, threads), CompletableFuture.runAsync(work, threads));
+      var first = CompletableFuture.runAsync(work, threads);
+      var second = CompletableFuture.runAsync(work, threads);
+      var consuming = CompletableFuture.allOf(first, second);
       try {
         for (int i = 0; i < 9; i++) {
           int before = received.size();

@@ -8,6 +8,7 @@ import dev.funes.chaos.history.QueueOp;
 import dev.funes.chaos.history.StoreOp;
 import dev.funes.chaos.history.WorkloadEvent;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class ExtraWriters {
       times.addFirst(from);
       times.add(to);
     }
-    return writers;
+    return Collections.unmodifiableMap(writers);
   }
 
   private static long mark(History history, String name) {

@@ -105,7 +105,7 @@ public record CorruptionFault(FileKind kind, FileCorruption corruption) implemen
       files.removeIf(file -> expiresSoon(file, all));
     }
     if (kind != FileKind.RAFT_LOG || corruption != FileCorruption.DELETE) {
-      return files;
+      return List.copyOf(files);
     }
     return files.stream()
         .filter(file ->

@@ -7,6 +7,7 @@ import dev.funes.chaos.history.FaultImpact;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ public record FailingCalls(String name, List<ShimRule> rules, boolean ends) impl
           .environment()
           .forEach((key, value) ->
               environment.put(key, value.replace(placeholder.toString() + "/", "{home}/")));
-      return environment;
+      return Collections.unmodifiableMap(environment);
     } catch (IOException e) {
       return Map.of();
     } catch (InterruptedException e) {

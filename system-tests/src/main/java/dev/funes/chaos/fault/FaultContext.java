@@ -121,7 +121,7 @@ public final class FaultContext {
       throw new IOException("no node is running");
     }
     Collections.shuffle(running, new Random(random.nextLong()));
-    return running;
+    return List.copyOf(running);
   }
 
   /** Sets whether the targets of the next fault may exit. */

@@ -49,18 +49,21 @@ final class FrameOutput implements EngineHandler {
   @Override
   public void handleWrite(EngineHandlerContext context, OutgoingAMQPEnvelope frame) {
     encoder = context;
-    if (frame.getBody() instanceof Disposition next) {
-      merge(next, frame.getChannel());
-      frame.release();
-    } else if (frame.getBody() instanceof Transfer transfer && transfer.getAborted()) {
-      frame.release(); // The engine sends it outside the window, and the detach says the same.
-    } else if (frame.getBody() instanceof Close) {
-      frame.release(); // The engine has failed, and the connection sends a better reason.
-    } else {
-      flushRange();
-      writesTransfer = frame.getBody() instanceof Transfer;
-      context.fireWrite(frame);
-      writesTransfer = false;
+    switch (frame.getBody()) {
+      case Disposition next -> {
+        merge(next, frame.getChannel());
+        frame.release();
+      }
+      // The engine sends it outside the window, and the detach says the same.
+      case Transfer transfer when transfer.getAborted() -> frame.release();
+      // The engine has failed, and the connection sends a better reason.
+      case Close _ -> frame.release();
+      case null, default -> {
+        flushRange();
+        writesTransfer = frame.getBody() instanceof Transfer;
+        context.fireWrite(frame);
+        writesTransfer = false;
+      }
     }
   }
 

@@ -86,6 +86,6 @@ record ResetBody(
       }
       selected.add(topic.build());
     }
-    return selected;
+    return List.copyOf(selected);
   }
 }

@@ -8,6 +8,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.KafkaRequest;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class NearbyReplicas {
             .ifPresent(node -> chosen.put(index, node));
       }
     }
-    return chosen;
+    return Collections.unmodifiableMap(chosen);
   }
 
   private @Nullable Topology recent(KafkaRequest request) {

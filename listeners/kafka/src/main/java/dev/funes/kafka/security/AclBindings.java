@@ -139,7 +139,7 @@ final class AclBindings {
         filters.add(one.setResourceName(name).build());
       }
     });
-    return filters;
+    return List.copyOf(filters);
   }
 
   private static <K, V> V supported(String what, Map<K, V> values, K key) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +169,7 @@ final class EncodedValue {
       }
       entries.put(elements.get(i).text(), elements.get(i + 1));
     }
-    return entries;
+    return Collections.unmodifiableMap(entries);
   }
 
   /** Throws INVALID unless this is null or has the type. */

@@ -4,6 +4,7 @@ import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +99,7 @@ public final class HolderRoster {
       lapsed.addAll(numbers);
     }
     replaced.forEach(member -> member.onEnd.run());
-    return added;
+    return Collections.unmodifiableMap(added);
   }
 
   /** Ends the roster and returns true if its node has stopped renewing it. */
