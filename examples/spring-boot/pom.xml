@@ -6,7 +6,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.0.10</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>com.example</groupId>
@@ -14,7 +14,7 @@
   <version>1.0</version>
 
   <properties>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <funes.version>1.2.0</funes.version>
     <funes.repository>${project.baseUri}../../testkit/target/funes-${funes.version}-maven</funes.repository>
   </properties>
