@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>dev.funes</groupId>
@@ -18,7 +18,8 @@
   <properties>
     <java.version>25</java.version>
     <argLine>-Xmx1g -XX:TieredStopAtLevel=1</argLine>
-    <camel.version>4.17.0</camel.version>
+    <!-- The newest version of camel-amqp. -->
+    <camel.version>4.22.2</camel.version>
     <!-- Vert.x 4, which SmallRye uses, is built for Netty 4.1. -->
     <netty.version>4.1.128.Final</netty.version>
     <!-- The version that SmallRye is built for. With another, its sends never complete. -->
@@ -33,7 +34,7 @@
     <dependency>
       <groupId>org.apache.qpid</groupId>
       <artifactId>qpid-jms-client</artifactId>
-      <version>2.10.0</version>
+      <version>2.11.0</version>
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
@@ -53,17 +54,18 @@
     <dependency>
       <groupId>io.smallrye.reactive</groupId>
       <artifactId>mutiny-reactive-streams-operators</artifactId>
-      <version>3.1.0</version>
+      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config</artifactId>
-      <version>3.13.4</version>
+      <version>3.18.3</version>
     </dependency>
     <dependency>
       <groupId>org.jboss.weld.se</groupId>
       <artifactId>weld-se-core</artifactId>
-      <version>6.0.4.Final</version>
+      <!-- SmallRye Reactive Messaging is built for this major version, and for that of smallrye-config. -->
+      <version>6.0.5.Final</version>
     </dependency>
     <dependency>
       <groupId>com.rabbitmq</groupId>

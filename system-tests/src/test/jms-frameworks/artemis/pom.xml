@@ -11,17 +11,17 @@
   <description>The class path of the reference broker. Used by ../run.</description>
 
   <properties>
-    <artemis.version>2.44.0</artemis.version>
+    <artemis.version>2.58.0</artemis.version>
   </properties>
 
   <dependencies>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
+      <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-server</artifactId>
       <version>${artemis.version}</version>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
+      <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-amqp-protocol</artifactId>
       <version>${artemis.version}</version>
     </dependency>
