@@ -11,6 +11,7 @@
   <description>The class path of Flink and its Kafka connector. Used by ../run.</description>
 
   <properties>
+    <!-- The version that the connector is built for. Flink logs through SLF4J 1. -->
     <flink.version>2.2.0</flink.version>
   </properties>
 
