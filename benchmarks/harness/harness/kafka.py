@@ -57,7 +57,7 @@ def mirror_maker_jars(places: Places) -> Path:
     """Resolves the class path with which the system tests run MirrorMaker 2."""
     jars = places.cache / f"mirror-maker-{KAFKA_VERSION}"
     if not jars.is_dir():
-        pom = places.root / "system-tests/src/test/kafka-ecosystem/connect/pom.xml"
+        pom = places.root / "system-tests" / "src" / "test" / "kafka-ecosystem" / "pom.xml"
         _resolve(places, pom.read_text(), jars)
     return jars
 

@@ -8,7 +8,7 @@
   <artifactId>kafka-test-ecosystem</artifactId>
   <version>0</version>
   <packaging>pom</packaging>
-  <description>The class path of Kafka Streams and a Kafka broker. Used by ./run.</description>
+  <description>The class path of Kafka Streams, Connect, MirrorMaker 2 and a Kafka broker. Used by ./run.</description>
 
   <properties>
     <kafka.version>4.4.0</kafka.version>
@@ -28,6 +28,21 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-streams</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-runtime</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-file</artifactId>
+      <version>${kafka.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>connect-mirror</artifactId>
       <version>${kafka.version}</version>
     </dependency>
     <dependency>

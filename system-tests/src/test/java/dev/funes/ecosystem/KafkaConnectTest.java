@@ -117,8 +117,7 @@ final class KafkaConnectTest {
         scheduled.rebalance.max.delay.ms=0
         """
             .formatted(funes.servers(), port);
-    return KafkaProcess.withLibrariesOf(
-        KafkaProcess.CONNECT,
+    return new KafkaProcess(
         directory.resolve("worker-" + port + ".log"),
         "org.apache.kafka.connect.cli.ConnectDistributed",
         Files.writeString(directory.resolve("worker-" + port + ".properties"), config));

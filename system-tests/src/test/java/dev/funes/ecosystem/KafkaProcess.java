@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 /** A JVM with Kafka's own class path, whose output goes to a file. It can be started again. */
 final class KafkaProcess implements AutoCloseable {
   static final Path DIRECTORY = Path.of("src/test/kafka-ecosystem");
-  static final Path CONNECT = DIRECTORY.resolve("connect");
 
   private final ProcessBuilder builder;
   private final Path log;

@@ -186,8 +186,7 @@ final class MirrorMakerTest {
         source.status.storage.replication.factor = 1
         """
             .formatted(source.servers(), target.servers(), FreePorts.pick(1).getFirst());
-    return KafkaProcess.withLibrariesOf(
-        KafkaProcess.CONNECT,
+    return new KafkaProcess(
         directory.resolve("mirror.log"),
         "org.apache.kafka.connect.mirror.MirrorMaker",
         Files.writeString(
