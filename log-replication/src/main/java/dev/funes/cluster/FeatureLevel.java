@@ -234,8 +234,11 @@ public final class FeatureLevel {
   /** Adds the command with which a member stages offsets of partitions that no member holds. */
   public static final int UNOWNED_OFFSETS = 18;
 
+  /** Adds the restore of the state of queues, and of deduplication ids. */
+  public static final int RESTORED_STATE = 19;
+
   /** The highest level that this build supports. */
-  public static final int SUPPORTED = 18;
+  public static final int SUPPORTED = 19;
 
   private FeatureLevel() {}
 
