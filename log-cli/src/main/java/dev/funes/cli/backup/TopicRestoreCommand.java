@@ -6,7 +6,6 @@ import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.DenialOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.ImpactPrinter;
-import dev.funes.cli.common.ProgressLine;
 import dev.funes.cli.common.Terminal;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
@@ -18,9 +17,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.cluster.TopicName;
-import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.SchemaLoad;
-import dev.funes.mirror.TopicLoad;
 import dev.funes.replication.backup.BackupPartition;
 import dev.funes.replication.backup.BackupReader;
 import dev.funes.replication.backup.OffsetGap;
@@ -114,9 +111,6 @@ public final class TopicRestoreCommand implements Callable<Integer> {
   @Mixin private BackupSelector choice;
   @Mixin private DenialOption denials;
   @Mixin private DataLossOption dataLoss;
-
-  private long records;
-  private long bytes;
 
   @Override
   public Integer call() {
@@ -269,7 +263,9 @@ public final class TopicRestoreCommand implements Callable<Integer> {
     deny.run();
     // Protection comes last, so that an unfinished restore can be deleted or get other configs.
     String protect = configs.remove(TopicConfig.PROTECT.key());
-    String totals = load(admin, mirror, configs, partitions, topic, ends);
+    String totals =
+        new RestoredRecords(connection, admin, spec.commandLine().getErr())
+            .load(mirror, configs, partitions, topic, ends);
     steps.forEach(step -> step.action().accept(mirror));
     requireRecordsKept(admin);
     if (protect != null) {
@@ -306,46 +302,6 @@ public final class TopicRestoreCommand implements Callable<Integer> {
     }
     if (partitions.stream().anyMatch(each -> each.openTransactions() > 0)) {
       print("  left out: the records of transactions that were open");
-    }
-  }
-
-  /** Returns how much it has copied, as text. */
-  private String load(
-      Admin admin,
-      MirrorInfo mirror,
-      Map<String, String> configs,
-      List<BackupPartition> partitions,
-      Topic topic,
-      Map<PartitionId, Long> ends)
-      throws IOException {
-    ProgressLine line = new ProgressLine(spec.commandLine().getErr());
-    try {
-      TopicLoad load =
-          new TopicLoad(
-              new MirrorTarget(connection.config().build(), admin),
-              mirror,
-              (count, size) -> {
-                records += count;
-                bytes += size;
-                if (line.isDue()) {
-                  line.show(records, bytes);
-                }
-              });
-      // After the trims to the start offsets, which the configs may forbid.
-      if (!configs.isEmpty()) {
-        admin.alterTopicConfigs(target(), configs, List.of());
-      }
-      for (PartitionId id : topic.partitions().toList()) {
-        int number = id.partition();
-        BackupPartition stored = partitions.get(number);
-        stored.read(
-            load.end(number),
-            (batches, millis) -> load.append(number, batches, millis, stored.endOffset()));
-        load.skipTo(number, ends.getOrDefault(id, 0L));
-      }
-      return line.describe(records, bytes);
-    } finally {
-      line.clear();
     }
   }
 
