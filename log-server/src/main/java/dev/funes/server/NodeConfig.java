@@ -305,7 +305,7 @@ public record NodeConfig(
             1,
             Placement.REPLICATION_FACTOR_MAX,
             Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodes.size()));
-    boolean needsAllNodes = top.flag("new-cluster-needs-all-nodes", false);
+    boolean needsAllNodes = top.flag("new-cluster-needs-all-nodes", true);
     Set<FormerBehavior> formerBehaviors = FormerBehaviorsSetting.read(top);
     ProtectedNames protectedNames = ProtectedNamesSetting.read(top);
     boolean joins = top.flag("join", false) || join;
