@@ -64,6 +64,17 @@ public record OffsetGap(long offsets) {
   }
 
   /**
+   * Returns the offset at which a consumer group continues. One that had read everything starts
+   * after the gap, because Kafka clients would count the gap as its lag.
+   *
+   * @param endBefore the end offset of the partition without the gap
+   * @param endAfter its end offset with the gap
+   */
+  public static long groupOffset(long committed, long endBefore, long endAfter) {
+    return committed >= endBefore ? endAfter : committed;
+  }
+
+  /**
    * Extends a closed log up to an offset, with segments that have one filler each. The result
    * depends only on the arguments, so all replicas get the same files, also after an interruption.
    */
