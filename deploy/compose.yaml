@@ -96,7 +96,6 @@ configs:
   cluster.yaml:
     content: |
       cluster: compose
-      new-cluster-needs-all-nodes: true
       data: /var/lib/funes/node-{id}
       bind: 0.0.0.0
       x-node: &ports

@@ -1,7 +1,6 @@
 # Three nodes on this machine. Every node reads the same file.
 # For three machines, set each node's host to its machine's name.
 cluster: local
-new-cluster-needs-all-nodes: true
 data: data/node-{id}
 nodes:
   - {id: 1, host: 127.0.0.1, port: 7070, raft-port: 7080, kafka-port: 9092, http-port: 7090}

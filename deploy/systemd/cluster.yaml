@@ -1,6 +1,5 @@
 # /etc/funes/cluster.yaml, the same on every machine. Remove the ports of protocols that you do not use.
 cluster: production
-new-cluster-needs-all-nodes: true
 # The unit can write only under /var/lib/funes, unless you allow other paths; see README.md.
 data: /var/lib/funes/node-{id}
 bind: 0.0.0.0

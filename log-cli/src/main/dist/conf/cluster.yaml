@@ -3,14 +3,11 @@
 #
 #   funes server --config cluster.yaml --node 1
 #
-# There is no separate formatting step: the listed nodes bootstrap the cluster when they first
-# connect. A node rejects a data directory that belongs to another cluster or node.
+# There is no separate formatting step: the listed nodes bootstrap the cluster once all of them have
+# started. A node rejects a data directory that belongs to another cluster or node.
 
 # The name of the cluster.
 cluster: funes
-
-# Nodes that restart on empty disks wait for the others instead of founding a second cluster.
-new-cluster-needs-all-nodes: true
 
 # The data directory; {id} is replaced by the node ID. A dedicated disk is recommended.
 data: /var/lib/funes/node-{id}

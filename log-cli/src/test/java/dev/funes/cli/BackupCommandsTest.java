@@ -333,6 +333,7 @@ class BackupCommandsTest {
         directory.resolve("new.yaml"),
         """
         cluster: restored
+        new-cluster-needs-all-nodes: false # The tests start one node after the other.
         data: %s/node-{id}
         object-store: {directory: tier}
         nodes:

@@ -27,7 +27,7 @@ class ClusterIdentityTest {
 
   @BeforeEach
   void found() throws Exception {
-    cluster = new FileCluster(directory, 3, FileCluster.NEEDS_ALL + "raft-groups: 1\n");
+    cluster = new FileCluster(directory, 3, "raft-groups: 1\n");
     cluster.start(1, 2, 3);
     uuid = cluster.awaitHealthy();
     cluster.run("topic create orders");
@@ -56,6 +56,7 @@ class ClusterIdentityTest {
     cluster.start(1);
     for (int node : List.of(2, 3)) {
       assertThat(cluster.awaitExit(node, 1))
+          .contains("is waiting: a new cluster needs all its nodes, and nodes [1")
           .contains("had data before", uuid, "'funes recover' on node 1");
       assertThat(FileCluster.content(cluster.data(node))).containsOnlyKeys(Path.of("lock"));
     }
@@ -63,7 +64,7 @@ class ClusterIdentityTest {
 
   @Test
   void aSecondClusterNeitherAdmitsNorChangesTheSurvivor() throws Exception {
-    cluster.edit(FileCluster.NEEDS_ALL, "");
+    cluster.edit("raft-groups:", "new-cluster-needs-all-nodes: false\nraft-groups:");
     DirectoryOperations.deleteTree(cluster.data(2));
     DirectoryOperations.deleteTree(cluster.data(3));
     cluster.start(2, 3);

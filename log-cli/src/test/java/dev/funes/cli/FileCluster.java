@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 /** The nodes of a configuration file, which a test starts in this JVM or as processes. */
 final class FileCluster implements AutoCloseable {
   static final Duration WAIT = Duration.ofMinutes(2);
-  static final String NEEDS_ALL = "new-cluster-needs-all-nodes: true\n";
 
   final Path config;
   final Home home;

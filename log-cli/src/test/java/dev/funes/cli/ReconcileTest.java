@@ -18,7 +18,7 @@ class ReconcileTest {
 
   @Test
   void theClusterFollowsTheFileWithoutLosingAReplica() throws Exception {
-    try (FileCluster opened = new FileCluster(directory, 5, FileCluster.NEEDS_ALL)) {
+    try (FileCluster opened = new FileCluster(directory, 5, "")) {
       cluster = opened;
       allNodes = Files.readAllLines(cluster.config);
       list("123");

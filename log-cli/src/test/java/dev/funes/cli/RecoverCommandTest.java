@@ -46,7 +46,7 @@ class RecoverCommandTest {
   @Test
   void oneDiskOfASecuredClusterRestoresEverything() throws Exception {
     Path store = Files.createDirectories(directory.resolve("store"));
-    String settings = FileCluster.NEEDS_ALL + "object-store: {directory: store}\n";
+    String settings = "object-store: {directory: store}\n";
     try (FileCluster cluster = new FileCluster(directory, 3, settings)) {
       cluster.home.run("security init --config %s", cluster.config).succeeded();
       cluster.start(1, 2, 3);

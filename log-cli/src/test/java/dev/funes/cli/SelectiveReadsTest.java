@@ -47,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -375,8 +376,14 @@ class SelectiveReadsTest {
 
   private void start(Path config) {
     nodes =
-        NodeConfig.loadAll(config, false).parallelStream()
-            .map(each -> FunesNode.start(each, (why, _) -> System.err.println(why)))
+        NodeConfig.loadAll(config, false).stream()
+            .map(each ->
+                CompletableFuture.supplyAsync(
+                    () -> FunesNode.start(each, (why, _) -> System.err.println(why)),
+                    Thread::startVirtualThread))
+            .toList()
+            .stream()
+            .map(CompletableFuture::join)
             .toList();
     channels =
         nodes.stream()

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 
-/** Recommends {@code new-cluster-needs-all-nodes}. */
+/** Warns if {@code new-cluster-needs-all-nodes} is turned off. */
 public final class FoundingRule {
   private static final String GAUGE = "new.cluster.needs.all.nodes";
 
@@ -14,7 +14,7 @@ public final class FoundingRule {
 
   public static void register(MeterRegistry registry, boolean needsAllNodes) {
     Gauge.builder(GAUGE, () -> needsAllNodes ? 1 : 0)
-        .description("1 if the node's configuration sets new-cluster-needs-all-nodes")
+        .description("0 if the node's configuration turns new-cluster-needs-all-nodes off")
         .register(registry);
   }
 
@@ -31,7 +31,7 @@ public final class FoundingRule {
           .warning(
               "founding",
               "If most nodes restart on empty disks while the others are down, they found a second cluster.")
-          .advice("Set 'new-cluster-needs-all-nodes: true' once every node runs this version.");
+          .advice("Remove 'new-cluster-needs-all-nodes: false' from the configuration.");
     }
     return findings.list();
   }

@@ -37,6 +37,7 @@ class HostNamesTest {
         directory.resolve("cluster.yaml"),
         """
         cluster: names
+        new-cluster-needs-all-nodes: false # The nodes start one after the other.
         raft-groups: 1
         data: data/{id}
         nodes:

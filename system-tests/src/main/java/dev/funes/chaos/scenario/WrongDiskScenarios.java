@@ -34,8 +34,6 @@ final class WrongDiskScenarios {
         4_000,
         Scenarios.LIMITS,
         ScenarioLoads.STANDARD,
-        options ->
-            ScenarioOptions.withLargeDisks(options)
-                .withSetting("new-cluster-needs-all-nodes", "true"));
+        ScenarioOptions::withLargeDisks);
   }
 }

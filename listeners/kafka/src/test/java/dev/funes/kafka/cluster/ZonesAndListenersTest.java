@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
@@ -58,14 +59,17 @@ class ZonesAndListenersTest {
     }
     Path file = Files.writeString(directory.resolve("cluster.yaml"), yaml);
     IntStream.rangeClosed(1, 3)
-        .parallel()
         .mapToObj(id ->
-            FunesNode.start(
-                NodeConfig.load(file, id),
-                (message, cause) -> {
-                  throw new AssertionError(message, cause);
-                }))
-        .forEachOrdered(NODES::add);
+            CompletableFuture.supplyAsync(
+                () ->
+                    FunesNode.start(
+                        NodeConfig.load(file, id),
+                        (message, cause) -> {
+                          throw new AssertionError(message, cause);
+                        }),
+                Thread::startVirtualThread))
+        .toList()
+        .forEach(start -> NODES.add(start.join()));
     try (Admin admin = admin(inside(1))) {
       // While the nodes connect to each other, a creation may end with an unknown outcome.
       eventually()
