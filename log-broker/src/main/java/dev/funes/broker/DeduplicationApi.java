@@ -5,13 +5,15 @@ import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.proto.v1.FindIdsRequest;
 import dev.funes.proto.v1.FindIdsResponse;
+import dev.funes.proto.v1.ImportIdsRequest;
+import dev.funes.proto.v1.ImportIdsResponse;
 import dev.funes.record.LogRecord;
 import java.util.concurrent.CompletableFuture;
 
 /**
  * Appends records at most once for each {@code funes-dedup-id}. {@code deduplication.proto}
- * describes the messages. The caller has authorized the records, and has checked their sizes and
- * keys.
+ * describes the messages. The caller of an append has authorized the records, and has checked their
+ * sizes and keys.
  */
 public interface DeduplicationApi {
   /** Forwards the request to the partition's leader, unless it was forwarded already. */
@@ -26,4 +28,7 @@ public interface DeduplicationApi {
 
   /** Like {@link #appendOnce}, it runs on the partition's leader. */
   CompletableFuture<FindIdsResponse> findIds(RequestContext context, FindIdsRequest request);
+
+  /** Adds the ids of a backup to a mirror, on the partition's leader. */
+  CompletableFuture<ImportIdsResponse> importIds(RequestContext context, ImportIdsRequest request);
 }

@@ -2,6 +2,8 @@ package dev.funes.broker;
 
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** The attributes that listeners set on a queue, which determine the constraints on its topic. */
@@ -39,6 +41,9 @@ public final class QueueAttributes {
   /** Changes with each purge of a FIFO queue. It is part of the stored deduplication ids. */
   public static final String LAST_PURGE = "sqs.LastPurge";
 
+  /** The queue id in the stored deduplication ids of a FIFO queue that was restored. */
+  public static final String ORIGINAL_ID = "sqs.OriginalQueueId";
+
   /** The dead-letter queue in an SQS redrive policy. */
   private static final String REDRIVE_TARGET = "sqs.DeadLetterTargetArn";
 
@@ -65,6 +70,24 @@ public final class QueueAttributes {
 
   public static boolean isFifo(Queue queue) {
     return queue.getSettings().getOrderedByKey() && queue.getName().endsWith(FIFO_SUFFIX);
+  }
+
+  /** Returns what sets the deduplication ids of a FIFO queue apart from others in its topic. */
+  public static String deduplicationPrefix(Queue queue) {
+    return queue.getAttributesOrDefault(ORIGINAL_ID, Long.toString(queue.getQueueId()))
+        + queue.getAttributesOrDefault(LAST_PURGE, "");
+  }
+
+  /**
+   * Returns the attributes for the restored copy of a queue, which gets another id but must keep
+   * the {@link #deduplicationPrefix}.
+   */
+  public static Map<String, String> ofRestored(Queue original) {
+    Map<String, String> attributes = new TreeMap<>(original.getAttributesMap());
+    if (isFifo(original)) {
+      attributes.putIfAbsent(ORIGINAL_ID, Long.toString(original.getQueueId()));
+    }
+    return attributes;
   }
 
   /** True if an SQS client has given the queue its dead-letter queue. */

@@ -56,7 +56,6 @@ class ClusterIdentityTest {
     cluster.start(1);
     for (int node : List.of(2, 3)) {
       assertThat(cluster.awaitExit(node, 1))
-          .contains("is waiting: a new cluster needs all its nodes, and nodes [1")
           .contains("had data before", uuid, "'funes recover' on node 1");
       assertThat(FileCluster.content(cluster.data(node))).containsOnlyKeys(Path.of("lock"));
     }

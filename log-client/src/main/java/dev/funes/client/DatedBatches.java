@@ -12,6 +12,7 @@ public final class DatedBatches {
   private final List<RecordBatch> batches;
   private final List<Long> appendMillis;
   private final boolean fullSegments;
+  private final boolean remembersIds;
 
   /**
    * Creates a sequence. The bytes of the batches are not copied.
@@ -22,6 +23,14 @@ public final class DatedBatches {
    * @throws IllegalArgumentException if the lists differ in size
    */
   public DatedBatches(List<RecordBatch> batches, List<Long> appendMillis, boolean fullSegments) {
+    this(batches, appendMillis, fullSegments, /* remembersIds= */ false);
+  }
+
+  private DatedBatches(
+      List<RecordBatch> batches,
+      List<Long> appendMillis,
+      boolean fullSegments,
+      boolean remembersIds) {
     if (batches.size() != appendMillis.size()) {
       throw new IllegalArgumentException(
           "appendMillis: expected %d times, was %d".formatted(batches.size(), appendMillis.size()));
@@ -29,6 +38,19 @@ public final class DatedBatches {
     this.batches = List.copyOf(batches);
     this.appendMillis = List.copyOf(appendMillis);
     this.fullSegments = fullSegments;
+    this.remembersIds = remembersIds;
+  }
+
+  /**
+   * Returns a copy whose deduplication ids a mirror with a window stores, from feature level 19 on.
+   * An append then takes at most 25,000 records with an id.
+   */
+  public DatedBatches withRememberedIds() {
+    return new DatedBatches(batches, appendMillis, fullSegments, /* remembersIds= */ true);
+  }
+
+  boolean remembersIds() {
+    return remembersIds;
   }
 
   /** Returns the batches. */

@@ -4,6 +4,8 @@ import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.CopyOffsetsRequest;
 import dev.funes.proto.v1.CopyShareGroupRequest;
 import dev.funes.proto.v1.CreateMirrorRequest;
+import dev.funes.proto.v1.DeduplicationServiceGrpc;
+import dev.funes.proto.v1.ImportIdsRequest;
 import dev.funes.proto.v1.ListMirrorsRequest;
 import dev.funes.proto.v1.ListMirrorsResponse;
 import dev.funes.proto.v1.Mirror;
@@ -28,6 +30,9 @@ public final class MirrorAdmin {
    * The highest end offset that can be copied: 2^44. Each 2^30 offsets of a gap take one append.
    */
   public static final long OFFSET_MAX = 1L << 44;
+
+  /** The most ids that one call of {@link #importIds} takes. */
+  public static final int IMPORTED_IDS_MAX = 2_000;
 
   private static final int REPORTS_MAX = 100;
 
@@ -128,6 +133,50 @@ public final class MirrorAdmin {
    */
   public long append(MirrorInfo mirror, int partition, long from, DatedBatches batches) {
     return appends.append(mirror, partition, from, batches);
+  }
+
+  /**
+   * Adds ids to a partition's deduplication window. None expires before the promotion. Ids up to
+   * the offset of the partition's newest one are skipped, so a call is safe to repeat.
+   *
+   * @param ids with rising offsets below the partition's end offset
+   * @throws FunesException INVALID_ARGUMENT below feature level 19, and as {@code append} does
+   */
+  public void importIds(MirrorInfo mirror, int partition, List<StoredDeduplicationId> ids) {
+    var request = ImportIdsRequest.newBuilder();
+    for (StoredDeduplicationId each : ids) {
+      request
+          .addIdsBuilder()
+          .setHashHigh(each.hashHigh())
+          .setHashLow(each.hashLow())
+          .setOffset(each.offset())
+          .setStoredMillis(each.storedMillis());
+    }
+    importIds(mirror, partition, request);
+  }
+
+  /**
+   * Sets the partition counts under which a partition's ids were stored, so that a resend finds an
+   * id that is older than some of the topic's partitions. It fails as {@link #importIds} does.
+   *
+   * @param count the last of these counts
+   * @param formerCounts the earlier ones, each with the time at which it ended
+   */
+  public void importPartitionCounts(
+      MirrorInfo mirror, int partition, int count, Map<Integer, Long> formerCounts) {
+    importIds(
+        mirror,
+        partition,
+        ImportIdsRequest.newBuilder().setPartitionCount(count).putAllFormerCounts(formerCounts));
+  }
+
+  private void importIds(MirrorInfo mirror, int partition, ImportIdsRequest.Builder request) {
+    request.setTopic(mirror.topic()).setTopicId(mirror.topicId()).setPartition(partition);
+    try {
+      calls.callSlow(DeduplicationServiceGrpc.getImportIdsMethod(), request.build());
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "the restore of deduplication ids");
+    }
   }
 
   /**

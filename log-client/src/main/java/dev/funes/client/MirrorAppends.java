@@ -66,7 +66,8 @@ final class MirrorAppends {
       request
           .getAgesBuilder()
           .addAllAppendMillis(dated.appendMillis())
-          .setFullSegments(dated.fullSegments());
+          .setFullSegments(dated.fullSegments())
+          .setRememberIds(dated.remembersIds());
     }
     send(request.build(), to);
     return to;

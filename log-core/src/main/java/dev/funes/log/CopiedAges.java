@@ -22,7 +22,7 @@ public record CopiedAges(List<Long> appendMillis, long segmentMillis) {
   }
 
   /** A time in the future would stop retention, compaction and tiering for all later records. */
-  long appendMillis(int batch, long nowMillis) {
+  public long appendMillis(int batch, long nowMillis) {
     long millis = appendMillis.get(batch);
     return millis < 0 ? nowMillis : Math.min(millis, nowMillis);
   }

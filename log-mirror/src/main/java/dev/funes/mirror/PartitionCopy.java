@@ -5,6 +5,7 @@ import dev.funes.client.FunesException;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.TopicPartition;
+import dev.funes.record.RecordBatch;
 import java.util.List;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
@@ -17,6 +18,21 @@ final class PartitionCopy {
   private volatile long end;
   private volatile boolean ended;
   private volatile @Nullable String error;
+
+  /** Where batches come from. */
+  enum Origin {
+    /** Kafka, whose segments span all of {@code segment.ms}. */
+    KAFKA,
+    /** Another Funes cluster. */
+    FUNES,
+    /** A fork's original or a backup. The ids in their headers do not count for deduplication. */
+    SNAPSHOT;
+
+    private DatedBatches dated(List<RecordBatch> batches, List<Long> appendMillis) {
+      var dated = new DatedBatches(batches, appendMillis, /* fullSegments= */ this == KAFKA);
+      return this == SNAPSHOT ? dated : dated.withRememberedIds();
+    }
+  }
 
   PartitionCopy(MirrorInfo mirror, TopicPartition partition, long end) {
     this.mirror = mirror;
@@ -45,16 +61,13 @@ final class PartitionCopy {
       MirrorAdmin target,
       List<SourceBatch> batches,
       long limit,
-      boolean fromKafka,
+      Origin origin,
       CopyCounter counter) {
     BatchCopier.Destination destination =
         (from, copies, appendMillis) -> {
           end =
               target.append(
-                  mirror,
-                  partition.partition(),
-                  from,
-                  new DatedBatches(copies, appendMillis, fromKafka));
+                  mirror, partition.partition(), from, origin.dated(copies, appendMillis));
           copies.forEach(each -> counter.add(each.recordCount(), each.sizeBytes()));
         };
     new BatchCopier(destination, end, /* rebuildsAll= */ !mirror.keepsAges()).copy(batches, limit);

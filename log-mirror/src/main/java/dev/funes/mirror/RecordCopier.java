@@ -197,7 +197,8 @@ final class RecordCopier implements AutoCloseable {
   private void write(PartitionCopy copy, BatchFetcher.Batches slice) {
     try {
       if (!closed && copy.isRunning()) {
-        copy.append(target, slice.batches(), Long.MAX_VALUE, slice.fromKafka(), this::count);
+        var origin = slice.fromKafka() ? PartitionCopy.Origin.KAFKA : PartitionCopy.Origin.FUNES;
+        copy.append(target, slice.batches(), Long.MAX_VALUE, origin, this::count);
       }
     } catch (FunesException e) {
       copy.fail(e);

@@ -95,7 +95,7 @@ public final class TopicFork {
               IntStream.range(0, read.batches().size())
                   .mapToObj(i -> SourceBatch.of(read.batches().get(i), read.appendMillis().get(i)))
                   .toList();
-          copy.append(mirrors, batches, to, /* fromKafka= */ false, progress);
+          copy.append(mirrors, batches, to, PartitionCopy.Origin.SNAPSHOT, progress);
           if (System.nanoTime() - reportedNanos > REPORT_NANOS) {
             reportedNanos = System.nanoTime();
             mirrors.report(List.of(copy.mirror().withProgress(to - copy.end(), List.of())));

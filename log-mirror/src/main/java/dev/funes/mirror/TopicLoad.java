@@ -53,7 +53,7 @@ public final class TopicLoad {
         mirrors,
         batches.stream().map(each -> SourceBatch.of(each, appendMillis)).toList(),
         to,
-        /* fromKafka= */ false,
+        PartitionCopy.Origin.SNAPSHOT,
         progress);
     if (System.nanoTime() - reportedNanos > REPORT_NANOS) {
       reportedNanos = System.nanoTime();

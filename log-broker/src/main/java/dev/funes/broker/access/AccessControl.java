@@ -8,6 +8,7 @@ import dev.funes.broker.BackupApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.ConnectionApi;
+import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.LogApi;
@@ -76,6 +77,10 @@ public final class AccessControl {
 
   public MirrorApi protect(MirrorApi mirrors) {
     return enabled ? new AuthorizedMirrors(mirrors, guard) : mirrors;
+  }
+
+  public DeduplicationApi protect(DeduplicationApi deduplication) {
+    return enabled ? new AuthorizedDeduplication(deduplication, guard) : deduplication;
   }
 
   public PolicyApi protect(PolicyApi policies) {

@@ -21,15 +21,24 @@ import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.proto.v1.FindIdsRequest;
 import dev.funes.proto.v1.FindIdsResponse;
+import dev.funes.proto.v1.ImportIdsRequest;
+import dev.funes.proto.v1.ImportIdsResponse;
 import dev.funes.record.Compression;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.command.AppendShared;
+import dev.funes.replication.command.Command;
+import dev.funes.replication.command.IdCommand;
+import dev.funes.replication.command.Outcome;
+import dev.funes.replication.ids.CopiedId;
 import dev.funes.replication.ids.StoredId;
+import dev.funes.replication.node.Replica;
 import dev.funes.time.ClusterTime;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -116,11 +125,77 @@ public final class Deduplication implements DeduplicationApi {
         .thenApplyAsync(ids -> SelectedBatch.of(batch, ids, meters, executor), executor);
   }
 
+  /**
+   * Appends a copier's valid batches on the leader, together with the ids in their headers if the
+   * mirror has a window. It decompresses them on the calling thread.
+   */
+  public CompletableFuture<Outcome> appendWithIds(Topic mirror, Command.AppendCopies copies) {
+    Replica replica = routing.replica();
+    expiry.include(mirror);
+    DeduplicationWindow window = windows.apply(mirror);
+    List<CopiedId> ids =
+        window.isOn() && replica.view().featureLevel() >= FeatureLevel.RESTORED_STATE
+            ? MirrorIds.in(copies, window, clock.moment())
+            : List.of();
+    return ids.isEmpty()
+        ? replica.appendCopies(copies)
+        : replica.appendCopiesWithIds(
+            new IdCommand.AppendCopiesWithIds(
+                copies.partition(),
+                new AppendShared.Inline(copies.batches()),
+                copies.expectedOffset(),
+                copies.ages(),
+                ids,
+                mirror.partitionCount()));
+  }
+
+  @Override
+  public CompletableFuture<ImportIdsResponse> importIds(
+      RequestContext context, ImportIdsRequest request) {
+    return routing
+        .features()
+        .require(FeatureLevel.RESTORED_STATE, "restoring deduplication ids")
+        .thenCompose(_ ->
+            routing.topics().find(request.getTopic(), request.getTopicId(), request.getPartition()))
+        .thenCompose(topic ->
+            routing
+                .router()
+                .route(
+                    routing
+                        .topics()
+                        .raftGroup(TopicResolver.partition(topic, request.getPartition())),
+                    context.forwarded(),
+                    () -> importHere(topic, request),
+                    leader ->
+                        context
+                            .peers()
+                            .write(
+                                leader,
+                                request.toBuilder().setForwarded(true).build(),
+                                ImportIdsResponse.class)));
+  }
+
+  private CompletableFuture<ImportIdsResponse> importHere(Topic topic, ImportIdsRequest request) {
+    Replica replica = routing.replica();
+    MirrorMarks.requireMirror(
+        replica.metadata().catalog(), topic.name(), request.getTopicId(), /* mayBeFenced= */ false);
+    IdCommand.ImportIds command = MirrorIds.command(topic, request, clock.millis());
+    return replica
+        .importIds(command)
+        .thenApply(outcome -> {
+          if (!(outcome instanceof Outcome.Done)) {
+            throw new BrokerException(led(topic, command.partition()).error(outcome));
+          }
+          return ImportIdsResponse.getDefaultInstance();
+        });
+  }
+
   @Override
   public CompletableFuture<Boolean> isDuplicate(Topic topic, int partition, LogRecord record) {
     DeduplicationWindow window = windows.apply(topic);
     RecordIds ids = RecordIds.of(0, record, false, window);
-    if (ids == null) {
+    // A mirror may still get former partition counts, which a lookup would miss from then on.
+    if (ids == null || MirrorIds.isMirror(routing.replica(), topic)) {
       return CompletableFuture.completedFuture(false);
     }
     var at = new IdWindow(window.millis(), clock.moment().expiryMillis(), StoredId.NO_TRANSACTION);

@@ -1,5 +1,6 @@
 package dev.funes.broker.dedup;
 
+import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.DeduplicationWindow;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Deletes the ids that have left their windows, in the Raft groups that this node leads. Lookups
  * ignore such ids, so this only frees disk space. It visits only partitions that have had ids.
  * Thread-safe.
+ *
+ * <p>A mirror keeps its ids unless a copier adds to them, because a restored topic may get its
+ * window only at the end.
  */
 final class IdExpiry {
   /** An id stays this much longer, so that a quiet partition needs few commands. */
@@ -38,6 +42,9 @@ final class IdExpiry {
 
   /** The Raft groups that have a round in progress. Each has one command in flight. */
   private final Set<RaftGroupId> busy = ConcurrentHashMap.newKeySet();
+
+  /** The topic ids of the mirrors whose ids expire. */
+  private final Set<Long> copiedMirrors = ConcurrentHashMap.newKeySet();
 
   private volatile long storedIds;
 
@@ -60,7 +67,13 @@ final class IdExpiry {
     return storedIds;
   }
 
+  /** Lets the ids of a mirror expire, for as long as this node runs. */
+  void include(Topic mirror) {
+    copiedMirrors.add(mirror.topicId());
+  }
+
   void sweep() {
+    copiedMirrors.removeIf(topicId -> TopicResolver.isDeleted(replica.view(), topicId));
     long[] count = {0};
     for (DataGroup group : replica.dataGroups()) {
       if (group.readyTerm() < 0) {
@@ -96,7 +109,10 @@ final class IdExpiry {
     if (topic == null || !group.isViewSynced() || group.moves().isClosed(partition)) {
       return null;
     }
-    long beforeMillis = clock.moment().expiryMillis() - windows.apply(topic).millis();
+    boolean keepsAll =
+        MirrorIds.isMirror(replica, topic) && !copiedMirrors.contains(topic.topicId());
+    long beforeMillis =
+        keepsAll ? 0 : clock.moment().expiryMillis() - windows.apply(topic).millis();
     return new IdCommand.ExpireIds(partition, beforeMillis);
   }
 

@@ -48,7 +48,7 @@ record RecordIds(
             all.add(ids);
           }
           if (window.isOn() && all.size() > AppendWithIds.IDS_MAX) {
-            throw tooMany();
+            throw tooMany(AppendWithIds.IDS_MAX);
           }
           return true;
         });
@@ -84,11 +84,11 @@ record RecordIds(
         MessageHeaders.messageId(headers));
   }
 
-  private static BrokerException tooMany() {
+  static BrokerException tooMany(int limit) {
     String message =
         "a batch for a topic that deduplicates may have at most %d records with an id"
-            .formatted(AppendWithIds.IDS_MAX);
+            .formatted(limit);
     return new BrokerException(
-        BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "batch", message, AppendWithIds.IDS_MAX));
+        BrokerErrors.overLimit(ErrorCode.BATCH_TOO_LARGE, "batch", message, limit));
   }
 }

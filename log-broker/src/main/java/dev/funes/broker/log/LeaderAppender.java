@@ -104,19 +104,22 @@ final class LeaderAppender {
     CompletableFuture<Outcome> proposed =
         request.ages() == null
             ? propose(request, topic, batch, /* selected= */ null, READY, () -> expected)
-            : log.replica()
-                .appendCopies(
-                    new Command.AppendCopies(
-                        topic.partition(request.partition()),
-                        batch.slice(),
-                        expected,
-                        ages(topic, request.ages())));
+            : appendCopies(topic, request.partition(), batch, expected, request.ages());
     return result(request, topic, batch, /* selected= */ null, OptionalLong.empty(), proposed);
   }
 
-  private static CopiedAges ages(Topic topic, BatchAges ages) {
-    return new CopiedAges(
-        ages.getAppendMillisList(), ages.getFullSegments() ? topic.uncappedSegmentMillis() : 0);
+  private CompletableFuture<Outcome> appendCopies(
+      Topic topic, int partition, ByteBuffer batches, long expected, BatchAges ages) {
+    long segmentMillis = ages.getFullSegments() ? topic.uncappedSegmentMillis() : 0;
+    var copies =
+        new Command.AppendCopies(
+            topic.partition(partition),
+            batches.slice(),
+            expected,
+            new CopiedAges(ages.getAppendMillisList(), segmentMillis));
+    return ages.getRememberIds()
+        ? log.deduplication().appendWithIds(topic, copies)
+        : log.replica().appendCopies(copies);
   }
 
   private CompletableFuture<AppendResult> result(

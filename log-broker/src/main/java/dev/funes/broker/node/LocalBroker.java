@@ -138,7 +138,7 @@ public final class LocalBroker implements Broker, AutoCloseable {
 
   @Override
   public DeduplicationApi deduplication() {
-    return parts.traffic.measure(parts.deduplication);
+    return parts.traffic.measure(parts.access.protect(parts.deduplication));
   }
 
   @Override

@@ -8,6 +8,8 @@ import dev.funes.proto.v1.AppendOnceRequest;
 import dev.funes.proto.v1.AppendOnceResponse;
 import dev.funes.proto.v1.FindIdsRequest;
 import dev.funes.proto.v1.FindIdsResponse;
+import dev.funes.proto.v1.ImportIdsRequest;
+import dev.funes.proto.v1.ImportIdsResponse;
 import dev.funes.record.LogRecord;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,5 +49,11 @@ record MeasuredDeduplication(DeduplicationApi deduplication, Traffic traffic)
   public CompletableFuture<FindIdsResponse> findIds(
       RequestContext context, FindIdsRequest request) {
     return deduplication.findIds(context, request);
+  }
+
+  @Override
+  public CompletableFuture<ImportIdsResponse> importIds(
+      RequestContext context, ImportIdsRequest request) {
+    return deduplication.importIds(context, request);
   }
 }

@@ -229,19 +229,49 @@ final class CommandApplier implements AutoCloseable {
 
   private Applied apply(IdCommand command) throws IOException {
     PartitionId id = command.partition();
-    if (command instanceof AppendWithIds append) {
-      return switch (append.records()) {
-        case AppendShared.Inline(ByteBuffer batch) -> append(append, batch);
-        case AppendShared.InParts parts -> assembly.use(parts, batch -> append(append, batch));
-      };
-    } else if (writable(id) == null) {
-      return rejection(id);
-    } else if (command instanceof IdCommand.ExpireIds expire) {
-      ids.expire(id, expire.beforeMillis());
-    } else if (command instanceof IdCommand.RaisePartitionCount raise) {
-      ids.raisePartitionCount(id, raise.partitionCount(), timeMillis);
+    PartitionLog log = writable(id);
+    return switch (command) {
+      case AppendWithIds append -> use(append.records(), batch -> append(append, batch));
+      case IdCommand.AppendCopiesWithIds append ->
+          use(append.records(), batches -> append(append, batches));
+      case IdCommand.ImportIds imported -> log == null ? rejection(id) : store(imported, log);
+      case IdCommand.ExpireIds _, IdCommand.RaisePartitionCount _ when log == null -> rejection(id);
+      case IdCommand.ExpireIds expire -> {
+        ids.expire(id, expire.beforeMillis());
+        yield new Done();
+      }
+      case IdCommand.RaisePartitionCount raise -> {
+        ids.raisePartitionCount(id, raise.partitionCount(), timeMillis);
+        yield new Done();
+      }
+    };
+  }
+
+  private Applied use(AppendShared.Records records, BatchAssembly.Destination destination)
+      throws IOException {
+    return switch (records) {
+      case AppendShared.Inline(ByteBuffer batch) -> destination.append(batch);
+      case AppendShared.InParts parts -> assembly.use(parts, destination);
+    };
+  }
+
+  private Applied store(IdCommand.ImportIds imported, PartitionLog log) throws IOException {
+    if (imported.ids().stream().anyMatch(id -> id.offset() >= log.endOffset())) {
+      return new Invalid("the offsets of ids must be below the end offset " + log.endOffset());
     }
+    ids.store(imported, timeMillis);
     return new Done();
+  }
+
+  private Applied append(IdCommand.AppendCopiesWithIds append, ByteBuffer batches)
+      throws IOException {
+    Applied outcome =
+        append(
+            new AppendCopies(append.partition(), batches, append.expectedOffset(), append.ages()));
+    if (outcome instanceof Appended) {
+      ids.store(append, timeMillis);
+    }
+    return outcome;
   }
 
   private Applied append(AppendWithIds append, ByteBuffer bytes) throws IOException {

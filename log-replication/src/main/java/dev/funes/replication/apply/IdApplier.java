@@ -1,7 +1,10 @@
 package dev.funes.replication.apply;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.replication.command.IdCommand.AppendCopiesWithIds;
 import dev.funes.replication.command.IdCommand.AppendWithIds;
+import dev.funes.replication.command.IdCommand.ImportIds;
+import dev.funes.replication.ids.CopiedId;
 import dev.funes.replication.ids.IdRows;
 import dev.funes.replication.ids.IdRun;
 import dev.funes.replication.ids.IdSummary;
@@ -52,12 +55,48 @@ final class IdApplier {
     }
     IdSummary summary =
         IdRows.summary(rows(), partition).withPartitionCount(append.partitionCount(), timeMillis);
-    IdRows.putSummary(
-        rows(),
-        partition,
-        summary.count() == 0
-            ? summary.withJournal(ids.size(), baseOffset, timeMillis)
-            : withCount(summary, summary.count() + ids.size()));
+    IdRows.putSummary(rows(), partition, withMore(summary, ids.size(), baseOffset, timeMillis));
+  }
+
+  /** Stores the ids of batches that were just appended. */
+  void store(AppendCopiesWithIds append, long timeMillis) {
+    raisePartitionCount(append.partition(), append.partitionCount(), timeMillis);
+    store(append.partition(), append.ids(), timeMillis);
+  }
+
+  void store(ImportIds imported, long timeMillis) throws IOException {
+    PartitionId partition = imported.partition();
+    if (imported.partitionCount() > 0) {
+      IdSummary summary = IdRows.summary(rows(), partition);
+      IdRows.putSummary(
+          rows(),
+          partition,
+          summary.withCountsOf(imported.partitionCount(), imported.formerCounts(), timeMillis));
+    }
+    changes.flush();
+    long last = IdRows.lastOffset(keyed.rows(), partition);
+    store(partition, imported.ids().stream().filter(id -> id.offset() > last).toList(), timeMillis);
+  }
+
+  /** Consecutive ids of one time share a row. A time in the future would stop all expiry. */
+  private void store(PartitionId partition, List<CopiedId> ids, long timeMillis) {
+    IdSummary summary = IdRows.summary(rows(), partition);
+    for (int next = 0; next < ids.size(); ) {
+      CopiedId first = ids.get(next);
+      List<IndexedId> ofRun = new ArrayList<>();
+      do {
+        CopiedId each = ids.get(next++);
+        ofRun.add(new IndexedId((int) (each.offset() - first.offset()), each.id()));
+      } while (next < ids.size()
+          && ofRun.size() < IdRun.IDS_MAX
+          && ids.get(next).storedMillis() == first.storedMillis()
+          && ids.get(next).offset() - first.offset() <= Integer.MAX_VALUE);
+      long millis = Math.min(first.storedMillis(), timeMillis);
+      IdRows.append(
+          rows(), partition, new IdRun(first.offset(), millis, StoredId.NO_TRANSACTION, ofRun));
+      summary = withMore(summary, ofRun.size(), first.offset(), millis);
+    }
+    IdRows.putSummary(rows(), partition, summary);
   }
 
   void raisePartitionCount(PartitionId partition, int partitionCount, long timeMillis) {
@@ -117,6 +156,12 @@ final class IdApplier {
           return true;
         });
     IdRows.putSummary(rows(), partition, withCount(summary, count[0]));
+  }
+
+  private static IdSummary withMore(IdSummary summary, int count, long offset, long millis) {
+    return summary.count() == 0
+        ? summary.withJournal(count, offset, millis)
+        : withCount(summary, summary.count() + count);
   }
 
   private static IdSummary withCount(IdSummary summary, long count) {

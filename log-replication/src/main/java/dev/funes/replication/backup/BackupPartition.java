@@ -11,6 +11,10 @@ import dev.funes.record.Filler;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.OwnedRows;
 import dev.funes.replication.disk.PartitionFiles;
+import dev.funes.replication.ids.CopiedId;
+import dev.funes.replication.ids.IdRows;
+import dev.funes.replication.ids.IdSummary;
+import dev.funes.replication.ids.IndexedId;
 import dev.funes.replication.tier.TierRows;
 import dev.funes.store.StoreException;
 import dev.funes.store.StoredFile;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The log of one partition in a backup, from its tier and its disk. Not thread-safe. */
@@ -112,6 +117,33 @@ public final class BackupPartition {
   /** The rows of its Raft group, which include the state of its queues. */
   public OwnedRows rows() {
     return new OwnedRows(part.state().rows());
+  }
+
+  /** The number of its deduplication ids, and the partition counts under which it stored them. */
+  public IdSummary idSummary() {
+    return IdRows.summary(part.state().rows(), id);
+  }
+
+  /**
+   * Reads the deduplication ids in the order of their offsets, without those of open transactions.
+   * An abort has already deleted its own.
+   */
+  public void readIds(Consumer<CopiedId> sink) {
+    IdRows.scan(
+        part.state().rows(),
+        id,
+        0,
+        run -> {
+          if (undecided.stream()
+              .noneMatch(open ->
+                  open.producerId() == run.transactionalProducer()
+                      && open.firstOffset() <= run.baseOffset())) {
+            for (IndexedId each : run.ids()) {
+              sink.accept(new CopiedId(each.id(), run.stored(each).offset(), run.storedMillis()));
+            }
+          }
+          return true;
+        });
   }
 
   /**

@@ -273,17 +273,17 @@ public final class CommandCodec {
         : GroupCommandCodec.decode(type, body);
   }
 
-  private static int agesBytes(@Nullable CopiedAges ages) {
+  static int agesBytes(@Nullable CopiedAges ages) {
     return ages == null ? 0 : Integer.BYTES + Long.BYTES * (1 + ages.appendMillis().size());
   }
 
-  private static void putAges(ByteBuffer out, CopiedAges ages) {
+  static void putAges(ByteBuffer out, CopiedAges ages) {
     out.putInt(ages.appendMillis().size());
     ages.appendMillis().forEach(out::putLong);
     out.putLong(ages.segmentMillis());
   }
 
-  private static CopiedAges readAges(ByteBuffer body) {
+  static CopiedAges readAges(ByteBuffer body) {
     List<Long> appendMillis = new ArrayList<>();
     for (int left = WireFormat.readInt(body); left > 0; left--) {
       appendMillis.add(WireFormat.readLong(body));

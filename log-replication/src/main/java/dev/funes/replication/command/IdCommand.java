@@ -1,12 +1,17 @@
 package dev.funes.replication.command;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.CopiedAges;
 import dev.funes.record.RecordBatch;
+import dev.funes.replication.ids.CopiedId;
+import dev.funes.replication.ids.IdSummary;
 import dev.funes.replication.ids.IndexedId;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** A command that changes the ids of a partition's deduplication window. Requires level 18. */
+/**
+ * A command that changes the ids of a partition's deduplication window. Requires level 18 or more.
+ */
 public sealed interface IdCommand extends Command.OfPartition {
   /**
    * Appends a batch from which the leader has removed the duplicates, and stores its ids.
@@ -49,6 +54,44 @@ public sealed interface IdCommand extends Command.OfPartition {
       return new AppendWithIds(
           partition, header, nothing, List.of(), expectedOffset, /* term= */ -1, partitionCount);
     }
+  }
+
+  /**
+   * Like {@link Command.AppendCopies}, and stores the ids of the records. Requires level 19.
+   *
+   * @param ids sorted by offset
+   * @param partitionCount of the mirror
+   */
+  record AppendCopiesWithIds(
+      PartitionId partition,
+      AppendShared.Records records,
+      long expectedOffset,
+      CopiedAges ages,
+      List<CopiedId> ids,
+      int partitionCount)
+      implements IdCommand {
+    /** With this many, the command still fits an entry. */
+    public static final int IDS_MAX = 25_000;
+
+    public AppendCopiesWithIds withRecords(AppendShared.Records others) {
+      return new AppendCopiesWithIds(partition, others, expectedOffset, ages, ids, partitionCount);
+    }
+  }
+
+  /**
+   * Stores those of the ids that follow the partition's newest one. Requires level 19.
+   *
+   * @param ids sorted by offset
+   * @param partitionCount as in {@link IdSummary}; 0 to leave it and the former counts unchanged
+   */
+  record ImportIds(
+      PartitionId partition,
+      List<CopiedId> ids,
+      int partitionCount,
+      List<IdSummary.FormerCount> formerCounts)
+      implements IdCommand {
+    /** The Raft group's other commands wait while these are written. */
+    public static final int IDS_MAX = 2_000;
   }
 
   /** Deletes a few thousand of the ids that were stored before this time, oldest first. */

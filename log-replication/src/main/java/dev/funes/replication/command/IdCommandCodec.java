@@ -1,17 +1,24 @@
 package dev.funes.replication.command;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.log.CopiedAges;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.command.AppendShared.InParts;
 import dev.funes.replication.command.AppendShared.Inline;
+import dev.funes.replication.command.IdCommand.AppendCopiesWithIds;
 import dev.funes.replication.command.IdCommand.AppendWithIds;
 import dev.funes.replication.command.IdCommand.ExpireIds;
+import dev.funes.replication.command.IdCommand.ImportIds;
 import dev.funes.replication.command.IdCommand.RaisePartitionCount;
+import dev.funes.replication.ids.CopiedId;
+import dev.funes.replication.ids.IdSummary.FormerCount;
 import dev.funes.replication.ids.IndexedId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Encodes the bodies of {@link IdCommand}s. */
 final class IdCommandCodec {
@@ -19,11 +26,14 @@ final class IdCommandCodec {
   private static final byte APPEND_PARTS = 86;
   private static final byte EXPIRE = 87;
   private static final byte RAISE_PARTITION_COUNT = 88;
+  private static final byte APPEND_COPIES = 89;
+  private static final byte APPEND_COPIED_PARTS = 90;
+  private static final byte IMPORT = 91;
 
   private IdCommandCodec() {}
 
   static boolean hasType(byte type) {
-    return type >= APPEND && type <= RAISE_PARTITION_COUNT;
+    return type >= APPEND && type <= IMPORT;
   }
 
   static int sizeBytes(IdCommand command) {
@@ -33,12 +43,26 @@ final class IdCommandCodec {
               RecordBatch.HEADER_BYTES
                   + 2 * (Long.BYTES + Integer.BYTES)
                   + append.ids().size() * IndexedId.BYTES
-                  + (append.records() instanceof Inline(ByteBuffer batch)
-                      ? batch.remaining()
-                      : Long.BYTES + Integer.BYTES);
+                  + sizeBytes(append.records());
+          case AppendCopiesWithIds append ->
+              Long.BYTES
+                  + 2 * Integer.BYTES
+                  + CommandCodec.agesBytes(append.ages())
+                  + append.ids().size() * CopiedId.BYTES
+                  + sizeBytes(append.records());
+          case ImportIds imported ->
+              3 * Integer.BYTES
+                  + imported.ids().size() * CopiedId.BYTES
+                  + imported.formerCounts().size() * FormerCount.BYTES;
           case ExpireIds _ -> Long.BYTES;
           case RaisePartitionCount _ -> Integer.BYTES;
         };
+  }
+
+  private static int sizeBytes(AppendShared.Records records) {
+    return records instanceof Inline(ByteBuffer batch)
+        ? batch.remaining()
+        : Long.BYTES + Integer.BYTES;
   }
 
   /** Returns the type. */
@@ -46,6 +70,19 @@ final class IdCommandCodec {
     WireFormat.putPartition(out, command.partition());
     return switch (command) {
       case AppendWithIds append -> encodeAppend(append, out);
+      case AppendCopiesWithIds append -> {
+        out.putLong(append.expectedOffset());
+        CommandCodec.putAges(out, append.ages());
+        putAll(out, append.ids(), CopiedId::writeTo);
+        out.putInt(append.partitionCount());
+        yield putRecords(out, append.records(), APPEND_COPIES, APPEND_COPIED_PARTS);
+      }
+      case ImportIds imported -> {
+        putAll(out, imported.ids(), CopiedId::writeTo);
+        out.putInt(imported.partitionCount());
+        putAll(out, imported.formerCounts(), FormerCount::writeTo);
+        yield IMPORT;
+      }
       case ExpireIds expire -> {
         out.putLong(expire.beforeMillis());
         yield EXPIRE;
@@ -62,6 +99,13 @@ final class IdCommandCodec {
     return switch (type) {
       case EXPIRE -> new ExpireIds(partition, WireFormat.readLong(body));
       case RAISE_PARTITION_COUNT -> new RaisePartitionCount(partition, WireFormat.readInt(body));
+      case APPEND_COPIES, APPEND_COPIED_PARTS -> decodeCopies(type, partition, body);
+      case IMPORT ->
+          new ImportIds(
+              partition,
+              readAll(body, CopiedId.BYTES, CopiedId::read),
+              WireFormat.readInt(body),
+              readAll(body, FormerCount.BYTES, FormerCount::read));
       default -> decodeAppend(type, partition, body);
     };
   }
@@ -69,18 +113,8 @@ final class IdCommandCodec {
   private static byte encodeAppend(AppendWithIds append, ByteBuffer out) {
     out.put(append.header().duplicate());
     out.putLong(append.expectedOffset()).putLong(append.term()).putInt(append.partitionCount());
-    out.putInt(append.ids().size());
-    append.ids().forEach(id -> id.writeTo(out));
-    return switch (append.records()) {
-      case Inline(ByteBuffer batch) -> {
-        out.put(batch.duplicate());
-        yield APPEND;
-      }
-      case InParts(long batchId, int sizeBytes, _) -> {
-        out.putLong(batchId).putInt(sizeBytes);
-        yield APPEND_PARTS;
-      }
-    };
+    putAll(out, append.ids(), IndexedId::writeTo);
+    return putRecords(out, append.records(), APPEND, APPEND_PARTS);
   }
 
   private static AppendWithIds decodeAppend(byte type, PartitionId partition, ByteBuffer body) {
@@ -93,15 +127,54 @@ final class IdCommandCodec {
     long expectedOffset = WireFormat.readLong(body);
     long term = WireFormat.readLong(body);
     int partitionCount = WireFormat.readInt(body);
-    int count = WireFormat.readCount(body, IndexedId.BYTES);
-    List<IndexedId> ids = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      ids.add(IndexedId.read(body));
-    }
-    AppendShared.Records records =
-        type == APPEND
-            ? new Inline(WireFormat.readRest(body))
-            : new InParts(WireFormat.readLong(body), WireFormat.readInt(body), true);
+    List<IndexedId> ids = readAll(body, IndexedId.BYTES, IndexedId::read);
+    AppendShared.Records records = readRecords(body, type == APPEND);
     return new AppendWithIds(partition, header, records, ids, expectedOffset, term, partitionCount);
+  }
+
+  private static AppendCopiesWithIds decodeCopies(
+      byte type, PartitionId partition, ByteBuffer body) {
+    long expectedOffset = WireFormat.readLong(body);
+    CopiedAges ages = CommandCodec.readAges(body);
+    List<CopiedId> ids = readAll(body, CopiedId.BYTES, CopiedId::read);
+    int partitionCount = WireFormat.readInt(body);
+    AppendShared.Records records = readRecords(body, type == APPEND_COPIES);
+    return new AppendCopiesWithIds(partition, records, expectedOffset, ages, ids, partitionCount);
+  }
+
+  /** Returns the one of the two types that applies. */
+  private static byte putRecords(
+      ByteBuffer out, AppendShared.Records records, byte inline, byte inParts) {
+    return switch (records) {
+      case Inline(ByteBuffer batch) -> {
+        out.put(batch.duplicate());
+        yield inline;
+      }
+      case InParts(long batchId, int sizeBytes, _) -> {
+        out.putLong(batchId).putInt(sizeBytes);
+        yield inParts;
+      }
+    };
+  }
+
+  private static AppendShared.Records readRecords(ByteBuffer body, boolean isInline) {
+    return isInline
+        ? new Inline(WireFormat.readRest(body))
+        : new InParts(WireFormat.readLong(body), WireFormat.readInt(body), true);
+  }
+
+  private static <T> void putAll(ByteBuffer out, List<T> all, BiConsumer<T, ByteBuffer> writer) {
+    out.putInt(all.size());
+    all.forEach(each -> writer.accept(each, out));
+  }
+
+  private static <T> List<T> readAll(
+      ByteBuffer body, int bytesEach, Function<ByteBuffer, T> reader) {
+    int count = WireFormat.readCount(body, bytesEach);
+    List<T> all = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      all.add(reader.apply(body));
+    }
+    return all;
   }
 }

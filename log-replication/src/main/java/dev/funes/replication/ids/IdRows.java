@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ByteBufferBackingArray") // RowLayout allocates each buffer
 public final class IdRows {
-  private static final int FORMER_COUNT_BYTES = Integer.BYTES + Long.BYTES;
 
   private IdRows() {}
 
@@ -78,6 +77,20 @@ public final class IdRows {
         (key, value) -> visitor.test(run(key, value)));
   }
 
+  /** Returns the offset of the newest id, or -1 if the partition has none. */
+  public static long lastOffset(RowReader rows, PartitionId partition) {
+    long[] last = {-1};
+    rows.scanBack(
+        StateTable.ID_JOURNAL,
+        PartitionKeys.prefix(partition),
+        (key, value) -> {
+          IdRun run = run(key, value);
+          last[0] = run.stored(run.ids().getLast()).offset();
+          return false;
+        });
+    return last[0];
+  }
+
   public static RowRange journal(PartitionId partition) {
     return RowRange.withPrefix(StateTable.ID_JOURNAL, PartitionKeys.prefix(partition));
   }
@@ -118,16 +131,14 @@ public final class IdRows {
   }
 
   public static void putSummary(RowChanges rows, PartitionId partition, IdSummary summary) {
-    int formerBytes = summary.formerCounts().size() * FORMER_COUNT_BYTES;
+    int formerBytes = summary.formerCounts().size() * IdSummary.FormerCount.BYTES;
     ByteBuffer out =
         RowLayout.writer(3 * Long.BYTES + Integer.BYTES + formerBytes)
             .putLong(summary.count())
             .putLong(summary.firstOffset())
             .putLong(summary.oldestMillis())
             .putInt(summary.partitionCount());
-    summary
-        .formerCounts()
-        .forEach(former -> out.putInt(former.partitionCount()).putLong(former.endedMillis()));
+    summary.formerCounts().forEach(former -> former.writeTo(out));
     rows.put(StateTable.ID_SUMMARIES, PartitionKeys.prefix(partition), out.array());
   }
 
@@ -142,7 +153,7 @@ public final class IdRows {
     int partitionCount = in.getInt();
     List<IdSummary.FormerCount> formers = new ArrayList<>();
     while (in.hasRemaining()) {
-      formers.add(new IdSummary.FormerCount(in.getInt(), in.getLong()));
+      formers.add(IdSummary.FormerCount.read(in));
     }
     return new IdSummary(count, firstOffset, oldestMillis, partitionCount, formers);
   }

@@ -1,6 +1,7 @@
 package dev.funes.replication.ids;
 
 import dev.funes.cluster.DeduplicationWindow;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -28,6 +29,16 @@ public record IdSummary(
 
   /** A partition count, and the time at which the partition learned of a greater one. */
   public record FormerCount(int partitionCount, long endedMillis) {
+    public static final int BYTES = Integer.BYTES + Long.BYTES;
+
+    public static FormerCount read(ByteBuffer in) {
+      return new FormerCount(in.getInt(), in.getLong());
+    }
+
+    public void writeTo(ByteBuffer out) {
+      out.putInt(partitionCount).putLong(endedMillis);
+    }
+
     /** True while an id that was placed by this count may be within the window. */
     public boolean matters(long windowMillis, long nowMillis) {
       return endedMillis + STALE_WRITER_MILLIS + windowMillis > nowMillis;
@@ -44,6 +55,12 @@ public record IdSummary(
             .filter(former -> former.matters(DeduplicationWindow.MILLIS_MAX, nowMillis))
             .toList();
     return new IdSummary(count, firstOffset, oldestMillis, newCount, formers);
+  }
+
+  /** Takes over the counts of the partition that this one is a copy of. */
+  public IdSummary withCountsOf(int originalCount, List<FormerCount> formers, long nowMillis) {
+    return new IdSummary(count, firstOffset, oldestMillis, originalCount, formers)
+        .withPartitionCount(partitionCount, nowMillis);
   }
 
   public IdSummary withJournal(long newCount, long newFirstOffset, long newOldestMillis) {

@@ -31,6 +31,7 @@ import dev.funes.replication.data.RetentionFloor;
 import dev.funes.replication.data.RetentionGate;
 import dev.funes.replication.disk.DiskReserve;
 import dev.funes.replication.disk.DiskReserve.Shortage;
+import dev.funes.replication.ids.CopiedId;
 import dev.funes.replication.metadata.CatalogOutcome;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.TopicOutcome;
@@ -228,6 +229,17 @@ public final class Replica implements AutoCloseable {
   /** Like {@link #append}, for the batches of a mirror's copier. */
   public CompletableFuture<Outcome> appendCopies(Command.AppendCopies copies) {
     return append(copies, copies.batches().remaining(), false);
+  }
+
+  /** Like {@link #appendCopies}, for batches whose ids the partition stores. */
+  public CompletableFuture<Outcome> appendCopiesWithIds(IdCommand.AppendCopiesWithIds copies) {
+    int bytes = copies.records() instanceof AppendShared.Inline(var batch) ? batch.remaining() : 0;
+    return append(copies, bytes, false);
+  }
+
+  /** Like {@link #append}, for ids without records. */
+  public CompletableFuture<Outcome> importIds(IdCommand.ImportIds ids) {
+    return append(ids, ids.ids().size() * CopiedId.BYTES, false);
   }
 
   /** Like {@link #append}, for partitions of one Raft group. All copies must fit on the disks. */

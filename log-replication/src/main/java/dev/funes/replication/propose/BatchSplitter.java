@@ -12,6 +12,7 @@ import dev.funes.replication.command.Command.AppendInTerm;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.CommandCodec;
+import dev.funes.replication.command.IdCommand.AppendCopiesWithIds;
 import dev.funes.replication.command.IdCommand.AppendWithIds;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.propose.CommandQueue.Pending;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /** Splits appends that are too large for one Raft entry into parts. Thread-safe. */
 public final class BatchSplitter {
@@ -38,15 +40,19 @@ public final class BatchSplitter {
     return switch (command) {
       case Append append -> append.batch().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
       case AppendInTerm append -> append.batch().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
-      case AppendWithIds append ->
-          append.records() instanceof Inline(ByteBuffer batch)
-              && batch.remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
+      case AppendWithIds append -> isLarge(append.records());
+      case AppendCopiesWithIds append -> isLarge(append.records());
       case AppendCopies append -> append.batches().remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
       case AppendShared shared ->
           shared.writtenBytes() > WRITTEN_BYTES_MAX
               || CommandCodec.sizeBytes(shared) > RecordBatch.UNSPLIT_BYTES_MAX;
       default -> false;
     };
+  }
+
+  private static boolean isLarge(AppendShared.Records records) {
+    return records instanceof Inline(ByteBuffer batch)
+        && batch.remaining() > RecordBatch.UNSPLIT_BYTES_MAX;
   }
 
   /** Returns the parts of a large append, and then the commands that use them. */
@@ -64,15 +70,20 @@ public final class BatchSplitter {
               batches,
               new AppendParts(
                   partition, id, batches.remaining(), expected, AppendParts.ANY_TERM, ages));
-      case AppendWithIds append when append.records() instanceof Inline(ByteBuffer batch) -> {
-        List<Command> commands = parts(batch, id);
-        commands.add(append.withRecords(new InParts(id, batch.remaining(), true)));
-        yield commands;
-      }
+      case AppendWithIds append when append.records() instanceof Inline(ByteBuffer batch) ->
+          split(batch, id, append::withRecords);
+      case AppendCopiesWithIds append when append.records() instanceof Inline(ByteBuffer batch) ->
+          split(batch, id, append::withRecords);
       case AppendShared(Inline(ByteBuffer batch), List<Target> targets) ->
           split(batch, id, targets);
       default -> throw new IllegalArgumentException("expected an append, was " + large);
     };
+  }
+
+  private static List<Command> split(ByteBuffer batch, long id, Function<InParts, Command> user) {
+    List<Command> commands = parts(batch, id);
+    commands.add(user.apply(new InParts(id, batch.remaining(), true)));
+    return commands;
   }
 
   /** Combines the outcomes of the commands that {@link #split} has returned. */

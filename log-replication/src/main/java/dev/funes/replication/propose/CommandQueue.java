@@ -8,6 +8,7 @@ import dev.funes.replication.command.Command.Append;
 import dev.funes.replication.command.Command.AppendParts;
 import dev.funes.replication.command.Command.BatchPart;
 import dev.funes.replication.command.CompactionCommand.RewriteChunk;
+import dev.funes.replication.command.IdCommand.AppendCopiesWithIds;
 import dev.funes.replication.command.IdCommand.AppendWithIds;
 import dev.funes.replication.command.MoveCommand;
 import dev.funes.replication.command.Outcome;
@@ -151,6 +152,7 @@ final class CommandQueue {
           new Source(partition, RecordBatch.producerIdAt(batch, batch.position()));
       case AppendWithIds append -> new Source(append.partition(), append.sent().producerId());
       case Command.AppendCopies copies -> new Source(copies.partition(), /* producerId= */ -1);
+      case AppendCopiesWithIds copies -> new Source(copies.partition(), /* producerId= */ -1);
       case AppendShared(_, List<AppendShared.Target> targets) ->
           new Source(targets.getFirst().partition(), targets.getFirst().producerId());
       case RewriteChunk chunk -> new Source(chunk.partition(), COMPACTOR);

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.GroupRecord;
 import dev.funes.log.AppendPlace;
+import dev.funes.log.CopiedAges;
 import dev.funes.log.LogSettings;
 import dev.funes.record.Compression;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
+import dev.funes.replication.ids.CopiedId;
 import dev.funes.replication.ids.DeduplicationFingerprint;
+import dev.funes.replication.ids.IdSummary;
 import dev.funes.replication.ids.IndexedId;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -70,7 +73,7 @@ public final class TestCommands {
 
   public static Command random(Random random) {
     PartitionId id = new PartitionId(1 + random.nextInt(3), random.nextInt(3));
-    return switch (random.nextInt(14)) {
+    return switch (random.nextInt(16)) {
       case 0 -> new Command.Append(id, batch(values(random, 1 + random.nextInt(4), 50)));
       case 1 -> new Command.PutPartition(id, "topic-" + id.topicId(), SMALL);
       case 2 -> new Command.DropPartition(id);
@@ -99,8 +102,29 @@ public final class TestCommands {
               random.nextInt(100) - 1,
               random.nextInt(5),
               random.nextInt(5));
+      case 13 ->
+          new IdCommand.ImportIds(
+              id,
+              copiedIds(random),
+              random.nextInt(5),
+              List.of(new IdSummary.FormerCount(1, random.nextInt(1_000))));
+      case 14 ->
+          new IdCommand.AppendCopiesWithIds(
+              id,
+              random.nextBoolean()
+                  ? new AppendShared.Inline(batch("b"))
+                  : new AppendShared.InParts(random.nextLong(), random.nextInt(1_000), true),
+              random.nextInt(100),
+              new CopiedAges(List.of(random.nextLong(1_000)), random.nextInt(1_000)),
+              copiedIds(random),
+              random.nextInt(5));
       default -> new Command.ExpireProducers(random.nextLong());
     };
+  }
+
+  private static List<CopiedId> copiedIds(Random random) {
+    var id = new DeduplicationFingerprint(random.nextLong(), 1);
+    return List.of(new CopiedId(id, random.nextInt(100), random.nextInt(1_000)));
   }
 
   /** Asserts that a decoder either accepts the bytes or rejects them with a known exception. */

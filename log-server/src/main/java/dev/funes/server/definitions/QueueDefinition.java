@@ -52,7 +52,9 @@ record QueueDefinition(
 
   /** True for the attributes that hold a declaration, or the time of an event. */
   static boolean isDerived(String attribute) {
-    return attribute.startsWith(QueueRules.DECLARED_PREFIX) || attribute.startsWith("sqs.Last");
+    return attribute.startsWith(QueueRules.DECLARED_PREFIX)
+        || attribute.startsWith("sqs.Last")
+        || attribute.equals(QueueAttributes.ORIGINAL_ID);
   }
 
   static boolean hasFifoName(Queue queue) {

@@ -92,6 +92,7 @@ final class EveryRpcTest {
               rpc("ReportMirrors", "reports {topic: '$topic'}", "ALTER topic $topic"),
               rpc("CopyShareGroup", GROUP + " topic: '$topic'", READ_GROUP, READ_TOPIC),
               rpc("CopyOffsets", GROUP + " offsets {topic: '$topic'}", READ_GROUP, READ_TOPIC),
+              rpc("ImportIds", "topic: '$topic'", "ALTER topic $topic", "WRITE topic $topic"),
               rpc("DescribeTopic", NAME, "DESCRIBE topic $topic"),
               rpc("AlterTopic", NAME, "ALTER_CONFIGS topic $topic"),
               rpc("AlterTopicConfigs", NAME, "ALTER_CONFIGS topic $topic"),

@@ -102,8 +102,7 @@ final class NewMessage {
           AwsHeaders.text(
               MessageHeaders.DEDUP_ID,
               "sqs "
-                  + queue.id()
-                  + queue.definition().getAttributesOrDefault(QueueAttributes.LAST_PURGE, "")
+                  + QueueAttributes.deduplicationPrefix(queue.definition())
                   + " "
                   + scope
                   + " "

@@ -23,6 +23,7 @@ import dev.funes.proto.v1.CommitOffsetsRequest;
 import dev.funes.proto.v1.CommitOffsetsResponse;
 import dev.funes.proto.v1.ConnectionServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
+import dev.funes.proto.v1.DeduplicationServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
 import dev.funes.proto.v1.DescribeClusterResponse;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
@@ -83,6 +84,7 @@ public final class GrpcPeerClient implements PeerClient {
               RoleServiceGrpc.getServiceDescriptor(),
               ActivityServiceGrpc.getServiceDescriptor(),
               DiagnosticsServiceGrpc.getServiceDescriptor(),
+              DeduplicationServiceGrpc.getServiceDescriptor(),
               DeduplicationPeerServiceGrpc.getServiceDescriptor(),
               SharedAppendPeerServiceGrpc.getServiceDescriptor(),
               ConnectionServiceGrpc.getServiceDescriptor(),

@@ -120,6 +120,7 @@ public final class GrpcListener implements Listener {
         List.of(
             new LogService(
                 broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
+            new DeduplicationService(broker.deduplication(), unary),
             new DeduplicationPeerService(broker.deduplication(), unary),
             new SharedAppendPeerService(broker.log(), unary),
             new MirrorService(broker.mirrors(), unary),

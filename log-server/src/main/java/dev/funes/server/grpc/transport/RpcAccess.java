@@ -9,6 +9,7 @@ import dev.funes.proto.v1.ClockServiceGrpc;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.ConnectionServiceGrpc;
 import dev.funes.proto.v1.DeduplicationPeerServiceGrpc;
+import dev.funes.proto.v1.DeduplicationServiceGrpc;
 import dev.funes.proto.v1.DefinitionsServiceGrpc;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.DiskServiceGrpc;
@@ -241,6 +242,7 @@ public enum RpcAccess {
                   "ChangeCatalog",
                   "AwaitCatalog",
                   "DropDeletedPartitions"),
+              CLIENTS.to(DeduplicationServiceGrpc.SERVICE_NAME, "ImportIds"),
               NODES.to(DeduplicationPeerServiceGrpc.SERVICE_NAME, "AppendOnce", "FindIds"),
               NODES.to(SharedAppendPeerServiceGrpc.SERVICE_NAME, "AppendShared"),
               CLIENTS.to(ClockServiceGrpc.SERVICE_NAME, "ReadClock"),

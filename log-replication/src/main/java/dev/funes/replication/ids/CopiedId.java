@@ -1,0 +1,16 @@
+package dev.funes.replication.ids;
+
+import java.nio.ByteBuffer;
+
+/** The id of a record that another log stored first, with its offset and time there. */
+public record CopiedId(DeduplicationFingerprint id, long offset, long storedMillis) {
+  public static final int BYTES = DeduplicationFingerprint.BYTES + 2 * Long.BYTES;
+
+  public static CopiedId read(ByteBuffer in) {
+    return new CopiedId(DeduplicationFingerprint.read(in), in.getLong(), in.getLong());
+  }
+
+  public void writeTo(ByteBuffer out) {
+    id.writeTo(out).putLong(offset).putLong(storedMillis);
+  }
+}
