@@ -138,15 +138,24 @@ public abstract sealed class ClusterAdminMethods extends GroupAdminMethods permi
 
   /**
    * Starts a backup in the object store of the nodes. If one is running, returns that one instead,
-   * and ignores the arguments.
+   * and ignores the arguments. The nodes verify each chunk that they reuse, and replace it if it is
+   * corrupt.
    *
-   * @param full true to also upload chunks that the store has, which replaces corrupt ones
+   * @param full true to also upload chunks that the store has intact
    * @param bytesPerSecond the upload rate of each node, at least 1,024; 0 for no limit
    * @throws FunesException INVALID_ARGUMENT if the node has no object store, or the cluster is
    *     below feature level 5
    */
   public BackupProgress startBackup(boolean full, long bytesPerSecond) {
-    return parts.cluster.startBackup(full, bytesPerSecond);
+    return parts.cluster.startBackup(full, /* verifies= */ true, bytesPerSecond);
+  }
+
+  /**
+   * Like {@link #startBackup}, but the nodes do not read the chunks that they reuse. The backup may
+   * therefore inherit a corrupt one.
+   */
+  public BackupProgress startUnverifiedBackup(long bytesPerSecond) {
+    return parts.cluster.startBackup(/* full= */ false, /* verifies= */ false, bytesPerSecond);
   }
 
   /**

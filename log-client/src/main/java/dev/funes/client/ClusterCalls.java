@@ -111,13 +111,14 @@ final class ClusterCalls {
     return new ScrubStart(started.getNodeIdsList(), started.getUnreachableNodeIdsList());
   }
 
-  BackupProgress startBackup(boolean full, long bytesPerSecond) {
+  BackupProgress startBackup(boolean full, boolean verifies, long bytesPerSecond) {
     // An attempt that timed out would still start a backup, perhaps together with the next one.
     StartBackupResponse response =
         calls.callAskingPeers(
             BackupServiceGrpc.getStartBackupMethod(),
             StartBackupRequest.newBuilder()
                 .setFull(full)
+                .setSkipVerification(!verifies)
                 .setBytesPerSecond(bytesPerSecond)
                 .build());
     return new BackupProgress(response.getBackup(), !response.getStarted());

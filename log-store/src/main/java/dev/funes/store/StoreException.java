@@ -39,7 +39,7 @@ public final class StoreException extends IOException {
     return new StoreException(Kind.DAMAGED, "object " + key + " is damaged: " + problem, null);
   }
 
-  static StoreException missing(String key) {
+  public static StoreException missing(String key) {
     return new StoreException(Kind.MISSING, "object " + key + " does not exist", null);
   }
 

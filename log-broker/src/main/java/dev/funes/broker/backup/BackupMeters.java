@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class BackupMeters {
   private final Counter uploadedBytes;
   private final Counter failures;
+  private final Counter damagedChunks;
   private final AtomicLong newestMillis = new AtomicLong();
 
   BackupMeters(MeterRegistry registry, boolean hasStore) {
@@ -20,6 +21,10 @@ final class BackupMeters {
         Counter.builder("backup.failures")
             .description("Failed backups that this node coordinated")
             .register(registry);
+    this.damagedChunks =
+        Counter.builder("backup.damaged.chunks")
+            .description("Corrupt or missing chunks of earlier backups that this node has found")
+            .register(registry);
     Gauge.builder("backup.store.configured", () -> hasStore ? 1 : 0)
         .description("1 if this node has an object store for backups, otherwise 0")
         .register(registry);
@@ -30,6 +35,10 @@ final class BackupMeters {
 
   void uploaded(long bytes) {
     uploadedBytes.increment((double) bytes);
+  }
+
+  void foundDamage() {
+    damagedChunks.increment();
   }
 
   void failed() {

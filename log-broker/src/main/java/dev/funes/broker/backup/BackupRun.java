@@ -146,7 +146,7 @@ final class BackupRun implements Runnable {
         new PartWriter(
             new BackupChunks(backups.store(), 0),
             "",
-            true,
+            PartWriter.Reuse.NONE,
             (done, uploaded) ->
                 update(next ->
                     next.setDoneBytes(next.getDoneBytes() + done)

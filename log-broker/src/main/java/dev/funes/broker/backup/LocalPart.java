@@ -3,9 +3,11 @@ package dev.funes.broker.backup;
 import dev.funes.concurrent.Pacer;
 import dev.funes.proto.v1.RunBackupStepRequest;
 import dev.funes.proto.v1.RunBackupStepResponse;
+import dev.funes.proto.v1.StartBackupRequest;
 import dev.funes.replication.backup.GroupCapture;
 import dev.funes.replication.backup.GroupUpload;
 import dev.funes.store.ObjectStore;
+import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupChunks;
 import dev.funes.store.backup.BackupFile;
 import dev.funes.store.backup.PartWriter;
@@ -101,8 +103,8 @@ final class LocalPart {
                 new PartWriter(
                     new BackupChunks(store, request.getRaftGroup()),
                     request.getPreviousId(),
-                    request.getOptions().getFull(),
-                    (done, uploaded) -> advance(done, uploaded, rate)));
+                    reuse(request.getOptions()),
+                    listener(rate)));
         synchronized (this) {
           progress.setTotalBytes(progress.getDoneBytes());
           progress.addAllListChunks(list.chunks()).setListBytes(list.sizeBytes());
@@ -118,6 +120,28 @@ final class LocalPart {
     } finally {
       free();
     }
+  }
+
+  private static PartWriter.Reuse reuse(StartBackupRequest options) {
+    if (options.getFull()) {
+      return PartWriter.Reuse.NONE;
+    }
+    return options.getSkipVerification() ? PartWriter.Reuse.LISTED : PartWriter.Reuse.VERIFIED;
+  }
+
+  private PartWriter.Listener listener(long bytesPerSecond) {
+    return new PartWriter.Listener() {
+      @Override
+      public void advanced(long doneBytes, long uploadedBytes) throws IOException {
+        advance(doneBytes, uploadedBytes, bytesPerSecond);
+      }
+
+      @Override
+      public void foundDamage(StoreException damage) {
+        shared.meters().foundDamage();
+        LOG.warn("{}; the backup uploads this data again", damage.getMessage());
+      }
+    };
   }
 
   private GroupUpload listFiles(ObjectStore store) throws IOException {

@@ -25,9 +25,9 @@ import picocli.CommandLine.Spec;
     name = "create",
     description = {
       "Back up the cluster to the object store of its nodes.",
-      "The nodes upload only what the store does not have. If you interrupt the command, the"
-          + " backup continues, and running it again shows its progress. After a failure, running"
-          + " it again reuses what was uploaded."
+      "The nodes verify the chunks that the store has, and upload those that are missing or corrupt.",
+      "If you interrupt the command, the backup continues, and running it again shows its"
+          + " progress. After a failure, running it again reuses what was uploaded."
     },
     footer = {"%nExamples:", "  funes backup create", "  funes backup create --rate 50MiB"})
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -46,8 +46,15 @@ final class BackupCreateCommand implements Callable<Integer> {
 
   @Option(
       names = "--full",
-      description = "Upload everything again, which replaces damaged chunks in the store.")
+      description = "Upload everything again, such as to apply a new encryption key.")
   private boolean full;
+
+  @Option(
+      names = "--no-verify",
+      description =
+          "Do not read the chunks that are reused. This is faster for a large store, but the backup"
+              + " may inherit a corrupt chunk.")
+  private boolean noVerify;
 
   @Mixin private FormatOption format;
 
@@ -56,9 +63,16 @@ final class BackupCreateCommand implements Callable<Integer> {
     if (rate != null && rate < 1_024) {
       throw StoreOptions.usage("--rate must be at least 1KiB, was " + rate);
     }
+    if (full && noVerify) {
+      throw StoreOptions.usage("--no-verify cannot be combined with --full, which reuses nothing");
+    }
+    long bytesPerSecond = rate == null ? 0 : rate;
     BackupProgress backup;
     try (Admin admin = connection.admin()) {
-      backup = admin.startBackup(full, rate == null ? 0 : rate);
+      backup =
+          noVerify
+              ? admin.startUnverifiedBackup(bytesPerSecond)
+              : admin.startBackup(full, bytesPerSecond);
       String activity =
           (backup.wasAlreadyRunning() ? "following the running backup " : "creating backup ")
               + backup.id()

@@ -5,7 +5,9 @@ import dev.funes.cli.common.ConfirmationPrompt;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.replication.backup.StoreOwners;
+import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupManifest;
+import dev.funes.store.backup.BackupRotation;
 import dev.funes.store.backup.BackupStore;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
@@ -44,7 +47,8 @@ final class BackupDeleteCommand implements Callable<Integer> {
       names = "--keep",
       paramLabel = "COUNT",
       description =
-          "Delete all but the newest COUNT backups of the cluster that --of or else --config names.")
+          "Delete all but the newest COUNT backups of the cluster that --of or else --config names."
+              + " It fails rather than delete the last intact backup.")
   private @Nullable Integer keep;
 
   @Option(names = "--dry-run", description = "Show what would be deleted.")
@@ -76,7 +80,7 @@ final class BackupDeleteCommand implements Callable<Integer> {
   private int delete(BackupStore backups) throws IOException {
     BackupStore.Listing listing = backups.list();
     StoreOwners owners = new StoreOwners(backups.store(), listing.backups());
-    Set<String> chosen = chosen(listing, owners);
+    Set<String> chosen = chosen(backups, listing, owners);
     Map<String, String> labels = new HashMap<>();
     listing
         .backups()
@@ -106,7 +110,8 @@ final class BackupDeleteCommand implements Callable<Integer> {
         "This deletes backup " + label.apply(first) + more + ", and cannot be undone.");
   }
 
-  private Set<String> chosen(BackupStore.Listing listing, StoreOwners owners) throws IOException {
+  private Set<String> chosen(BackupStore backups, BackupStore.Listing listing, StoreOwners owners)
+      throws IOException {
     if (keep != null) {
       List<BackupManifest> all = choice.toPrune(listing, owners, store);
       if (all.isEmpty() && !listing.backups().isEmpty()) {
@@ -115,8 +120,17 @@ final class BackupDeleteCommand implements Callable<Integer> {
             .println("the store has only backups of other clusters; see 'funes backup list'");
         spec.commandLine().getErr().flush();
       }
-      List<BackupManifest> old = all.subList(0, Math.max(0, all.size() - keep));
-      return new LinkedHashSet<>(old.stream().map(BackupManifest::id).toList());
+      BackupRotation rotation = BackupRotation.keeping(keep, all);
+      Optional<StoreException> damage = rotation.obstacle(backups.store());
+      if (damage.isPresent()) {
+        throw new CommandFailure(
+            ExitCode.FAILED,
+            "nothing was deleted, because every backup that --keep %d leaves is damaged: %s"
+                .formatted(keep, damage.get().getMessage()),
+            "run 'funes backup create', and then this command again",
+            null);
+      }
+      return new LinkedHashSet<>(rotation.old().stream().map(BackupManifest::id).toList());
     }
     for (String id : ids) {
       if (!listing.damaged().containsKey(id)

@@ -68,7 +68,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.FAILED,
           "backup " + backup.id() + " is damaged",
-          "if its cluster still runs, 'funes backup create --full' replaces the damaged chunks",
+          "if its cluster still runs, 'funes backup create' replaces the damaged chunks whose data it still has",
           null);
     }
   }
