@@ -362,8 +362,9 @@
                       </mapper>
                     </data>
                     <data>
-                      <type>file</type>
-                      <src>${funes.distribution}/deploy/systemd/funes@.service</src>
+                      <type>directory</type>
+                      <src>${funes.distribution}/deploy/systemd</src>
+                      <includes>*.service,*.timer</includes>
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/lib/systemd/system</prefix>
@@ -383,6 +384,15 @@
                       <type>file</type>
                       <src>${funes.distribution}/deploy/systemd/funes.default</src>
                       <dst>/etc/default/funes</dst>
+                      <mapper>
+                        <type>perm</type>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${funes.distribution}/deploy/systemd/funes-backup.default</src>
+                      <dst>/etc/default/funes-backup</dst>
                       <mapper>
                         <type>perm</type>
                         <filemode>644</filemode>

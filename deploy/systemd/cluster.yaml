@@ -20,6 +20,10 @@ nodes:
   - {<<: *node, id: 2, host: funes-2.example.net}
   - {<<: *node, id: 3, host: funes-3.example.net}
 
+# For backups and tiered storage: an S3 bucket, or a directory that all machines share.
+#object-store:
+#  directory: /mnt/shared/funes
+
 # `funes security init --config cluster.yaml` creates these files.
 security:
   ca: security/ca.pem
