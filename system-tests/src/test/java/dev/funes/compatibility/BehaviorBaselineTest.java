@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Tag("slow")
 class BehaviorBaselineTest {
   /** The feature levels of the recorded releases. */
-  static final List<Integer> LEVELS = List.of(9, 12, 14, 17);
+  static final List<Integer> LEVELS = List.of(9, 12, 14, 17, 18);
 
   private static final String UPGRADE = "funes cluster upgrade --yes";
 

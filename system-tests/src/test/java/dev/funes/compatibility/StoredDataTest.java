@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Data directories that released builds left behind after kill -9 open with the same content,
  * before and after the feature level is raised, and accept new writes. The scripts {@code
- * write-data}, {@code write-messaging-data} and {@code write-tiered-data} make the fixtures.
+ * write-data}, {@code write-messaging-data}, {@code write-tiered-data} and {@code write-queue-data}
+ * make the fixtures.
  */
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -167,6 +169,70 @@ class StoredDataTest {
       }
     }
     assertNothingWasQuarantined();
+  }
+
+  @Test
+  void queuesIdsRolesAndProtectionOfLevel18Continue() throws Exception {
+    unpack("data-level-18.tar.gz");
+    try (Distribution funes = new Distribution(directory)) {
+      connect(funes, "127.0.0.1:17171");
+      List<Process> nodes = startNodes(funes, 1);
+      assertRoundOfLevel18Continues("second");
+      assertThat(cli.run("cluster upgrade --yes").getLast()).startsWith("raised the feature level");
+      stop(nodes);
+
+      startNodes(funes, 1);
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
+      assertRoundOfLevel18Continues("first");
+    }
+    assertNothingWasQuarantined();
+  }
+
+  @Test
+  void aBackupOfLevel18RestoresItsQueuesIdsAndProtection() throws Exception {
+    unpack("data-level-18.tar.gz");
+    Files.move(directory.resolve("node-1"), directory.resolve("source"));
+    try (Distribution funes = new Distribution(directory)) {
+      connect(funes, "127.0.0.1:17171");
+      funes.run("restore latest --config cluster.yaml --node 1 --offset-gap 0");
+      // The stored time starts a hold, so that nothing has expired since the backup.
+      Files.copy(
+          directory.resolve("source/raft/clock"),
+          directory.resolve("node-1/raft/clock"),
+          StandardCopyOption.REPLACE_EXISTING);
+
+      startNodes(funes, 1);
+      assertRoundOfLevel18Continues("first");
+    }
+    assertNothingWasQuarantined();
+  }
+
+  private void assertRoundOfLevel18Continues(String round) throws Exception {
+    String ids = round + "-ids";
+    for (String id : List.of("writer", "worker")) {
+      // Aborts the open transaction.
+      cli.run("produce %s --transactional-id %s-%s".formatted(ids, round, id));
+    }
+    eventually()
+        .untilAsserted(() ->
+            assertThat(ScriptedNode.parse(cli.run("queue list -f json")))
+                .filteredOn(queue -> queue.path("name").asText().startsWith(round))
+                .allMatch(queue -> queue.required("leased").asInt() == 0)
+                .allMatch(queue -> queue.required("behindTransaction").asInt() == 0));
+    for (String id : List.of("trimmed", "kept")) {
+      cli.run("produce %s --idempotency-key %s resent".formatted(ids, id));
+    }
+    for (String id : List.of("purged", "acknowledged", "cancelled", "unread-3")) {
+      cli.run("produce %s-deduplicating --idempotency-key %s resent".formatted(round, id));
+    }
+
+    assertThat(cli.run("consume " + ids + " -o start -e")).containsExactly("kept");
+    for (JsonNode queue : RecordedQueues.read(directory, round)) {
+      RecordedQueues.assertDrainsAsRecorded(cli, queue);
+    }
+    for (String deletion : List.of("topic delete " + ids, "queue delete " + round + "-plain")) {
+      assertThat(cli.nodes().runExpecting(2, deletion + " --yes")).contains("is protected");
+    }
   }
 
   /** The move of {@code stuck} was started first. That of {@code slow} copies a byte a second. */
