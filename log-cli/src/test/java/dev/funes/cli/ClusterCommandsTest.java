@@ -176,7 +176,7 @@ class ClusterCommandsTest {
         .hasSize(3)
         .allMatch(line ->
             line.endsWith(
-                ", commit " + Cli.builtCommit("unknown") + ", supports feature level 18"));
+                ", commit " + Cli.builtCommit("unknown") + ", supports feature level 19"));
     String json = cli.run("cluster", "status", "--wait-healthy", "-f", "json").text();
     assertThat(new ObjectMapper().readTree(json).get("nodeList").findValuesAsText("commit"))
         .hasSize(3)
@@ -185,14 +185,14 @@ class ClusterCommandsTest {
 
   @Test
   void aNewClusterNeedsNoUpgrade() {
-    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 18");
+    assertThat(cli.run("cluster", "status", "--wait-healthy").text()).contains("feature level 19");
     assertThat(cli.run("cluster", "upgrade").succeeded().text())
         .contains("SUPPORTED LEVEL", CLUSTER.address(3))
-        .endsWith("the cluster is already at feature level 18\n");
+        .endsWith("the cluster is already at feature level 19\n");
     assertThat(cli.run("cluster", "upgrade", "--dry-run", "-f", "json").succeeded().text())
         .startsWith(
-            "{\"done\":false,\"previousFeatureLevel\":18,\"featureLevel\":18,\"nodeList\":[")
-        .contains("\"supportedFeatureLevel\":18");
+            "{\"done\":false,\"previousFeatureLevel\":19,\"featureLevel\":19,\"nodeList\":[")
+        .contains("\"supportedFeatureLevel\":19");
     cli.run("cluster", "upgrade", "--dry-run", "--yes")
         .failedWith(ExitCode.USAGE, "mutually exclusive");
   }

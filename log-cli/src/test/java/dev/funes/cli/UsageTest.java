@@ -406,7 +406,7 @@ class UsageTest {
             run("--version").text()
                 + "commit "
                 + Cli.builtCommit("unknown")
-                + "\nfeature level 18\n");
+                + "\nfeature level 19\n");
   }
 
   @Test

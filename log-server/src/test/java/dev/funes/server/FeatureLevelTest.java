@@ -114,13 +114,13 @@ class FeatureLevelTest {
       assertThat(admin.describeClusterWithDetails().featureLevel())
           .isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(18, 18));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(19, 19));
 
       NodeEndpoint old = endpoint(2);
       Server oldNode = startOldNode(old);
       try {
         ClusterNode added = new ClusterNode(2, old.host(), old.clientPort(), old.raftPort());
-        String message = "node 2 supports only feature level 0, but the cluster is at level 18";
+        String message = "node 2 supports only feature level 0, but the cluster is at level 19";
         assertThatThrownBy(() -> admin.addNode(added)).hasMessageContaining(message);
         assertThatThrownBy(() -> admin.replaceNode(1, added, false)).hasMessageContaining(message);
         assertThat(admin.describeCluster().members()).hasSize(1);
@@ -136,7 +136,7 @@ class FeatureLevelTest {
         assertThat(join.getForgotten()).isFalse();
         assertThat(join.getWhyNot()).contains("node 2 supports only feature level 0");
         assertThatThrownBy(() -> upgradeTo(channel, 0)).hasMessageContaining("cannot be lowered");
-        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 18");
+        assertThatThrownBy(() -> upgradeTo(channel, 99)).hasMessageContaining("must be 0 to 19");
       } finally {
         channel.shutdownNow();
       }
@@ -229,11 +229,11 @@ class FeatureLevelTest {
 
       cluster.start(3);
       awaitAllNodes(admin);
-      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 18));
+      assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 19));
       assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
-      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(18);
+      assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(19);
       for (int id = 1; id <= 3; id++) {
         Path file = identityFile(id);
         await().atMost(WAIT_MAX).until(() -> Files.readString(file).contains("\"format\" : 4"));
@@ -299,7 +299,7 @@ class FeatureLevelTest {
           .hasMessageContaining("funes cluster upgrade");
       assertThat(security.listRules(AccessRuleFilter.ALL)).isEmpty();
 
-      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 18));
+      assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(1, 19));
 
       assertThat(security.addRules(List.of(rule))).containsExactly(rule);
       assertThat(security.testAccess("ann", "*", Operation.READ, ResourceType.TOPIC, "orders"))
