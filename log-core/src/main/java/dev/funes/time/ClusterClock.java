@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,15 +26,36 @@ public final class ClusterClock implements ClusterTime {
   private final long steadyOffset;
   private volatile State state;
   private volatile Runnable onJump = () -> {};
+  private CompletableFuture<Void> nextUpdate = new CompletableFuture<>();
 
   /**
    * @param own the offset of the wall clock from the monotonic one
    * @param checkedMicros the monotonic time at which that was read
    * @param floorMicros time stands still at this value during a small correction backwards
    * @param vote that of the last round
+   * @param confirmedOwn the value of {@code own} when the other nodes last told the time
    */
   private record State(
-      Timeline line, long own, long checkedMicros, long floorMicros, @Nullable ClockVote vote) {
+      Timeline line,
+      long own,
+      long checkedMicros,
+      long floorMicros,
+      @Nullable ClockVote vote,
+      long confirmedOwn) {
+
+    /** Whether the wall clock has moved ahead since the last round. */
+    boolean awaitsComparison() {
+      return vote != null && own > vote.own() + ClockVote.AGREEMENT_MICROS;
+    }
+
+    boolean isConfirmed(long wall) {
+      return wall <= confirmedOwn + ClockVote.AGREEMENT_MICROS;
+    }
+
+    /** The monotonic clock may have stood still, so an unconfirmed wall clock may be right. */
+    long latest(long wall) {
+      return isConfirmed(wall) ? line.latest() : Math.max(line.latest(), wall);
+    }
 
     boolean isAlone() {
       return vote != null && vote.isVoter() && vote.voters() == 1;
@@ -53,7 +75,7 @@ public final class ClusterClock implements ClusterTime {
     long own = readOwn();
     long now = host.monotonicMicros();
     this.steadyOffset = own;
-    this.state = new State(Timeline.starting(stored, own, now), own, now, 0, null);
+    this.state = new State(Timeline.starting(stored, own, now), own, now, 0, null, Long.MIN_VALUE);
   }
 
   @Override
@@ -87,6 +109,37 @@ public final class ClusterClock implements ClusterTime {
         now.millis(trusted + line.accepted()),
         hold == null ? 0 : Math.max(0, hold.endMicros() - micros) / 1_000,
         Math.floorDiv(micros + line.accepted(), 1_000) - leadMillis);
+  }
+
+  @Override
+  public long credentialMillis() {
+    State now = current();
+    long compared = now.vote == null ? now.own : Math.min(now.own, now.vote.own());
+    return now.millis(host.monotonicMicros() + now.latest(compared));
+  }
+
+  @Override
+  public CompletableFuture<Void> comparison() {
+    if (current().awaitsComparison()) {
+      synchronized (this) {
+        if (state.awaitsComparison()) {
+          // The logins that wait must not run under this lock.
+          return nextUpdate.thenRunAsync(() -> {});
+        }
+      }
+    }
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public List<Instant> possibleTimes() {
+    State now = current();
+    long micros = host.monotonicMicros();
+    Instant latest = Instant.ofEpochMilli(now.millis(micros + now.latest(now.own)));
+    Timeline.Start start = now.line.start();
+    return now.isConfirmed(now.own) || (start != null && start.stored() == null)
+        ? List.of(latest)
+        : List.of(latest, Instant.ofEpochMilli(now.millis(micros + now.line.accepted())));
   }
 
   @Override
@@ -136,13 +189,20 @@ public final class ClusterClock implements ClusterTime {
         backwards > Timeline.JUMP_MICROS
             ? 0
             : Math.max(before.floorMicros, host.monotonicMicros() + before.line.accepted());
+    boolean isCopied =
+        before.line.start() != null
+            && peers.stream().anyMatch(peer -> peer.reading().cluster() != null);
     state =
         new State(
             line,
             before.own,
             now,
             floor - now - line.accepted() > Timeline.JUMP_MICROS ? 0 : floor,
-            vote);
+            vote,
+            isCopied || vote.agreement().isPresent() ? before.own : before.confirmedOwn);
+    CompletableFuture<Void> finished = nextUpdate;
+    nextUpdate = new CompletableFuture<>();
+    finished.complete(null);
   }
 
   /** Notices a jump at the first reading after it, so that no timestamp is lost in the gap. */
@@ -179,7 +239,8 @@ public final class ClusterClock implements ClusterTime {
         own,
         now,
         before.floorMicros,
-        before.vote);
+        before.vote,
+        before.confirmedOwn);
   }
 
   /** The thread may be preempted between two readings, so the fastest of a few attempts counts. */

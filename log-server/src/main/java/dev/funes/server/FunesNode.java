@@ -124,6 +124,7 @@ public final class FunesNode implements AutoCloseable {
     NodeSecurity security = config.loadSecurity(clock.time());
     NodeTls tls = security == null ? null : security.tls();
     PeerDialer anonymous = PeerDialer.of(security);
+    PeerDialer comparing = PeerDialer.forComparisons(security);
     DataDirectory directory = DataDirectory.open(config.data());
     TlsReloader reloader = new TlsReloader();
     IdentityWatch watch = null;
@@ -137,11 +138,11 @@ public final class FunesNode implements AutoCloseable {
           new SecurityStatus(config.self(), security, ListenChecks.exposedHost(config));
       securityStatus.warnings().forEach(LOG::warn);
       NodeIdentity found = StartupCheck.find(config);
-      IdentityCheck check = new IdentityCheck(config, security, anonymous, found, waitsForFounders);
+      IdentityCheck check = new IdentityCheck(config, security, comparing, found, waitsForFounders);
       if (contactMillis > 0) {
         check.run();
       }
-      ClockRounds rounds = clock.start(anonymous, check.stored(), check.hasRunningPeer());
+      ClockRounds rounds = clock.start(comparing, check.stored(), check.hasRunningPeer());
       if (tls != null) {
         SecurityConfig.requireUnexpired(config.self(), tls, check.hasRunningPeer());
       }

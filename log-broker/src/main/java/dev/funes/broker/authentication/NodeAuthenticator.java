@@ -97,8 +97,9 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
           "this node accepts no tokens: neither security.issuers nor security.tokens is configured");
     }
     // Parsing takes time too, so it runs on a login thread.
-    return threads
-        .submit(connection.host(), () -> select(attempt, user, token))
+    return clock
+        .comparison()
+        .thenCompose(_ -> threads.submit(connection.host(), () -> select(attempt, user, token)))
         .thenCompose(login -> login);
   }
 
@@ -149,7 +150,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
 
   @Override
   public boolean isRevoked(Principal principal) {
-    return routing.replica().view().security().isRevoked(principal, clock.expiryMillis())
+    return routing.replica().view().security().isRevoked(principal, clock.credentialMillis())
         || (principal.kind() == Principal.Kind.TOKEN
             && !issuers.isEmpty()
             && (!issuers.hasKeyOf(principal) || namesLocalUser(principal)));

@@ -6,7 +6,6 @@ import dev.funes.security.token.InvalidTokenException;
 import dev.funes.security.token.TokenVerifier;
 import dev.funes.time.ClusterTime;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -69,22 +68,10 @@ final class TokenLogin {
         .thenCompose(result -> result);
   }
 
-  private Principal verifyAtAnyTime() throws InvalidTokenException {
-    List<Instant> times = clock.candidates();
-    try {
-      return verifier.verify(token, times.getFirst());
-    } catch (InvalidTokenException e) {
-      if (times.size() == 1) {
-        throw e;
-      }
-      return verifier.verify(token, times.getLast());
-    }
-  }
-
   private CompletableFuture<Principal> verify(
       Function<String, CompletableFuture<Principal>> onUnknownKey) {
     try {
-      Principal principal = verifyAtAnyTime();
+      Principal principal = verifier.verify(token, Instant.ofEpochMilli(clock.credentialMillis()));
       if (namesLocalUser.test(principal)) {
         return attempt.reject(
             principal.name(),

@@ -9,7 +9,6 @@ import dev.funes.security.token.TokenVerifier;
 import dev.funes.time.ClusterTime;
 import java.text.ParseException;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +61,7 @@ record IdTokens(SingleSignOnSettings settings, TokenVerifier issuer, ClusterTime
 
   private boolean isBearerToken(String token) {
     try {
-      var _ = verifyAtAnyTime(issuer, token);
+      var _ = verifyNow(issuer, token);
       return true;
     } catch (InvalidTokenException _) {
       return false;
@@ -73,13 +72,13 @@ record IdTokens(SingleSignOnSettings settings, TokenVerifier issuer, ClusterTime
     TokenVerifier verifier = issuer.withAudience(settings.clientId());
     try {
       try {
-        return verifyAtAnyTime(verifier, token);
+        return verifyNow(verifier, token);
       } catch (InvalidTokenException e) {
         if (!e.hasUnknownKey()) {
           throw e;
         }
         refreshKeys();
-        return verifyAtAnyTime(verifier, token);
+        return verifyNow(verifier, token);
       }
     } catch (InvalidTokenException e) {
       throw SignOnException.rejected(
@@ -87,17 +86,9 @@ record IdTokens(SingleSignOnSettings settings, TokenVerifier issuer, ClusterTime
     }
   }
 
-  private Principal verifyAtAnyTime(TokenVerifier verifier, String token)
-      throws InvalidTokenException {
-    List<Instant> times = clock.candidates();
-    try {
-      return verifier.verify(token, times.getFirst());
-    } catch (InvalidTokenException e) {
-      if (times.size() == 1) {
-        throw e;
-      }
-      return verifier.verify(token, times.getLast());
-    }
+  private Principal verifyNow(TokenVerifier verifier, String token) throws InvalidTokenException {
+    clock.comparison().join();
+    return verifier.verify(token, Instant.ofEpochMilli(clock.credentialMillis()));
   }
 
   private static SignOnException rejected(String problem) {

@@ -144,7 +144,7 @@ public final class OpenIdClient {
     }
     // The state comes first, so that a link cannot put an error of its own on the login page.
     String state = response.getState() == null ? "" : response.getState().getValue();
-    PendingLogin login = PendingLogin.resume(browser, state, clock.expiryMillis());
+    PendingLogin login = PendingLogin.resume(browser, state, clock.credentialMillis());
     if (response.getIssuer() != null
         && !response.getIssuer().getValue().equals(settings.issuer())) {
       throw SignOnException.rejected("the response is from another issuer (parameter iss)");

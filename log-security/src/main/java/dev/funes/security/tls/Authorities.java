@@ -24,7 +24,16 @@ public final class Authorities {
 
   /** Like {@link #trusting(List)}, but judges the validity of certificates by cluster time. */
   static X509TrustManager trusting(List<X509Certificate> authorities, ClusterTime time) {
-    return new DatedTrustManager(authorities, time);
+    return new DatedTrustManager(authorities, () -> List.of(time.possibleTimes().getFirst()));
+  }
+
+  /**
+   * Until the other nodes have confirmed this node's clock, also trusts what was valid at the last
+   * known time. Only for this node's own files, and for asking the other nodes for the time.
+   */
+  static X509TrustManager trustingBeforeComparison(
+      List<X509Certificate> authorities, ClusterTime time) {
+    return new DatedTrustManager(authorities, time::possibleTimes);
   }
 
   /** Trusts these authorities and no others. */

@@ -1,6 +1,5 @@
 package dev.funes.security.tls;
 
-import dev.funes.time.ClusterTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.PKIXBuilderParameters;
@@ -10,6 +9,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.TrustManagerFactory;
@@ -21,16 +21,19 @@ import javax.net.ssl.X509TrustManager;
  */
 final class DatedTrustManager implements X509TrustManager {
   private final Set<TrustAnchor> anchors;
-  private final ClusterTime time;
+  private final Supplier<List<Instant>> times;
 
   private interface Check {
     void run(X509TrustManager manager) throws CertificateException;
   }
 
-  DatedTrustManager(List<X509Certificate> authorities, ClusterTime time) {
+  /**
+   * @param times one or two times, of which a chain must be valid at one
+   */
+  DatedTrustManager(List<X509Certificate> authorities, Supplier<List<Instant>> times) {
     this.anchors =
         authorities.stream().map(each -> new TrustAnchor(each, null)).collect(Collectors.toSet());
-    this.time = time;
+    this.times = times;
   }
 
   @Override
@@ -51,7 +54,7 @@ final class DatedTrustManager implements X509TrustManager {
   }
 
   private void atAnyTime(Check check) throws CertificateException {
-    List<Instant> times = time.candidates();
+    List<Instant> times = this.times.get();
     try {
       check.run(at(times.getFirst()));
     } catch (CertificateException e) {

@@ -45,7 +45,7 @@ record Identity(
 
   /** Throws {@link TlsFileException} unless the certificate is valid now and has this key. */
   void validate(Path file, Path keyFile, ClusterTime time) {
-    requireValidAt(time.candidates(), file);
+    requireValidAt(time.possibleTimes(), file);
     if (!keyMatches()) {
       throw new TlsFileException(keyFile, "is not the key of the certificate in " + file);
     }

@@ -19,6 +19,7 @@ record KeyMaterial(
     @Nullable String nodeDnsName,
     Identity identity,
     X509TrustManager nodeAuthorities,
+    X509TrustManager nodeAuthoritiesBeforeComparison,
     X509TrustManager clientAuthorities) {
 
   /** Throws {@link TlsFileException} unless the other nodes would accept the result. */
@@ -34,6 +35,7 @@ record KeyMaterial(
             settings.nodeDnsName(),
             Identity.read(settings.certificate(), settings.key(), authorities, time.instant()),
             Authorities.trusting(authorities, time),
+            Authorities.trustingBeforeComparison(authorities, time),
             Authorities.trusting(forClients, time));
     material.validate(settings, time);
     return material;
@@ -41,7 +43,17 @@ record KeyMaterial(
 
   /** Returns the name of the node that a peer's chain proves. */
   String verifyNode(X509Certificate[] peer) throws CertificateException {
-    nodeAuthorities.checkClientTrusted(peer, AUTH_TYPE);
+    return verifyNode(peer, nodeAuthorities);
+  }
+
+  /** See {@link Authorities#trustingBeforeComparison}. */
+  String verifyNodeBeforeComparison(X509Certificate[] peer) throws CertificateException {
+    return verifyNode(peer, nodeAuthoritiesBeforeComparison);
+  }
+
+  private String verifyNode(X509Certificate[] peer, X509TrustManager authorities)
+      throws CertificateException {
+    authorities.checkClientTrusted(peer, AUTH_TYPE);
     return nodeName(peer[0])
         .orElseThrow(
             () -> new CertificateException("the certificate names no node of cluster " + cluster));
@@ -78,8 +90,8 @@ record KeyMaterial(
     identity.validate(file, settings.key(), time);
     X509Certificate[] own = identity.chainArray();
     try {
-      nodeAuthorities.checkClientTrusted(own, AUTH_TYPE);
-      nodeAuthorities.checkServerTrusted(own, AUTH_TYPE);
+      nodeAuthoritiesBeforeComparison.checkClientTrusted(own, AUTH_TYPE);
+      nodeAuthoritiesBeforeComparison.checkServerTrusted(own, AUTH_TYPE);
     } catch (CertificateException e) {
       throw new TlsFileException(
           file,

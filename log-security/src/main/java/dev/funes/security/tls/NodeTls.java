@@ -108,11 +108,11 @@ public final class NodeTls {
    * Throws {@link TlsFileException} if a certificate of this node has expired. The files are loaded
    * before the other nodes have told the time, when one that was valid at the last stop passes.
    *
-   * @param hasRunningPeer true to accept what the running nodes accept during a hold. Otherwise an
-   *     expiry is likelier than a wrong clock, and the operator should learn of it now
+   * @param hasRunningPeer true to leave the decision to that node if it has not told the time yet.
+   *     Otherwise an expiry is likelier than a wrong clock, and the operator should learn of it now
    */
   public void requireUnexpired(boolean hasRunningPeer) {
-    List<Instant> times = hasRunningPeer ? time.candidates() : List.of(time.instant());
+    List<Instant> times = hasRunningPeer ? time.possibleTimes() : List.of(time.instant());
     own().requireValidAt(times, settings.certificate());
     ServerCertificate files = settings.server();
     if (files != null) {
@@ -240,6 +240,16 @@ public final class NodeTls {
   public TrustManager nodeTrustManager() {
     return new ChainTrustManager(chain -> {
       var _ = material.content().verifyNode(chain);
+    });
+  }
+
+  /**
+   * Like {@link #nodeTrustManager}, but a wrong clock of this node does not keep it from reaching
+   * the nodes that would correct it. Only for outgoing calls that compare clocks or identities.
+   */
+  public TrustManager comparisonTrustManager() {
+    return new ChainTrustManager(chain -> {
+      var _ = material.content().verifyNodeBeforeComparison(chain);
     });
   }
 

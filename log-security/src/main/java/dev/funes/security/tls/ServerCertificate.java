@@ -37,7 +37,7 @@ public record ServerCertificate(Path certificate, Path key, @Nullable Path ca, L
     }
     if (ca != null) {
       try {
-        Authorities.trusting(authorities, time)
+        Authorities.trustingBeforeComparison(authorities, time)
             .checkServerTrusted(identity.chainArray(), Authorities.AUTH_TYPE);
       } catch (CertificateException e) {
         throw new TlsFileException(

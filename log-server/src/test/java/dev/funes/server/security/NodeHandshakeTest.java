@@ -38,7 +38,7 @@ class NodeHandshakeTest {
       ManagedChannel channel =
           NettyChannelBuilder.forAddress(server.getLocalSocketAddress())
               .overrideAuthority(HOST)
-              .sslContext(TlsContexts.toNodes(tls))
+              .sslContext(TlsContexts.toNodes(tls, tls.nodeTrustManager()))
               .build();
       var _ = channel.getState(true);
       try (SSLSocket peer = (SSLSocket) server.accept()) {

@@ -145,6 +145,11 @@ public final class SecureNodes implements AutoCloseable {
     return plaintext().tls(file("ca.pem"));
   }
 
+  /** Connects to one node first. */
+  public ClientConfig.Builder tls(int id) {
+    return tls().servers("127.0.0.1:" + port(id));
+  }
+
   public ClientConfig admin() {
     return tls().certificate(file("admin.pem"), file("admin.key")).build();
   }

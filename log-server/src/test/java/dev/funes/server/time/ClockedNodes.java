@@ -24,15 +24,18 @@ import org.awaitility.core.ConditionFactory;
 final class ClockedNodes implements AutoCloseable {
   final Admin admin;
   final ClientConfig client;
+  final SecureNodes files;
 
-  private final SecureNodes files;
+  private final String security;
   private final int count;
   private final Duration hold;
   private final Map<Integer, Duration> errors = new ConcurrentHashMap<>();
   private final Map<Integer, FunesNode> running = new TreeMap<>();
   private final List<String> fatal = new CopyOnWriteArrayList<>();
 
-  ClockedNodes(Path directory, int count, Duration hold) throws IOException {
+  ClockedNodes(Path directory, int count, Duration hold, String... securityKeys)
+      throws IOException {
+    this.security = SecureNodes.security(securityKeys);
     this.files = new SecureNodes(directory, count);
     this.count = count;
     this.hold = hold;
@@ -86,8 +89,7 @@ final class ClockedNodes implements AutoCloseable {
     running.put(
         id,
         NodeInternals.start(
-            files.config(
-                id, count, SecureNodes.security() + "clock-hold-millis: " + hold.toMillis()),
+            files.config(id, count, security + "clock-hold-millis: " + hold.toMillis()),
             (why, _) -> fatal.add(why),
             contactMillis,
             host));

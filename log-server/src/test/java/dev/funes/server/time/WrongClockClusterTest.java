@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The certificates are valid for a year, so each error here also makes them look invalid. */
+/** The certificates are valid for a year, so an error of two years makes them look invalid. */
 @Tag("cluster")
 class WrongClockClusterTest {
   private static final Duration TWO_YEARS = ofDays(730);
@@ -78,7 +78,7 @@ class WrongClockClusterTest {
     storeData();
     cluster.admin.createTopic("short", 1, TopicSettings.DEFAULTS.withRetentionMillis(3_000));
 
-    cluster.setAllErrors(TWO_YEARS);
+    cluster.setAllErrors(ofDays(180));
     awaitHold(true, 3);
     cluster.stop(3);
     cluster.start(3);

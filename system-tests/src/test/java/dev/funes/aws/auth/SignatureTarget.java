@@ -43,7 +43,7 @@ public final class SignatureTarget implements FuzzTarget {
       SignedRequest signed = SignedRequest.of(request, input);
       if (signed != null) {
         assertThat(signed.isSignedWith("secret")).isFalse();
-        signed.signature().requireCurrent(List.of(Instant.EPOCH));
+        signed.signature().requireCurrent(Instant.EPOCH);
       }
     } catch (AuthenticationException rejected) {
       // The response to a malformed signature.

@@ -11,6 +11,7 @@ import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.ssl.SslHandler;
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,11 @@ public final class RequestAuthenticator {
     if (tls == null) {
       return CompletableFuture.completedFuture(context(Principal.ANONYMOUS));
     }
+    return node.clock().comparison().thenCompose(_ -> authenticate(tls, request, body));
+  }
+
+  private CompletableFuture<RequestContext> authenticate(
+      SslHandler tls, HttpRequest request, byte[] body) {
     try {
       return identify(tls, SignedRequest.of(request, body))
           .handle((principal, failure) -> {
@@ -57,7 +63,7 @@ public final class RequestAuthenticator {
 
   private CompletableFuture<Principal> identify(SslHandler tls, @Nullable SignedRequest signed) {
     if (signed != null) {
-      signed.signature().requireCurrent(node.clock().candidates());
+      signed.signature().requireCurrent(Instant.ofEpochMilli(node.clock().credentialMillis()));
       return node.broker()
           .authenticator()
           .signature(

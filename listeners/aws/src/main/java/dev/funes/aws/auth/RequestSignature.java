@@ -65,12 +65,9 @@ record RequestSignature(
     return signature;
   }
 
-  /** Throws unless the request is valid at one of the times that may be right. */
-  void requireCurrent(List<Instant> times) {
-    if (times.stream()
-        .allMatch(
-            each -> each.isBefore(time.minus(SKEW_MAX)) || each.isAfter(time.plus(validity)))) {
-      Instant now = times.getFirst();
+  /** Throws unless the request is valid at this time. */
+  void requireCurrent(Instant now) {
+    if (now.isBefore(time.minus(SKEW_MAX)) || now.isAfter(time.plus(validity))) {
       throw new AuthenticationException(
           400,
           "RequestExpired",

@@ -82,16 +82,11 @@ class SignedRequestTest {
   void aSignatureIsValidForALimitedTime(AuthLocation location, int seconds) {
     RequestSignature signature = SignedRequest.of(sign("/", location), BODY).signature();
 
-    signature.requireCurrent(List.of(NOW.minusSeconds(900)));
-    signature.requireCurrent(List.of(NOW.plusSeconds(seconds)));
+    signature.requireCurrent(NOW.minusSeconds(900));
+    signature.requireCurrent(NOW.plusSeconds(seconds));
+    assertFails(() -> signature.requireCurrent(NOW.minusSeconds(901)), "RequestExpired", "time is");
     assertFails(
-        () -> signature.requireCurrent(List.of(NOW.minusSeconds(901))),
-        "RequestExpired",
-        "time is");
-    assertFails(
-        () -> signature.requireCurrent(List.of(NOW.plusSeconds(seconds + 1))),
-        "RequestExpired",
-        "time is");
+        () -> signature.requireCurrent(NOW.plusSeconds(seconds + 1)), "RequestExpired", "time is");
   }
 
   @ParameterizedTest

@@ -46,12 +46,12 @@ final class SessionRenewals {
   /** False if the session gives no access until it is renewed. */
   boolean isConfirmed(SsoSession session) {
     return session.refreshToken() == null
-        || clock.expiryMillis() < session.confirmedMillis() + recheckMillis;
+        || clock.credentialMillis() < session.confirmedMillis() + recheckMillis;
   }
 
   /** True once a renewal has failed or is so late that an event stream must not wait for it. */
   boolean hasLapsed(SsoSession session) {
-    long lateMillis = clock.expiryMillis() - session.confirmedMillis() - recheckMillis;
+    long lateMillis = clock.credentialMillis() - session.confirmedMillis() - recheckMillis;
     return !isConfirmed(session) && (hasFailed(session) || lateMillis > STREAM_GRACE_MILLIS);
   }
 

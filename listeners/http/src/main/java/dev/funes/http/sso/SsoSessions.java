@@ -66,7 +66,7 @@ public final class SsoSessions {
     SsoEvents renewals = SsoEvents.ofRenewals(broker.audit(), registry);
     Gauge.builder(
             "sso.sessions",
-            () -> SessionLimits.live(catalog.current(), clock.expiryMillis()).size())
+            () -> SessionLimits.live(catalog.current(), clock.credentialMillis()).size())
         .register(registry);
     var _ =
         node.timer()
@@ -141,6 +141,7 @@ public final class SsoSessions {
    */
   public @Nullable Principal find(BrowserSecret secret, BrokerConnection connection)
       throws SignOnException {
+    clock.comparison().join();
     Stored stored = store.read(secret);
     long deadlineNanos = System.nanoTime() + RENEWAL_WAIT_MAX.toNanos();
     while (stored != null && !hasEnded(stored.session())) {
@@ -179,7 +180,7 @@ public final class SsoSessions {
   }
 
   private boolean hasEnded(SsoSession session) {
-    return clock.expiryMillis() >= session.endMillis() || !client.accepts(session.user());
+    return clock.credentialMillis() >= session.endMillis() || !client.accepts(session.user());
   }
 
   /** Another node may have seen a new signing key first. */

@@ -18,7 +18,9 @@ import dev.funes.security.oidc.SingleSignOnSettings;
 import dev.funes.security.token.IssuerNames;
 import dev.funes.security.token.IssuerSettings;
 import dev.funes.security.token.TokenIssuers;
+import dev.funes.time.ClusterClock;
 import dev.funes.time.ClusterTime;
+import dev.funes.time.HostClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Files;
@@ -49,7 +51,7 @@ class SsoSessionsTest {
 
   private final AtomicLong millis =
       new AtomicLong(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
-  private final ClusterTime clock = ClusterTime.of(() -> Instant.ofEpochMilli(millis.get()));
+  private ClusterTime clock = ClusterTime.of(() -> Instant.ofEpochMilli(millis.get()));
   private final MemoryCatalog catalog = new MemoryCatalog();
   private final MeterRegistry meters = new SimpleMeterRegistry();
   private final BrowserSecret browser = BrowserSecret.random();
@@ -104,6 +106,31 @@ class SsoSessionsTest {
         .extracting(entry -> entry.name() + new String(entry.value(), ISO_8859_1))
         .asString()
         .doesNotContain("refresh-", "corp:", session.secret().text());
+  }
+
+  @Test
+  void aSleepEndsSessionsAndStartedLoginsAlthoughDataIsHeld() throws SignOnException {
+    useClusterClock();
+    Opened session = logIn();
+    String url = ScriptedProvider.callback(first.start(browser, CONSOLE, CONNECTION));
+
+    pass(LIFETIME);
+
+    assertThat(clock.moment().isHeld()).isTrue();
+    assertRejected(first, session);
+    assertThatThrownBy(() -> second.open(browser, url, CONNECTION))
+        .hasMessageContaining("took too long");
+  }
+
+  @Test
+  void afterASleepASessionIsConfirmedBeforeItIsUsed() throws SignOnException {
+    useClusterClock();
+    Opened session = logIn();
+
+    pass(RECHECK);
+
+    assertThat(find(first, session)).isNotNull();
+    assertThat(provider.spentRefreshTokens).containsExactly("refresh-0");
   }
 
   @Test
@@ -372,6 +399,27 @@ class SsoSessionsTest {
   private static void assertRejected(SsoSessions node, Opened session) throws SignOnException {
     assertThat(find(node, session)).isNull();
     assertThat(node.isRevoked(session.secret(), session.principal(), CONNECTION)).isTrue();
+  }
+
+  /** From now on, time passes as in a sleep: the monotonic clock stands still. */
+  private void useClusterClock() throws SignOnException {
+    HostClock host =
+        new HostClock() {
+          @Override
+          public long wallMicros() {
+            return millis.get() * 1_000;
+          }
+
+          @Override
+          public long monotonicMicros() {
+            return 0;
+          }
+        };
+    ClusterClock alone = new ClusterClock(host, null, ClusterClock.HOLD);
+    alone.update(List.of(), 1, true);
+    clock = alone;
+    first = node(ScriptedProvider.CLIENT);
+    second = node(ScriptedProvider.CLIENT);
   }
 
   private SessionStore store() throws SignOnException {

@@ -12,7 +12,6 @@ import dev.funes.kafka.sasl.SaslExchange;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
 import dev.funes.time.ClusterTime;
-import dev.funes.time.Moment;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
@@ -183,11 +182,8 @@ final class TlsLogin implements KafkaLogin {
         : response.setSessionLifetimeMs(millisLeft(principal));
   }
 
-  /** During a hold, a credential may be valid only at the earlier time. */
   private long millisLeft(Principal principal) {
-    Moment now = clock.moment();
-    long end = principal.expiresAtMillis();
-    return Math.max(1, end - (end > now.millis() ? now.millis() : now.expiryMillis()));
+    return Math.max(1, principal.expiresAtMillis() - clock.credentialMillis());
   }
 
   /** Clients retry after a closed connection, but never after an error response. */

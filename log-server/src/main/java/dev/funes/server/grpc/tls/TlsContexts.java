@@ -10,6 +10,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.util.List;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
 
 /** Creates the TLS contexts of a node's gRPC traffic. They follow a reload of the TLS files. */
 public final class TlsContexts {
@@ -25,11 +26,9 @@ public final class TlsContexts {
   private TlsContexts() {}
 
   /** For channels to other nodes. */
-  public static SslContext toNodes(NodeTls tls) {
+  public static SslContext toNodes(NodeTls tls, TrustManager nodes) {
     return build(
-        SslContextBuilder.forClient()
-            .keyManager(tls.keyManager())
-            .trustManager(tls.nodeTrustManager()),
+        SslContextBuilder.forClient().keyManager(tls.keyManager()).trustManager(nodes),
         List.of(NodeTls.TLS_1_3));
   }
 

@@ -5,10 +5,13 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.identity.LocalIdentity;
 import dev.funes.proto.ChannelTargets;
+import dev.funes.security.tls.NodeTls;
 import dev.funes.server.grpc.tls.TlsContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.ChannelOption;
 import io.netty.handler.ssl.SslContext;
+import java.util.function.Function;
+import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** Builds every channel to another node, in plaintext or with mutual TLS. Thread-safe. */
@@ -30,8 +33,18 @@ public final class PeerDialer {
   }
 
   public static PeerDialer of(@Nullable NodeSecurity security) {
+    return of(security, NodeTls::nodeTrustManager);
+  }
+
+  /** Returns a dialer for the calls that must work before the node knows the time. */
+  public static PeerDialer forComparisons(@Nullable NodeSecurity security) {
+    return of(security, NodeTls::comparisonTrustManager);
+  }
+
+  private static PeerDialer of(
+      @Nullable NodeSecurity security, Function<NodeTls, TrustManager> trust) {
     return security != null && security.tls().mode().connectsWithTls()
-        ? new PeerDialer(TlsContexts.toNodes(security.tls()), null)
+        ? new PeerDialer(TlsContexts.toNodes(security.tls(), trust.apply(security.tls())), null)
         : PLAINTEXT;
   }
 
