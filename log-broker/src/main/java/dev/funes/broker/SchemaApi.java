@@ -34,6 +34,8 @@ import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SetSemanticsResponse;
+import dev.funes.proto.v1.SkipSchemaIdsRequest;
+import dev.funes.proto.v1.SkipSchemaIdsResponse;
 import dev.funes.proto.v1.Subject;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,4 +100,7 @@ public interface SchemaApi {
 
   CompletableFuture<SetSemanticsResponse> setSemantics(
       RequestContext context, SetSemanticsRequest request);
+
+  CompletableFuture<SkipSchemaIdsResponse> skipIds(
+      RequestContext context, SkipSchemaIdsRequest request);
 }

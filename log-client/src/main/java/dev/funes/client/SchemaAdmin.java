@@ -21,6 +21,7 @@ import dev.funes.proto.v1.SchemaServiceGrpc;
 import dev.funes.proto.v1.SetCompatibilityRequest;
 import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetSemanticsRequest;
+import dev.funes.proto.v1.SkipSchemaIdsRequest;
 import dev.funes.record.EncodedPart;
 import dev.funes.record.SchemaHeader;
 import io.grpc.MethodDescriptor;
@@ -358,6 +359,22 @@ public final class SchemaAdmin {
           request.setSemantics(semantics.toProto()).build());
     } catch (FunesException e) {
       throw UnaryCalls.explainUnimplemented(e, "a choice of semantics");
+    }
+  }
+
+  /**
+   * Leaves the next ids unused, because a lost registry may have assigned them. Needs ALTER_CONFIGS
+   * on the cluster.
+   *
+   * @param count 1 to 20,000,000
+   */
+  public void skipIds(int count) {
+    try {
+      calls.callSlow(
+          SchemaServiceGrpc.getSkipSchemaIdsMethod(),
+          SkipSchemaIdsRequest.newBuilder().setCount(count).build());
+    } catch (FunesException e) {
+      throw UnaryCalls.explainUnimplemented(e, "gaps in schema ids");
     }
   }
 

@@ -39,6 +39,8 @@ import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SetSemanticsResponse;
+import dev.funes.proto.v1.SkipSchemaIdsRequest;
+import dev.funes.proto.v1.SkipSchemaIdsResponse;
 import dev.funes.proto.v1.Subject;
 import dev.funes.security.Operation;
 import java.util.List;
@@ -198,6 +200,16 @@ final class AuthorizedSchemas implements SchemaApi {
             : RequiredPermission.onSubject(Operation.ALTER_CONFIGS, request.getSubject());
     return guard.change(
         context, need, AuditedChange.of(request), () -> schemas.setSemantics(context, request));
+  }
+
+  @Override
+  public CompletableFuture<SkipSchemaIdsResponse> skipIds(
+      RequestContext context, SkipSchemaIdsRequest request) {
+    return guard.change(
+        context,
+        RequiredPermission.onCluster(Operation.ALTER_CONFIGS),
+        AuditedChange.of(request),
+        () -> schemas.skipIds(context, request));
   }
 
   @Override

@@ -33,7 +33,7 @@ final class RegistryChanges {
   <R> CompletableFuture<R> commit(
       RegistrySnapshot registry, Function<RegistrySnapshot, RegistryPlan<R>> planner) {
     RegistryPlan<R> plan = planner.apply(registry);
-    if (plan.change().steps().isEmpty()) {
+    if (changesNothing(plan, registry)) {
       return CompletableFuture.completedFuture(plan.response());
     }
     long deadlineNanos = System.nanoTime() + WAIT_NANOS_MAX;
@@ -47,6 +47,10 @@ final class RegistryChanges {
     }
   }
 
+  private static boolean changesNothing(RegistryPlan<?> plan, RegistrySnapshot registry) {
+    return plan.change().steps().isEmpty() && plan.root().equals(registry.root());
+  }
+
   private <R> CompletableFuture<R> attempt(
       Function<RegistrySnapshot, RegistryPlan<R>> planner, long deadlineNanos) {
     if (System.nanoTime() - deadlineNanos > 0) {
@@ -55,7 +59,7 @@ final class RegistryChanges {
     }
     RegistrySnapshot registry = new RegistrySnapshot(catalog.current());
     RegistryPlan<R> plan = planner.apply(registry);
-    if (plan.change().steps().isEmpty()) {
+    if (changesNothing(plan, registry)) {
       return CompletableFuture.completedFuture(plan.response());
     }
     long changeId = ThreadLocalRandom.current().nextLong();

@@ -110,7 +110,7 @@ public final class RegistryDraft {
     if (!registry.has(preferred) || ids.contains(preferred)) {
       return preferred;
     }
-    return ids.isEmpty() ? registry.root().getLastId() + 1 : ids.getFirst();
+    return ids.isEmpty() ? SchemaIds.next(registry.root()) : ids.getFirst();
   }
 
   public SubjectVersion apply(RegisterSchemaRequest request) {

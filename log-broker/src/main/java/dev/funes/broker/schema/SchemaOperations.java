@@ -47,6 +47,8 @@ import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SetSemanticsResponse;
+import dev.funes.proto.v1.SkipSchemaIdsRequest;
+import dev.funes.proto.v1.SkipSchemaIdsResponse;
 import dev.funes.proto.v1.Subject;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -213,6 +215,12 @@ public final class SchemaOperations implements SchemaApi {
     return change(registry ->
         new StoredSemantics(level().current(), registry.catalog())
             .choose(request, schemas, level()));
+  }
+
+  @Override
+  public CompletableFuture<SkipSchemaIdsResponse> skipIds(
+      RequestContext context, SkipSchemaIdsRequest request) {
+    return change(registry -> SchemaIds.skip(request, registry));
   }
 
   @Override

@@ -51,7 +51,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
       candidate = candidate.inheriting(registry.stored(earlier.getLast().getId()));
     }
     List<Integer> ids = reusableIds(subject, candidate);
-    int id = ids.isEmpty() ? Math.incrementExact(registry.root().getLastId()) : ids.getFirst();
+    int id = ids.isEmpty() ? SchemaIds.next(registry.root()) : ids.getFirst();
     return add(
         subject,
         request.getShortenPrimitive() ? candidate.shortened() : candidate,

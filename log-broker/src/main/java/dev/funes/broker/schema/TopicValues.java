@@ -57,7 +57,7 @@ public final class TopicValues implements SchemaCheck {
             .description("Batches and messages that did not match the schema of their topic")
             .register(meters);
     Gauge.builder("schema.ids", () -> registry().root().getLastId())
-        .description("The highest schema id that was assigned or imported")
+        .description("The highest schema id that was assigned, imported or skipped")
         .register(meters);
     // A format holds its catalog, which would otherwise stay in memory while its topic is idle.
     replica.metadata().groupState().addCatalogListener(_ -> formats.clear());

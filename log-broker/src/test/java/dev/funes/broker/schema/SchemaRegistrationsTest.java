@@ -15,6 +15,7 @@ import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.SetRegistryModeRequest;
+import dev.funes.proto.v1.SkipSchemaIdsRequest;
 import dev.funes.proto.v1.SubjectVersion;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -47,6 +48,22 @@ class SchemaRegistrationsTest {
         .map(SubjectVersion::getId)
         .contains(1);
     assertThat(matcher.lookUp(registry.subject("b").list(false))).isEmpty();
+  }
+
+  @Test
+  void skippedIdsAreNotAssignedAndEndAtTheLimit() {
+    assertThat(register("a", scale(2))).isOne();
+    registry = new RegistrySnapshot(SchemaIds.skip(registry.catalog(), 10));
+    assertThat(register("b", scale(4))).isEqualTo(12);
+
+    registry = new RegistrySnapshot(SchemaIds.skip(registry.catalog(), Integer.MAX_VALUE));
+    assertThat(register("c", scale(2))).isOne();
+    assertThatThrownBy(() -> register("d", scale(6))).hasMessageContaining("up to 2147483647");
+    for (int count : List.of(0, SchemaIds.SKIPPED_MAX + 1)) {
+      var request = SkipSchemaIdsRequest.newBuilder().setCount(count).build();
+      assertThatThrownBy(() -> SchemaIds.skip(request, registry))
+          .hasMessageContaining("count must be from 1 to 20000000");
+    }
   }
 
   @Test

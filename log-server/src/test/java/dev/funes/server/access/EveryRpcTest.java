@@ -178,6 +178,7 @@ final class EveryRpcTest {
               rpc("GetRegistryMode", SUBJECT, SEE_SUBJECT),
               rpc("SetRegistryMode", SUBJECT, "ALTER_CONFIGS subject $topic"),
               rpc("SetSemantics", SUBJECT, "ALTER_CONFIGS subject $topic"),
+              rpc("SkipSchemaIds", "", "ALTER_CONFIGS cluster *"),
               rpc("ImportSchema", SUBJECT, "WRITE subject $topic"),
               rpc("DeleteSchemas", SUBJECT, "DELETE subject $topic"),
               rpc("SetCompatibility", SUBJECT, "ALTER_CONFIGS subject $topic"),

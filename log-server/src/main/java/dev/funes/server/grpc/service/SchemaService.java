@@ -36,6 +36,8 @@ import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SetRegistryModeResponse;
 import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SetSemanticsResponse;
+import dev.funes.proto.v1.SkipSchemaIdsRequest;
+import dev.funes.proto.v1.SkipSchemaIdsResponse;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
@@ -143,6 +145,12 @@ final class SchemaService extends SchemaServiceGrpc.SchemaServiceImplBase {
   public void listSemantics(
       ListSemanticsRequest request, StreamObserver<ListSemanticsResponse> responses) {
     unary.call(responses, false, context -> api.listSemantics(context, request));
+  }
+
+  @Override
+  public void skipSchemaIds(
+      SkipSchemaIdsRequest request, StreamObserver<SkipSchemaIdsResponse> responses) {
+    unary.call(responses, false, context -> api.skipIds(context, request));
   }
 
   @Override

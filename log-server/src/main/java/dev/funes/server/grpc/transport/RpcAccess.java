@@ -196,6 +196,7 @@ public enum RpcAccess {
                   "GetCompatibility",
                   "SetCompatibility",
                   "ImportSchema",
+                  "SkipSchemaIds",
                   "GetRegistryMode",
                   "SetRegistryMode",
                   "ListSemantics",
