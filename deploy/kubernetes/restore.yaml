@@ -13,7 +13,7 @@ spec:
           command:
             - sh
             - -c
-            - exec funes restore "$BACKUP" --offset-gap 1000000000 --config /etc/funes/cluster.yaml --node $((${POD_NAME##*-} + 1))
+            - exec funes restore "$BACKUP" --config /etc/funes/cluster.yaml --node $((${POD_NAME##*-} + 1))
           env:
             - {name: BACKUP, value: ID-OF-THE-BACKUP}
             - name: POD_NAME

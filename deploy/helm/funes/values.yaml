@@ -99,8 +99,11 @@ restore:
   backup: ""
   # See `funes restore --label`.
   label: ""
-  # See `funes restore --offset-gap`. With 0, new records get the offsets of lost ones.
-  offsetGap: 1000000000
+  # See `funes restore --offset-gap`. By default, the restore chooses a safe gap.
+  offsetGap: null
+  # A backup with data that has become too old needs one of these. See `funes restore --help`.
+  holdExpiry: ""
+  allowDataLoss: false
   # How many pods get the data. The others join afterwards. 0 means replicationFactor.
   nodes: 0
 

@@ -68,8 +68,12 @@ pods: |
 {{- if .Values.restore.backup }}
 restore-backup: {{ quote .Values.restore.backup }}
 restore-label: {{ quote .Values.restore.label }}
-{{- /* With --reuse-values, a release of an earlier chart has no such value, and keeps its offsets. */}}
-restore-offset-gap: {{ .Values.restore.offsetGap | default 0 | int64 | quote }}
+{{- $options := list (print "--hold-expiry=" (.Values.restore.holdExpiry | default "0s")) }}
+{{- if not (kindIs "invalid" .Values.restore.offsetGap) }}
+  {{- $options = append $options (print "--offset-gap=" (int64 .Values.restore.offsetGap)) }}
+{{- end }}
+{{- if .Values.restore.allowDataLoss }}{{ $options = append $options "--allow-data-loss" }}{{ end }}
+restore-options: {{ join "\n" $options | quote }}
 {{- end }}
 {{- if .Values.monitoring.enabled }}
 monitoring: ""

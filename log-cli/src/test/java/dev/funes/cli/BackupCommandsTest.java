@@ -161,16 +161,13 @@ class BackupCommandsTest {
   @Test
   void everythingComesBackOnOtherNodes() throws IOException {
     Path config = newCluster();
-    assertThat(
-            offline("restore latest --all-nodes --store " + STORE + " --config " + config)
-                .succeeded()
-                .err())
-        .contains("warning: without --offset-gap");
+    offline("restore latest --all-nodes --offset-gap 0 --store " + STORE + " --config " + config)
+        .succeeded();
     restored.add(start(config, 1));
     Path aside = Files.move(directory.resolve("node-2"), directory.resolve("aside"));
     assertThatThrownBy(() -> start(config, 2)).hasMessageContaining("'funes restore' for node 2");
     offline(
-            "restore %s --node 2 --label other --store %s --config %s"
+            "restore %s --node 2 --offset-gap 0 --label other --store %s --config %s"
                 .formatted(backup.id(), STORE, config))
         .succeeded();
     assertThatThrownBy(() -> start(config, 2)).hasMessageContaining("node 1 was not restored");
@@ -235,8 +232,8 @@ class BackupCommandsTest {
     offline("verify " + directory.resolve("node-2")).succeeded();
 
     Directories.deleteTree(directory.resolve("node-1"));
-    assertThat(offline(restore + "-2 --node 1 --offset-gap 3000000000").succeeded().err())
-        .contains("restored before", "--offset-gap 4000000000");
+    offline(restore + "-2 --node 1 --offset-gap 3000000000")
+        .failedWith(ExitCode.USAGE, "--offset-gap must be at least 4000000000");
   }
 
   @Test
@@ -336,6 +333,7 @@ class BackupCommandsTest {
         new-cluster-needs-all-nodes: false # The tests start one node after the other.
         data: %s/node-{id}
         object-store: {directory: tier}
+        security: off
         nodes:
           - {id: 1, host: 127.0.0.1, port: %d, raft-port: %d}
           - {id: 2, host: 127.0.0.1, port: %d, raft-port: %d}

@@ -8,6 +8,7 @@ import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.server.EmbeddedNodes;
 import dev.funes.server.FunesNode;
 import dev.funes.server.NodeConfig;
+import dev.funes.server.PastNodes;
 import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -96,6 +97,11 @@ final class FileCluster implements AutoCloseable {
     for (var start : IntStream.of(ids).mapToObj(this::begin).toList()) {
       start.get(WAIT.toSeconds(), TimeUnit.SECONDS);
     }
+  }
+
+  /** Starts the only node with a clock that is behind. */
+  void startInThePast(Duration age) {
+    running.put(1, PastNodes.start(NodeConfig.load(config, 1), (why, _) -> fatal.add(why), age));
   }
 
   /** Returns the cluster's UUID, once every node has it and has registered. */

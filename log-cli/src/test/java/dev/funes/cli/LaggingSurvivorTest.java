@@ -12,10 +12,12 @@ import dev.funes.client.TopicPartition;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.backup.OffsetGap;
 import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.NodeRecovery;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -157,8 +159,8 @@ class LaggingSurvivorTest {
     assertThat(FileCluster.content(cluster.data(1))).isEqualTo(files);
 
     try (NodeRecovery interrupted = new NodeRecovery(NodeConfig.load(cluster.config, 1))) {
-      interrupted.plan(100);
-      interrupted.commit(_ -> {});
+      interrupted.plan(_ -> new OffsetGap(100));
+      interrupted.commit(Duration.ZERO, _ -> {});
     }
     assertThatThrownBy(() -> cluster.start(1)).hasMessageContaining("a recovery was interrupted");
     cluster.recover("--yes").succeeded();

@@ -40,6 +40,10 @@ record Timeline(long accepted, long agreed, @Nullable Hold hold, @Nullable Start
   /** At least the stored time has passed. Without one, nothing is known to have passed. */
   static Timeline starting(@Nullable TimeState stored, long own, long nowMicros) {
     long accepted = (stored == null ? 0 : stored.acceptedMicros()) - nowMicros;
+    if (stored != null && stored.isPaused() && own > accepted) {
+      // Established at once, so that empty nodes copy it instead of agreeing on the present.
+      return new Timeline(accepted, own, new Hold(own, nowMicros + stored.holdMicros()), null);
+    }
     Start start = new Start(stored, nowMicros, Long.MAX_VALUE);
     return new Timeline(accepted, Math.max(accepted, own), null, start);
   }

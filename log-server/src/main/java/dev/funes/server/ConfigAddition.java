@@ -36,6 +36,10 @@ public final class ConfigAddition {
    * @throws StartException if the file is not writable, or its layout leaves no place for the lines
    */
   public static ConfigAddition of(Path file, List<String> lines) {
+    if (SecuritySection.isOff(file, null)) {
+      throw new StartException(
+          file + " says 'security: off'; remove that and run the command again");
+    }
     byte[] bytes = StartException.onConfigError(() -> ConfigFile.bytes(file));
     Charset charset = ConfigFile.charset(bytes);
     // Java drops the byte order mark of UTF-32 when it decodes.

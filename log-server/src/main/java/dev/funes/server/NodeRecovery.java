@@ -3,6 +3,7 @@ package dev.funes.server;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.broker.move.PartitionRows;
+import dev.funes.broker.schema.SchemaIds;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
 import dev.funes.identity.PeerIdentity;
@@ -11,9 +12,12 @@ import dev.funes.replication.recovery.RecoveryPlan;
 import dev.funes.server.grpc.peer.IdentitySurvey;
 import dev.funes.server.grpc.transport.PeerDialer;
 import dev.funes.store.ObjectStore;
+import dev.funes.time.ClockFile;
+import dev.funes.time.TimeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +75,7 @@ public final class NodeRecovery implements AutoCloseable {
   }
 
   /** Prepares the recovery in working directories. */
-  public RecoveryPlan plan(long offsetGap) throws IOException {
+  public RecoveryPlan plan(RecoveryPlan.GapChoice gap) throws IOException {
     members =
         ClusterMembers.NONE.withFounded().withUuid(files.begin()).withDataId(config.self(), dataId);
     requireOwner();
@@ -85,10 +89,9 @@ public final class NodeRecovery implements AutoCloseable {
                 new RecoveryPlan.NodeFiles(config.data(), config.raftData()),
                 files.work(),
                 tier,
-                offsetGap,
                 PartitionRows::ofQueues));
     plan = prepared;
-    prepared.prepare();
+    prepared.prepare(gap);
     return prepared;
   }
 
@@ -122,11 +125,22 @@ public final class NodeRecovery implements AutoCloseable {
     }
   }
 
-  /** Writes the plan, after which the node cannot start until {@link #install} has run. */
-  public void commit(LongConsumer progress) throws IOException {
+  /**
+   * Writes the plan, after which the node cannot start until {@link #install} has run.
+   *
+   * @param hold how long after the node's start expiry continues from its last change
+   */
+  public void commit(Duration hold, LongConsumer progress) throws IOException {
     RecoveryPlan prepared = requireNonNull(plan);
     files.keep(members.uuid());
-    prepared.write(progress);
+    prepared.write(SchemaIds.skip(prepared.catalog(), prepared.gap().ids()), progress);
+    TimeState time =
+        hold.isPositive() && prepared.timeMillis() > 0
+            ? TimeState.paused(prepared.timeMillis(), hold)
+            : ClockFile.read(config.raftData());
+    if (time != null) {
+      ClockFile.write(files.work().raftData(), time);
+    }
     ClusterView former = prepared.former();
     NodeIdentity node =
         NodeIdentity.create(

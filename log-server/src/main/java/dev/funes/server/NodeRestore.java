@@ -2,12 +2,17 @@ package dev.funes.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.broker.schema.SchemaIds;
+import dev.funes.replication.backup.OffsetGap;
 import dev.funes.replication.backup.RestorePlan;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreSettings;
+import dev.funes.time.ClockFile;
+import dev.funes.time.TimeState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +29,12 @@ public final class NodeRestore {
     RESTORED
   }
 
+  /** A part of a restore that the caller supplies. */
+  @FunctionalInterface
+  public interface Step {
+    void run() throws IOException;
+  }
+
   private final NodeConfig config;
   private final RestorePlan plan;
 
@@ -37,6 +48,11 @@ public final class NodeRestore {
   public static @Nullable String backupOf(NodeConfig config) throws IOException {
     RestoreMark mark = RestoreMark.read(config.data());
     return mark == null ? null : mark.backupId();
+  }
+
+  /** Returns the gap of the restore that {@link #backupOf} has found. */
+  public static OffsetGap gapOf(NodeConfig config) throws IOException {
+    return RestoreMark.readGap(config.data());
   }
 
   /** Returns the id of a node's data directory; null unless that is readable on this host. */
@@ -83,6 +99,16 @@ public final class NodeRestore {
    * #sizeBytes}.
    */
   public void run(LongConsumer progress) throws IOException {
+    run(progress, Duration.ZERO, () -> {});
+  }
+
+  /**
+   * Like {@link #run(LongConsumer)}.
+   *
+   * @param hold how long after the node's start expiry continues from the time of the backup
+   * @param lastStep must succeed before the node can start
+   */
+  public void run(LongConsumer progress, Duration hold, Step lastStep) throws IOException {
     try (DataDirectory directory = DataDirectory.open(config.data());
         ObjectStore tier = openTier()) {
       if (check() == Stage.RESTORED) {
@@ -96,10 +122,15 @@ public final class NodeRestore {
       RestoreMark mark = RestoreMark.read(config.data());
       if (mark == null) {
         mark = RestoreMark.create(plan.backupId(), plan.fingerprint());
-        mark.begin(config.data());
+        mark.begin(config.data(), plan.gap());
       }
       plan.write(
-          new RestorePlan.Target(config.self(), config.data(), config.raftData(), tier), progress);
+          new RestorePlan.Target(config.self(), config.data(), config.raftData(), tier),
+          SchemaIds.skip(plan.catalog(), plan.gap().ids()),
+          progress);
+      if (hold.isPositive()) {
+        ClockFile.write(config.raftData(), TimeState.paused(plan.timeMillis(), hold));
+      }
       if (tier != null) {
         requireUnclaimed(tier, mark);
         tier.put(claimKey(), claim(mark));
@@ -108,6 +139,7 @@ public final class NodeRestore {
           .withDataId(mark.dataId().toString())
           .withFeatureLevel(plan.featureLevel())
           .write(config.data());
+      lastStep.run();
       mark.finish(config.data());
     }
   }

@@ -26,7 +26,7 @@ record RecoveryFiles(Path data, Path raftData) {
   /** Everything that belongs to the old cluster, in either directory. */
   private static final Pattern REPLACED =
       Pattern.compile(
-          "groups|node\\.json(\\.copy)?|refused|restored|identity|founding|([a-z]+-)?[0-9a-f-]{36}");
+          "groups|node\\.json(\\.copy)?|refused|restored|restore-gap|clock|identity|founding|([a-z]+-)?[0-9a-f-]{36}");
 
   /** Renames a file. Tests interrupt it. */
   @FunctionalInterface

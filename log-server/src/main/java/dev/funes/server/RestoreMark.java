@@ -1,13 +1,15 @@
 package dev.funes.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.cluster.ClusterMembers;
+import dev.funes.io.AtomicFiles;
+import dev.funes.replication.backup.OffsetGap;
 import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.server.grpc.peer.FirstContact.PeerView;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 record RestoreMark(String backupId, UUID dataId, boolean finished) {
   private static final String UNFINISHED = "restoring";
   private static final String FINISHED = "restored";
+
+  /** Has the gap, which a resumed restore must repeat. */
+  private static final String GAP = "restore-gap";
 
   static RestoreMark create(String backupId, long fingerprint) {
     return new RestoreMark(
@@ -41,6 +46,17 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
     }
   }
 
+  static OffsetGap readGap(Path data) throws IOException {
+    Path file = data.resolve(GAP);
+    try {
+      return Files.exists(file)
+          ? new OffsetGap(Long.parseLong(Files.readString(file)))
+          : OffsetGap.NONE;
+    } catch (NumberFormatException e) {
+      throw new StartException(file + ": is corrupt", e);
+    }
+  }
+
   static void requireNoneUnfinished(Path data) {
     if (Files.exists(data.resolve(UNFINISHED))) {
       throw new StartException(
@@ -52,13 +68,9 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
     return dataId.getMostSignificantBits();
   }
 
-  void begin(Path data) throws IOException {
-    Path temporary = data.resolve(UNFINISHED + ".tmp");
-    Files.writeString(temporary, backupId + " " + dataId + "\n");
-    try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-      DirectoryOperations.fsync(channel, temporary);
-    }
-    DirectoryOperations.move(temporary, data.resolve(UNFINISHED));
+  void begin(Path data, OffsetGap gap) throws IOException {
+    AtomicFiles.replace(data.resolve(GAP), Long.toString(gap.offsets()).getBytes(UTF_8));
+    AtomicFiles.replace(data.resolve(UNFINISHED), (backupId + " " + dataId + "\n").getBytes(UTF_8));
   }
 
   void finish(Path data) throws IOException {
@@ -74,7 +86,7 @@ record RestoreMark(String backupId, UUID dataId, boolean finished) {
     }
     throw new StartException(
         expected.isEmpty() || ClusterMembers.isReservation(expected)
-            ? "node %d was restored from backup %s, but node %d was not restored from that backup with the same configuration and --label"
+            ? "node %d was restored from backup %s, but node %d was not restored from that backup with the same configuration, --label and offset gap; empty the directories of the node that was restored first, and restore it again"
                 .formatted(self, backupId, view.respondedBy())
             : "node %d was restored from a backup, but the running cluster already knows it with other data; a backup cannot repair one node, so use 'funes cluster replace-node %d ...'"
                 .formatted(self, self));

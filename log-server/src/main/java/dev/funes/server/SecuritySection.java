@@ -6,8 +6,11 @@ import dev.funes.security.tls.ServerCertificate;
 import dev.funes.security.tls.TlsMode;
 import dev.funes.security.tls.TlsSettings;
 import dev.funes.security.token.IssuerSettings;
+import dev.funes.server.config.ConfigFile;
 import dev.funes.server.config.ConfigPaths;
 import dev.funes.server.config.ConfigSection;
+import dev.funes.server.config.ConfigVariables;
+import dev.funes.server.config.YamlValue;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -29,8 +32,8 @@ final class SecuritySection {
   }
 
   /**
-   * Returns null if the file has no such section. An empty section is an error, because it would
-   * otherwise leave a node open that was meant to be secure.
+   * Returns null if the file has no such section, or turns security off. An empty section is an
+   * error, because it would otherwise leave a node open that was meant to be secure.
    *
    * @param paths resolves paths relative to the configuration file
    * @param hosts the hosts that the node tells clients to connect to
@@ -46,7 +49,27 @@ final class SecuritySection {
       top.rejectEmpty(KEY, "set ca, certificate, key and super-users under it, or remove it");
       return null;
     }
+    if (isOff(top)) {
+      return null;
+    }
     return new SecuritySection(top.section(KEY), paths, nodeId).read(cluster, data, hosts);
+  }
+
+  /** Whether a file says {@code security: off}, instead of only lacking the section. */
+  static boolean isOff(Path file, @Nullable Integer nodeId) {
+    return StartException.onConfigError(
+        () -> isOff(ConfigFile.read(file, new ConfigVariables(System.getenv(), nodeId))));
+  }
+
+  /** A tool that rewrites YAML 1.1 turns {@code off} into {@code false}. */
+  private static boolean isOff(ConfigSection top) {
+    if (!(top.value(KEY) instanceof YamlValue.Scalar scalar)) {
+      return false;
+    }
+    if (!scalar.text().matches("(?i)off|false")) {
+      throw top.problem(KEY, "must be a mapping of keys to values, or off, was " + scalar.shown());
+    }
+    return true;
   }
 
   private SecurityConfig read(String cluster, Path data, List<String> hosts) {

@@ -152,6 +152,17 @@ class SecuritySectionTest {
   }
 
   @Test
+  void onlyOffTurnsSecurityOff() throws Exception {
+    for (String value : List.of("off", "'off'", "OFF", "false")) {
+      assertThat(config("security: " + value + "\n").security()).isNull();
+    }
+    for (String value : List.of("on", "true", "of", "''")) {
+      assertThatThrownBy(() -> config("security: " + value + "\n"))
+          .hasMessageContaining("'security' must be a mapping of keys to values, or off");
+    }
+  }
+
+  @Test
   void aKeyThatIsPastedIntoTheFileIsNotQuoted() {
     String pasted = "|\n    -----BEGIN PRIVATE KEY-----\n    MARKER\n    -----END PRIVATE KEY-----";
 

@@ -3,17 +3,24 @@ package dev.funes.cli.backup;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConfirmationPrompt;
 import dev.funes.cli.common.ExitCode;
+import dev.funes.cluster.ClusterView;
 import dev.funes.replication.backup.OffsetGap;
 import dev.funes.replication.recovery.RecoveryPlan;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.NodeRecovery;
+import dev.funes.server.RestoreChecks;
 import dev.funes.server.StartException;
+import dev.funes.store.ObjectStore;
+import dev.funes.store.StoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -50,15 +57,18 @@ public final class RecoverCommand implements Callable<Integer> {
   @Option(
       names = "--offset-gap",
       paramLabel = "COUNT",
-      defaultValue = "1000000000",
       description =
           "The offsets that each partition leaves unused. It must exceed the records that a"
-              + " partition may have lost. Default: ${DEFAULT-VALUE}.")
-  private long offsetGap;
+              + " partition may have lost. Default: 1000000000, plus 100000 for each second since"
+              + " the node's last change, and more than in earlier restores.")
+  private @Nullable Long offsetGap;
+
+  @Mixin private ExpiryOptions expiry;
 
   @Option(
       names = "--allow-data-loss",
-      description = "Proceed although the plan lists known losses, such as a missing Raft group.")
+      description =
+          "Proceed although the plan lists losses, such as a missing Raft group or records that have become too old.")
   private boolean allowsLoss;
 
   @Option(names = "--dry-run", description = "Only show the plan.")
@@ -71,10 +81,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (offsetGap < 1 || offsetGap > OffsetGap.OFFSETS_MAX) {
-      throw StoreOptions.usage(
-          "--offset-gap must be 1 to " + OffsetGap.OFFSETS_MAX + ", was " + offsetGap);
-    }
+    new GapOption(offsetGap).requireAtLeast(1);
+    expiry.validate();
     if (!Files.exists(file)) {
       throw new CommandFailure(ExitCode.NOT_FOUND, "--config: no such file: " + file);
     }
@@ -90,7 +98,8 @@ public final class RecoverCommand implements Callable<Integer> {
 
   private void recover(NodeConfig config, PrintWriter out)
       throws IOException, InterruptedException {
-    try (NodeRecovery recovery = new NodeRecovery(config)) {
+    try (NodeRecovery recovery = new NodeRecovery(config);
+        ObjectStore store = config.objectStore() == null ? null : config.objectStore().open()) {
       if (recovery.isFinished()) {
         out.println("node " + node + " was already recovered; start it");
         return;
@@ -101,14 +110,22 @@ public final class RecoverCommand implements Callable<Integer> {
         if (!dryRun) {
           recovery.requireOthersStopped();
         }
-        RecoveryPlan plan = recovery.plan(offsetGap);
-        RecoveryReport.print(plan, config, offsetGap, out);
+        RecoveryPlan plan = recovery.plan(replayed -> gap(replayed, store));
+        var checks = new RestoreChecks(file, config, plan);
+        checks.requireSecurityKept();
+        List<String> expired = checks.expired(System.currentTimeMillis());
+        RecoveryReport.print(plan, config, out);
+        expiry.print(expired, out);
+        out.println();
+        out.flush();
         if (!dryRun) {
+          expiry.requireKept(expired, allowsLoss);
           confirm(plan, config.placement().clusterId());
+          note(plan, store);
           try (ByteProgress progress =
               new ByteProgress(spec.commandLine().getErr(), "recovering node " + node)) {
             long totalBytes = plan.tierBytes();
-            recovery.commit(bytes -> progress.add(bytes, totalBytes));
+            recovery.commit(expiry.hold(), bytes -> progress.add(bytes, totalBytes));
           }
         }
       }
@@ -118,6 +135,41 @@ public final class RecoverCommand implements Callable<Integer> {
             "Start this node, and then the others with empty directories. Restart the clients after 'funes cluster status --wait-healthy'.");
       }
     }
+  }
+
+  /** A recovery may be needed while the store is down, so it does without the notes then. */
+  private OffsetGap gap(RecoveryPlan plan, @Nullable ObjectStore store) {
+    long minimum = 0;
+    if (store != null) {
+      try {
+        EarlierGaps gaps = gaps(plan, store);
+        minimum = gaps.minimum(gaps.read());
+      } catch (StoreException e) {
+        warn("cannot look for earlier restores", e);
+      }
+    }
+    long ageMillis = plan.timeMillis() == 0 ? 0 : System.currentTimeMillis() - plan.timeMillis();
+    return new GapOption(offsetGap).choose(ageMillis, minimum);
+  }
+
+  private void note(RecoveryPlan plan, @Nullable ObjectStore store) {
+    if (store != null) {
+      try {
+        gaps(plan, store).note(plan.gap(), "recovered", node);
+      } catch (StoreException e) {
+        warn("cannot note the offset gap for later restores", e);
+      }
+    }
+  }
+
+  private static EarlierGaps gaps(RecoveryPlan plan, ObjectStore store) {
+    ClusterView former = plan.former();
+    return EarlierGaps.of(
+        store, former.placement().clusterId(), former.members().uuid(), plan.timeMillis());
+  }
+
+  private void warn(String text, StoreException cause) {
+    spec.commandLine().getErr().println("warning: " + text + ": " + cause.getMessage());
   }
 
   private void confirm(RecoveryPlan plan, String cluster) throws IOException {

@@ -19,7 +19,7 @@ final class RecoveryReport {
 
   private RecoveryReport() {}
 
-  static void print(RecoveryPlan plan, NodeConfig config, long offsetGap, PrintWriter out) {
+  static void print(RecoveryPlan plan, NodeConfig config, PrintWriter out) {
     ClusterView former = plan.former();
     out.println(
         "old cluster: "
@@ -52,7 +52,8 @@ final class RecoveryReport {
     List<String> changes = new ArrayList<>();
     changes.add(
         "each partition leaves %s offsets unused, so that no consumer skips a new record"
-            .formatted(offsetGap));
+            .formatted(plan.gap().offsets()));
+    changes.add("the schema registry leaves %s ids unused".formatted(plan.gap().ids()));
     if (plan.tierBytes() > 0) {
       changes.add(
           SizeFormat.print(plan.tierBytes())
@@ -60,7 +61,6 @@ final class RecoveryReport {
     }
     changes.addAll(plan.notes().repairs());
     section(out, "Changes", changes);
-    out.println();
     out.flush();
   }
 
@@ -72,7 +72,7 @@ final class RecoveryReport {
             placement.replicationFactor());
   }
 
-  private static void section(PrintWriter out, String title, List<String> notes) {
+  static void section(PrintWriter out, String title, List<String> notes) {
     if (!notes.isEmpty()) {
       out.println();
       out.println(title + ":");

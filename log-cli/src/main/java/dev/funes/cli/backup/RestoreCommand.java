@@ -1,6 +1,7 @@
 package dev.funes.cli.backup;
 
 import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cluster.FeatureLevel;
@@ -8,12 +9,15 @@ import dev.funes.replication.backup.OffsetGap;
 import dev.funes.replication.backup.RestorePlan;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.NodeRestore;
+import dev.funes.server.RestoreChecks;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
+import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,7 +38,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "%nExamples:",
-      "  funes restore 20260131-235900-3fa9 --config new.yaml --node 1 --offset-gap 1000000000",
+      "  funes restore 20260131-235900-3fa9 --config new.yaml --node 1",
       "  funes restore latest --config new.yaml --all-nodes --store /mnt/funes"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
@@ -59,8 +63,8 @@ public final class RestoreCommand implements Callable<Integer> {
       paramLabel = "TEXT",
       defaultValue = "",
       description =
-          "Distinguishes a repeated restore of a backup with tiered storage. Give every node the"
-              + " same label.")
+          "Distinguishes repeated restores of a backup with tiered storage and --offset-gap 0. Give"
+              + " every node the same label.")
   private String label;
 
   @Option(
@@ -68,9 +72,9 @@ public final class RestoreCommand implements Callable<Integer> {
       paramLabel = "COUNT",
       description =
           "The offsets that each partition leaves unused, so that no consumer skips new records."
-              + " It must exceed the records that a partition got after the backup; 1000000000"
-              + " usually does. Give every node the same. Default: none, with a warning; 0 omits"
-              + " the warning.")
+              + " Give every node the same, and 0 for a copy that no existing client will use."
+              + " Default: 1000000000, plus 100000 for each second since the backup, and more than"
+              + " in earlier restores.")
   private @Nullable Long offsetGap;
 
   @Option(
@@ -82,6 +86,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Mixin private StoreOptions store;
   @Mixin private BackupSelector choice;
+  @Mixin private ExpiryOptions expiry;
+  @Mixin private DataLossOption dataLoss;
 
   @Override
   public Integer call() {
@@ -91,10 +97,8 @@ public final class RestoreCommand implements Callable<Integer> {
     if (allNodes == (node != null)) {
       throw StoreOptions.usage("give either --node or --all-nodes");
     }
-    if (offsetGap != null && (offsetGap < 0 || offsetGap > OffsetGap.OFFSETS_MAX)) {
-      throw StoreOptions.usage(
-          "--offset-gap must be 0 to " + OffsetGap.OFFSETS_MAX + ", was " + offsetGap);
-    }
+    new GapOption(offsetGap).requireAtLeast(0);
+    expiry.validate();
     return store.with(this::restore);
   }
 
@@ -108,43 +112,63 @@ public final class RestoreCommand implements Callable<Integer> {
           "every node must get the same backup, so name it by its id; the latest is "
               + backup.id());
     }
-    RestorePlan plan =
-        new RestorePlan(
-            backups.store(),
-            backup,
-            configs.getFirst().placement(),
-            label,
-            offsetGap == null ? OffsetGap.NONE : new OffsetGap(offsetGap));
-    List<NodeRestore> nodes = new ArrayList<>();
-    boolean begun = false;
+    RestorePlan source = plan(backups, backup, OffsetGap.NONE);
+    var checks =
+        new RestoreChecks(spec.findOption("--config").getValue(), configs.getFirst(), source);
+    var gaps =
+        new GapAgreement(
+            EarlierGaps.of(
+                backups.store(), backup.cluster(), backup.clusterUuid(), backup.timeMillis()),
+            new GapOption(offsetGap),
+            source.name(),
+            configs.stream().map(each -> each.self().value()).toList(),
+            store.nodes().size(),
+            InstantSource.system());
+    OffsetGap resumed = resumedGap(configs);
+    RestorePlan plan = plan(backups, backup, resumed == null ? gaps.propose() : resumed);
+    Set<NodeRestore.Stage> stages = EnumSet.noneOf(NodeRestore.Stage.class);
     for (NodeConfig config : configs) {
-      nodes.add(new NodeRestore(config, plan));
-      begun |= nodes.getLast().check() != NodeRestore.Stage.EMPTY;
-    }
-    if (!begun && offsetGap == null) {
-      spec.commandLine()
-          .getErr()
-          .println(
-              "warning: without --offset-gap, new records get the offsets of those that were written after the backup, and a consumer that kept its position skips them");
+      stages.add(new NodeRestore(config, plan).check());
     }
     PrintWriter err = spec.commandLine().getErr();
-    EarlierGaps gaps =
-        offsetGap == null || offsetGap == 0
-            ? null
-            : new EarlierGaps(backups.store(), backup, plan.name(), offsetGap);
-    if (!begun && gaps != null) {
-      gaps.check(configs.stream().map(each -> each.self().value()).toList(), err);
+    // A pod repeats the command at each start, long after its restore.
+    if (!stages.equals(Set.of(NodeRestore.Stage.RESTORED))) {
+      checks.requireSecurityKept();
+      List<String> expired = checks.expired(System.currentTimeMillis());
+      expiry.print(expired, spec.commandLine().getOut());
+      expiry.requireKept(expired, dataLoss.isAllowed());
     }
-    if (!begun && !noVerify) {
-      BackupVerifyCommand.requireIntact(backups, backup, spec.commandLine().getErr());
-    }
-    for (NodeRestore each : nodes) {
-      restore(each, backup.id());
-      if (gaps != null) {
-        gaps.note(each.config().self().value(), err);
+    if (resumed == null) {
+      if (!noVerify) {
+        BackupVerifyCommand.requireIntact(backups, backup, err);
       }
+      plan = plan(backups, backup, gaps.reserve());
+    }
+    OffsetGap gap = plan.gap();
+    for (NodeConfig config : configs) {
+      restore(
+          new NodeRestore(config, plan),
+          backup.id(),
+          gap,
+          () -> gaps.complete(gap, config.self().value(), err));
     }
     return ExitCode.OK;
+  }
+
+  private RestorePlan plan(BackupStore backups, BackupManifest backup, OffsetGap gap)
+      throws IOException {
+    return new RestorePlan(
+        backups.store(), backup, store.nodes().getFirst().placement(), label, gap);
+  }
+
+  /** Returns null unless the restore of one of the nodes has begun. */
+  private @Nullable OffsetGap resumedGap(List<NodeConfig> configs) throws IOException {
+    for (NodeConfig config : configs) {
+      if (NodeRestore.backupOf(config) != null) {
+        return offsetGap == null ? NodeRestore.gapOf(config) : new OffsetGap(offsetGap);
+      }
+    }
+    return null;
   }
 
   static void requireSupported(BackupManifest backup) {
@@ -156,7 +180,9 @@ public final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private void restore(NodeRestore target, String backupId) throws IOException {
+  private void restore(
+      NodeRestore target, String backupId, OffsetGap gap, NodeRestore.Step lastStep)
+      throws IOException {
     NodeRestore.Stage stage = target.check();
     String name = "node " + target.config().self();
     PrintWriter out = spec.commandLine().getOut();
@@ -166,11 +192,16 @@ public final class RestoreCommand implements Callable<Integer> {
       String activity = (stage == NodeRestore.Stage.EMPTY ? "restoring " : "resuming ") + name;
       long sizeBytes = target.sizeBytes();
       try (ByteProgress progress = new ByteProgress(spec.commandLine().getErr(), activity)) {
-        target.run(bytes -> progress.add(bytes, sizeBytes));
+        target.run(bytes -> progress.add(bytes, sizeBytes), expiry.hold(), lastStep);
       }
       out.println(
-          "restored %s from backup %s: %s in %s"
-              .formatted(name, backupId, SizeFormat.print(sizeBytes), target.config().data()));
+          "restored %s from backup %s: %s in %s, with an offset gap of %d"
+              .formatted(
+                  name,
+                  backupId,
+                  SizeFormat.print(sizeBytes),
+                  target.config().data(),
+                  gap.offsets()));
     }
     out.flush();
   }

@@ -8,8 +8,10 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.log.checkpoint.CheckpointManifest;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.raft.TermIndexed;
+import dev.funes.replication.checkpoint.Checkpointer;
 import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
+import dev.funes.state.KeyedState;
 import dev.funes.store.ByteSource;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.backup.BackupChunks;
@@ -55,6 +57,16 @@ record GroupRestore(BackupChunks chunks, List<BackupFile> files, Path directory)
             manifest.index(),
             manifest.timeMillis(),
             manifest.partitions()));
+  }
+
+  /** Downloads only the keyed state, and opens it. */
+  KeyedState openState() throws IOException {
+    for (BackupFile file : files) {
+      if (file.name().startsWith(Checkpointer.STATE + "/")) {
+        download(file, directory.resolve(file.name()), _ -> {});
+      }
+    }
+    return KeyedState.restore(directory.resolve(Checkpointer.STATE), directory.resolve("opened"));
   }
 
   void download(BackupFile file, Path path, LongConsumer progress) throws IOException {

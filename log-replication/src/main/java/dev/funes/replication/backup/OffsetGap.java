@@ -34,8 +34,8 @@ public record OffsetGap(long offsets) {
   /** More than a partition usually gets on average, in a millisecond. */
   private static final long OFFSETS_PER_MILLI = 100;
 
-  /** Kafka clients reject a leader whose epoch is below one that they have seen. */
-  public static final long TERMS_SKIPPED = 10_000;
+  private static final long IDS_MIN = 10_000;
+  private static final long OFFSETS_PER_ID = 100_000;
 
   /**
    * Returns a gap that grows with the age of the backup. It therefore also covers the gap of an
@@ -44,6 +44,15 @@ public record OffsetGap(long offsets) {
   public static OffsetGap forAge(long ageMillis) {
     long millisMax = (OFFSETS_MAX - OFFSETS_USUAL) / OFFSETS_PER_MILLI;
     return new OffsetGap(OFFSETS_USUAL + OFFSETS_PER_MILLI * Math.clamp(ageMillis, 0, millisMax));
+  }
+
+  /**
+   * Returns how many schema ids and Raft terms are skipped with these offsets. Serializers cache
+   * schemas by id, and Kafka clients reject a leader whose epoch is below one that they have seen.
+   * The number grows with the gap, so it also covers what an earlier restore has used.
+   */
+  public int ids() {
+    return offsets == 0 ? 0 : Math.toIntExact(IDS_MIN + offsets / OFFSETS_PER_ID);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.funes.replication.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -11,6 +12,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
+import dev.funes.log.PartitionCheckpoint;
 import dev.funes.log.SegmentPosition;
 import dev.funes.log.SegmentPrefix;
 import dev.funes.log.checkpoint.CheckpointManifest;
@@ -23,6 +25,7 @@ import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.PartitionFiles;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.metadata.MetadataBackup;
+import dev.funes.state.KeyedState;
 import dev.funes.store.ObjectStore;
 import dev.funes.store.StoreException;
 import dev.funes.store.backup.BackupChunks;
@@ -30,13 +33,16 @@ import dev.funes.store.backup.BackupFile;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.time.HostClock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,14 +51,19 @@ import org.jspecify.annotations.Nullable;
  * Places a backup on the nodes of a new cluster. Every node computes the same plan, and writes its
  * own replicas. Not thread-safe.
  */
-public final class RestorePlan {
+public final class RestorePlan implements StoredCluster {
   private final ObjectStore source;
   private final String backupId;
+  private final long timeMillis;
+  private final Placement configured;
+  private final MetadataBackup original;
   private final long fingerprint;
   private final OffsetGap gap;
-  private final MetadataBackup metadata;
+  private final Placement placement;
   private final Set<Long> topicIds = new HashSet<>();
   private final Map<RaftGroupId, List<BackupFile>> files = new HashMap<>();
+  private final Map<RaftGroupId, Map<PartitionId, PartitionCheckpoint>> logs = new HashMap<>();
+  private final Map<PartitionId, Long> formerEndOffsets = new HashMap<>();
   private final Map<PartitionId, Long> endOffsets = new HashMap<>();
 
   /**
@@ -73,12 +84,13 @@ public final class RestorePlan {
     this.gap = gap;
     this.source = source;
     this.backupId = backup.id();
+    this.timeMillis = backup.timeMillis();
+    this.configured = configured;
     this.fingerprint = fingerprint(backupId, configured, label, gap);
     BackupChunks first = new BackupChunks(source, RaftGroupId.METADATA.value());
-    this.metadata =
-        MetadataBackup.decode(read(first, first.files(backup), MetadataBackup.FILE))
-            .placedOn(configured, fingerprint);
-    if (backup.parts().size() != metadata.dataRaftGroupCount() + 1) {
+    this.original = MetadataBackup.decode(read(first, first.files(backup), MetadataBackup.FILE));
+    this.placement = metadata(original.catalog()).placement();
+    if (backup.parts().size() != original.dataRaftGroupCount() + 1) {
       throw StoreException.damaged(backup.id(), "it does not have every raft group");
     }
     for (RaftGroupId group : placement().dataRaftGroups()) {
@@ -93,16 +105,22 @@ public final class RestorePlan {
         PartitionId id = new PartitionId(each.topicId(), each.partition());
         requireListed(each, sizes);
         // A partition that is moving also has a copy, which may be shorter.
-        endOffsets.merge(id, each.checkpoint().endOffset(), Math::max);
+        formerEndOffsets.merge(id, each.checkpoint().endOffset(), Math::max);
+        logs.computeIfAbsent(group, _ -> new HashMap<>()).put(id, each.checkpoint());
       }
     }
+    endOffsets.putAll(formerEndOffsets);
     if (gap.offsets() > 0) {
-      for (Topic topic : metadata.topics()) {
+      for (Topic topic : topics()) {
         topicIds.add(topic.topicId());
         endOffsets.putAll(
-            gap.endOffsets(topic, metadata.catalog(), id -> endOffsets.getOrDefault(id, 0L)));
+            gap.endOffsets(topic, catalog(), id -> formerEndOffsets.getOrDefault(id, 0L)));
       }
     }
+  }
+
+  private MetadataBackup metadata(Catalog catalog) {
+    return original.placedOn(configured, fingerprint, gap.ids(), catalog);
   }
 
   private static long fingerprint(
@@ -159,12 +177,54 @@ public final class RestorePlan {
     return "restored-" + HexFormat.of().toHexDigits(fingerprint);
   }
 
+  public OffsetGap gap() {
+    return gap;
+  }
+
   public Placement placement() {
-    return metadata.placement();
+    return placement;
+  }
+
+  @Override
+  public long timeMillis() {
+    return timeMillis;
+  }
+
+  @Override
+  public Collection<Topic> topics() {
+    return original.topics();
+  }
+
+  @Override
+  public Catalog catalog() {
+    return original.catalog();
+  }
+
+  @Override
+  public boolean wasSecure() {
+    return original.showsSecurity();
+  }
+
+  /** Downloads one keyed state at a time into a temporary directory. */
+  @Override
+  public void forEachRaftGroup(
+      BiConsumer<KeyedState, Map<PartitionId, PartitionCheckpoint>> visitor) throws IOException {
+    for (RaftGroupId group : placement.dataRaftGroups()) {
+      Path directory = Files.createTempDirectory("funes-restore");
+      try (KeyedState state = restoreOf(group, directory).openState()) {
+        visitor.accept(state, logs.getOrDefault(group, Map.of()));
+      } finally {
+        DirectoryOperations.deleteTree(directory);
+      }
+    }
+  }
+
+  private GroupRestore restoreOf(RaftGroupId group, Path directory) {
+    return new GroupRestore(new BackupChunks(source, group.value()), filesOf(group), directory);
   }
 
   public int featureLevel() {
-    return metadata.featureLevel();
+    return original.featureLevel();
   }
 
   /** Whether some records are restored into the object store instead of onto the disks. */
@@ -195,24 +255,24 @@ public final class RestorePlan {
   /**
    * Writes and fsyncs a node's replicas, keeping what an interrupted call has downloaded.
    *
+   * @param catalog that of the backup, after the gap in its schema ids
    * @param progress receives parts of {@link #sizeBytes}
    */
-  public void write(Target target, LongConsumer progress) throws IOException {
+  public void write(Target target, Catalog catalog, LongConsumer progress) throws IOException {
     Quarantine layout =
         new Quarantine(target.data, target.raftData, placement().clusterId(), HostClock.SYSTEM);
     for (RaftGroupId group : placement().dataRaftGroupsOf(target.node)) {
-      GroupRestore restore =
-          new GroupRestore(
-              new BackupChunks(source, group.value()), filesOf(group), layout.groupFiles(group));
+      GroupRestore restore = restoreOf(group, layout.groupFiles(group));
       var checkpoint =
           new RestoredCheckpoint(
               namespace(group),
               this::formerNamespaces,
+              formerEndOffsets,
               endOffsets,
               id -> gap.offsets() > 0 && placedIn(id, group));
-      long termsSkipped = gap.offsets() > 0 ? OffsetGap.TERMS_SKIPPED : 0;
-      writeRaftLog(target, group, restore.run(target.tier, checkpoint, termsSkipped, progress));
+      writeRaftLog(target, group, restore.run(target.tier, checkpoint, gap.ids(), progress));
     }
+    MetadataBackup metadata = metadata(catalog);
     metadata.write(layout.groupFiles(RaftGroupId.METADATA));
     writeRaftLog(target, RaftGroupId.METADATA, metadata.at());
     DirectoryOperations.fsyncDirectory(layout.groupFiles(RaftGroupId.METADATA).getParent());
@@ -238,7 +298,6 @@ public final class RestorePlan {
   }
 
   private void writeRaftLog(Target target, RaftGroupId group, TermIndexed at) throws IOException {
-    Placement placement = placement();
     List<NodeId> replicas = placement.replicas(group);
     List<NodeId> voters = group.isMetadata() ? MetadataVoters.founders(placement) : replicas;
     RestoredRaftLog.write(

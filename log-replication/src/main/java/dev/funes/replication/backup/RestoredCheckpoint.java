@@ -29,12 +29,14 @@ import java.util.function.Predicate;
  *
  * @param namespace has the copies of the tier's objects
  * @param formerNamespaces gives those in which a partition has objects of another Raft group
- * @param endOffsets of the partitions of all Raft groups, after the {@link OffsetGap}
+ * @param formerEndOffsets of the partitions of all Raft groups, before the {@link OffsetGap}
+ * @param endOffsets after it
  * @param isPlacedHere false for the copy of a moving partition, which gets the gap from its source
  */
 public record RestoredCheckpoint(
     String namespace,
     Function<PartitionId, List<String>> formerNamespaces,
+    Map<PartitionId, Long> formerEndOffsets,
     Map<PartitionId, Long> endOffsets,
     Predicate<PartitionId> isPlacedHere) {
   private static final int EPOCH_UNKNOWN = -1;
@@ -101,18 +103,23 @@ public record RestoredCheckpoint(
       }
       TierRows.adoptInherited(state.rows(), changes.rows());
       MoveStates.replaceNamespaces(state.rows(), changes.rows(), formerNamespaces);
-      // A backup shows one instant, but a client may have committed an offset beyond the end.
+      // A client may also have committed an offset beyond the end.
       for (String group : state.groups()) {
         for (GroupOffset each : state.offsets(group)) {
-          long end = endOffsets.getOrDefault(new PartitionId(each.topicId(), each.partition()), 0L);
+          PartitionId id = new PartitionId(each.topicId(), each.partition());
           CommittedOffset offset = each.offset();
-          if (offset.offset() > end) {
+          long next =
+              OffsetGap.groupOffset(
+                  offset.offset(),
+                  formerEndOffsets.getOrDefault(id, 0L),
+                  endOffsets.getOrDefault(id, 0L));
+          if (next != offset.offset()) {
             changes.putOffset(
                 group,
                 each.topicId(),
                 each.partition(),
                 new CommittedOffset(
-                    end, EPOCH_UNKNOWN, offset.metadata(), offset.commitTimeMillis()));
+                    next, EPOCH_UNKNOWN, offset.metadata(), offset.commitTimeMillis()));
           }
         }
       }

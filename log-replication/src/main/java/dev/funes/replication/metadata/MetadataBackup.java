@@ -6,6 +6,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.raft.TermIndexed;
+import dev.funes.security.SecurityView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -21,6 +22,9 @@ public final class MetadataBackup {
    * the restored cluster. If it allocated their ids again, it would drop records as duplicates.
    */
   static final long PRODUCER_IDS_SKIPPED = 1L << 28;
+
+  /** Further producer ids for each of {@link #placedOn}'s skipped ids. */
+  private static final long PRODUCER_IDS_PER_ID = 1_000;
 
   /**
    * The data Raft groups of a surviving node may refer to ids and versions that its metadata lacks.
@@ -55,8 +59,11 @@ public final class MetadataBackup {
    * Returns the same metadata for a new cluster, whose file may give any number of Raft groups.
    *
    * @param fingerprint only directories of the restore with this fingerprint may register
+   * @param idsSkipped is greater than in an earlier restore, whose producers may connect too
+   * @param catalog replaces the backup's
    */
-  public MetadataBackup placedOn(Placement configured, long fingerprint) {
+  public MetadataBackup placedOn(
+      Placement configured, long fingerprint, int idsSkipped, Catalog catalog) {
     ClusterMembers members = ClusterMembers.NONE.withFounded();
     for (NodeEndpoint node : configured.nodes()) {
       members = members.withDataId(node.id(), ClusterMembers.reservation(fingerprint));
@@ -74,32 +81,46 @@ public final class MetadataBackup {
             snapshot.timeMillis(),
             snapshot.viewVersion() + 1,
             snapshot.lastTopicId(),
-            snapshot.nextProducerId() + PRODUCER_IDS_SKIPPED,
+            nextProducerId(idsSkipped),
             snapshot.topics(),
             next,
             members,
             snapshot.featureLevel(),
             snapshot.security(),
             snapshot.producerOwners(),
-            snapshot.catalog()));
+            catalog));
   }
 
-  /** Returns the metadata for a cluster that is recovered from one node. */
-  public MetadataBackup recovered(Placement next, ClusterMembers members, long term) {
+  /** Like {@link #placedOn}, for a cluster that is recovered from one node. */
+  public MetadataBackup recovered(
+      Placement next, ClusterMembers members, long term, int idsSkipped, Catalog catalog) {
     return new MetadataBackup(
         new MetadataSnapshot(
             new TermIndexed(term, snapshot.at().index() + IDS_SKIPPED),
             snapshot.timeMillis(),
             snapshot.viewVersion() + IDS_SKIPPED,
             snapshot.lastTopicId() + IDS_SKIPPED,
-            snapshot.nextProducerId() + PRODUCER_IDS_SKIPPED,
+            nextProducerId(idsSkipped),
             snapshot.topics(),
             next,
             members,
             snapshot.featureLevel(),
             snapshot.security(),
             snapshot.producerOwners(),
-            snapshot.catalog().withVersion(snapshot.catalog().version() + IDS_SKIPPED)));
+            catalog.withVersion(catalog.version() + IDS_SKIPPED)));
+  }
+
+  private long nextProducerId(int idsSkipped) {
+    return snapshot.nextProducerId() + PRODUCER_IDS_SKIPPED + idsSkipped * PRODUCER_IDS_PER_ID;
+  }
+
+  /** Whether it has users, access rules, roles, or producers that had logged in. */
+  public boolean showsSecurity() {
+    SecurityView security = snapshot.security();
+    return !security.users().isEmpty()
+        || !security.acls().isEmpty()
+        || security.roles().size() > 0
+        || !snapshot.producerOwners().isEmpty();
   }
 
   /** Writes the snapshot as a copied one, which needs no Raft log before it. */

@@ -11,27 +11,32 @@ import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.CorruptLogException;
+import dev.funes.log.PartitionCheckpoint;
 import dev.funes.raft.CorruptRaftLogException;
 import dev.funes.raft.TermIndexed;
 import dev.funes.raft.storage.RaftGroupDirectory;
 import dev.funes.raft.storage.RestoredRaftLog;
 import dev.funes.replication.backup.OffsetGap;
 import dev.funes.replication.backup.RestoredCheckpoint;
+import dev.funes.replication.backup.StoredCluster;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.disk.Quarantine;
 import dev.funes.replication.metadata.MetadataBackup;
 import dev.funes.replication.metadata.MetadataState;
 import dev.funes.state.CorruptStateException;
+import dev.funes.state.KeyedState;
 import dev.funes.state.RowRange;
 import dev.funes.store.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -41,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Prepares the replicas of a new cluster in a working directory, with the surviving node as their
  * only voter. It changes none of that node's files. Not thread-safe.
  */
-public final class RecoveryPlan implements AutoCloseable {
+public final class RecoveryPlan implements StoredCluster, AutoCloseable {
   /** A data directory, and the directory of its Raft logs. */
   public record NodeFiles(Path data, Path raftData) {}
 
@@ -50,7 +55,6 @@ public final class RecoveryPlan implements AutoCloseable {
    *
    * @param configured the nodes of the new cluster
    * @param members of the new cluster, with its UUID
-   * @param offsetGap the offsets that each partition leaves unused
    * @param queueRows gives the rows that queues have for a partition
    */
   public record Request(
@@ -60,7 +64,6 @@ public final class RecoveryPlan implements AutoCloseable {
       NodeFiles source,
       NodeFiles target,
       @Nullable ObjectStore tier,
-      long offsetGap,
       BiFunction<PartitionId, Catalog, List<RowRange>> queueRows) {}
 
   /** What the node has of a data Raft group. The time of its last change is 0 if there was none. */
@@ -71,10 +74,10 @@ public final class RecoveryPlan implements AutoCloseable {
   private final MetadataState metadata;
   private final RecoveryNotes notes = new RecoveryNotes();
   private final Map<RaftGroupId, SurvivingGroup> groups = new TreeMap<>();
-  private final Map<PartitionId, Long> endOffsets = new HashMap<>();
   private final TierCopy tier;
   private Placement placement;
   private long term;
+  private OffsetGap gap = OffsetGap.NONE;
 
   /** Reads the metadata. {@link #prepare} must follow. */
   public RecoveryPlan(Request request) throws IOException {
@@ -93,8 +96,15 @@ public final class RecoveryPlan implements AutoCloseable {
     checkEnd(RaftGroupId.METADATA, last);
   }
 
+  /** Chooses the gap of a recovery. */
+  @FunctionalInterface
+  public interface GapChoice {
+    /** May use {@link #former} and {@link #timeMillis}. */
+    OffsetGap choose(RecoveryPlan plan) throws IOException;
+  }
+
   /** Replays and repairs the data Raft groups. */
-  public void prepare() throws IOException {
+  public void prepare(GapChoice choice) throws IOException {
     var partitions =
         new PartitionRepair(former(), id -> request.queueRows.apply(id, catalog()), notes);
     var transactions = new TransactionHistory();
@@ -109,7 +119,8 @@ public final class RecoveryPlan implements AutoCloseable {
             transactions.read(entry);
           });
     }
-    term += OffsetGap.TERMS_SKIPPED;
+    gap = choice.choose(this);
+    term += gap.ids();
     for (SurvivingGroup group : groups.values()) {
       group.enterTerm(term);
     }
@@ -127,10 +138,6 @@ public final class RecoveryPlan implements AutoCloseable {
       if (group.isMissing()) {
         noteMissing(group);
       }
-    }
-    for (Topic topic : view.topics()) {
-      endOffsets.putAll(
-          new OffsetGap(request.offsetGap).endOffsets(topic, catalog(), this::endOffset));
     }
   }
 
@@ -217,8 +224,43 @@ public final class RecoveryPlan implements AutoCloseable {
     return metadata.view();
   }
 
+  /** The time of the last change in any data Raft group, or 0 if there was none. */
+  @Override
+  public long timeMillis() {
+    return groups.values().stream().mapToLong(SurvivingGroup::lastMillis).max().orElse(0);
+  }
+
+  @Override
+  public Collection<Topic> topics() {
+    return former().topics();
+  }
+
+  @Override
   public Catalog catalog() {
     return metadata.catalog();
+  }
+
+  @Override
+  public boolean wasSecure() {
+    return metadata.capture().showsSecurity();
+  }
+
+  @Override
+  public void forEachRaftGroup(
+      BiConsumer<KeyedState, Map<PartitionId, PartitionCheckpoint>> visitor) {
+    for (SurvivingGroup group : groups.values()) {
+      Map<PartitionId, PartitionCheckpoint> logs = new HashMap<>();
+      group
+          .state()
+          .partitions()
+          .all()
+          .forEach(each -> logs.put(each.id(), each.log().checkpoint()));
+      visitor.accept(group.state().keyed(), logs);
+    }
+  }
+
+  public OffsetGap gap() {
+    return gap;
   }
 
   public RecoveryNotes notes() {
@@ -242,17 +284,29 @@ public final class RecoveryPlan implements AutoCloseable {
     return tier.sizeBytes();
   }
 
-  /** Completes and fsyncs the target. Progress counts towards {@link #tierBytes}. */
-  public void write(LongConsumer progress) throws IOException {
+  /**
+   * Completes and fsyncs the target.
+   *
+   * @param catalog the former one, after the gap in its schema ids
+   * @param progress counts towards {@link #tierBytes}
+   */
+  public void write(Catalog catalog, LongConsumer progress) throws IOException {
     tier.run(progress);
+    Map<PartitionId, Long> formerEnds = new HashMap<>();
+    Map<PartitionId, Long> ends = new HashMap<>();
+    for (Topic topic : topics()) {
+      topic.partitions().forEach(id -> formerEnds.put(id, endOffset(id)));
+      ends.putAll(gap.endOffsets(topic, catalog, this::endOffset));
+    }
     for (SurvivingGroup group : groups.values()) {
       writeRaftLog(
           group.id(),
           group.finish(
               new RestoredCheckpoint(
-                  namespace(group.id()), _ -> List.of(), endOffsets, _ -> true)));
+                  namespace(group.id()), _ -> List.of(), formerEnds, ends, _ -> true)));
     }
-    MetadataBackup recovered = metadata.capture().recovered(placement, request.members, term);
+    MetadataBackup recovered =
+        metadata.capture().recovered(placement, request.members, term, gap.ids(), catalog);
     recovered.write(
         Files.createDirectories(Quarantine.groupFiles(request.target.data, RaftGroupId.METADATA)));
     writeRaftLog(RaftGroupId.METADATA, recovered.at());

@@ -56,7 +56,7 @@ final class Survivor implements AutoCloseable {
     Map<PartitionId, Long> ends = new HashMap<>();
     LostCluster.TOPIC.partitions().forEach(id -> ends.put(id, END_OFFSET));
     for (SurvivingGroup group : groups.values()) {
-      group.finish(new RestoredCheckpoint("recovered", _ -> List.of(), ends, _ -> true));
+      group.finish(new RestoredCheckpoint("recovered", _ -> List.of(), ends, ends, _ -> true));
       states.put(
           group.id(),
           new StateHarness(directory.resolve("group-" + group.id()), Long.MAX_VALUE / 2));

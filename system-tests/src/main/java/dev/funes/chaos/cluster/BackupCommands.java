@@ -34,7 +34,10 @@ public record BackupCommands(ChaosCluster source, StoreDirectory store) {
           "--node",
           "1",
           "--store",
-          store.path().toString());
+          store.path().toString(),
+          // The checks compare offsets with those of the source, and allow for retention.
+          "--offset-gap=0",
+          "--allow-data-loss");
       restored.startAll();
       restored.awaitRecovered();
       return reader.apply(restored.client());

@@ -72,7 +72,14 @@ public record ClusterOptions(
   /** One node with default settings, to restore a backup into. */
   static ClusterOptions forRestore(Path funes) {
     return new ClusterOptions(
-        funes, 1, 0, 0, Map.of("disk-reserve-bytes", "0"), Map.of(), List.of(), Set.of());
+        funes,
+        1,
+        0,
+        0,
+        Map.of("disk-reserve-bytes", "0", "security", "off"),
+        Map.of(),
+        List.of(),
+        Set.of());
   }
 
   public ClusterOptions withStore(StoreDirectory store) {

@@ -1,0 +1,179 @@
+package dev.funes.broker.expiry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.funes.broker.InternalNames;
+import dev.funes.broker.SessionKeys;
+import dev.funes.broker.policy.PolicySet;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.queue.engine.rows.ReplicaRows;
+import dev.funes.broker.queue.engine.rows.StoredSummary;
+import dev.funes.broker.queue.engine.window.DeadRows;
+import dev.funes.broker.share.ShareGroup;
+import dev.funes.broker.share.ShareGroupStore;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.group.StoredGroup;
+import dev.funes.log.LogSettings;
+import dev.funes.log.PartitionCheckpoint;
+import dev.funes.proto.v1.ChangePoliciesRequest;
+import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.RowTable;
+import dev.funes.proto.v1.StoredSession;
+import dev.funes.replication.apply.OwnedRows;
+import dev.funes.replication.backup.StoredCluster;
+import dev.funes.replication.command.RowCommand;
+import dev.funes.replication.tier.TierRows;
+import dev.funes.state.KeyedState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Lists what has become too old since a cluster's state was stored, so that the cluster would
+ * delete it when it starts. It reads no records, and so misses the expiry of single messages.
+ */
+public final class ExpiryForecast {
+  private final StoredCluster cluster;
+  private final long nowMillis;
+  private final long groupMillis;
+  private final PolicySet policies;
+  private final Map<Long, Topic> topics = new HashMap<>();
+  private final SortedSet<String> losses = new TreeSet<>();
+
+  private ExpiryForecast(StoredCluster cluster, long nowMillis, long groupMillis) {
+    this.cluster = cluster;
+    this.nowMillis = nowMillis;
+    this.groupMillis = groupMillis;
+    var stored = ChangePoliciesRequest.newBuilder();
+    cluster
+        .catalog()
+        .scan(CatalogKind.POLICY, "")
+        .forEach(each -> stored.addSet(PolicySet.decode(each)));
+    this.policies = PolicySet.EMPTY.with(stored.build());
+    cluster.topics().forEach(topic -> topics.put(topic.topicId(), topic));
+  }
+
+  /**
+   * Returns one sentence for each loss.
+   *
+   * @param groupMillis how long the new cluster keeps an unused group
+   */
+  public static List<String> of(StoredCluster cluster, long nowMillis, long groupMillis)
+      throws IOException {
+    var forecast = new ExpiryForecast(cluster, nowMillis, groupMillis);
+    cluster.forEachRaftGroup(forecast::checkRaftGroup);
+    forecast.checkShareGroups();
+    return List.copyOf(forecast.losses);
+  }
+
+  private void checkRaftGroup(KeyedState state, Map<PartitionId, PartitionCheckpoint> logs) {
+    OwnedRows rows = new OwnedRows(state.rows());
+    logs.forEach((id, log) -> {
+      Topic topic = topics.get(id.topicId());
+      // The inboxes serve exclusive queues, which are gone.
+      if (topic != null && !topic.name().startsWith(InternalNames.TOPIC_PREFIX)) {
+        List<SegmentTimes> segments = SegmentTimes.of(TierRows.read(state.rows(), id), log);
+        checkRetention(topic, segments);
+        for (Queue queue : QueueDefinitions.stored(cluster.catalog(), topic.topicId())) {
+          checkQueue(
+              policies.applyTo(queue),
+              StoredSummary.read(new ReplicaRows(rows, queue.getQueueId()), id.partition()),
+              segments);
+        }
+      }
+    });
+    state.groups().forEach(group -> checkGroup(state, group));
+    rows.scan(
+        RowCommand.permanentOwner(RowTable.ROW_TABLE_SESSIONS.getNumber()),
+        new byte[] {SessionKeys.HEAD},
+        (key, value) -> {
+          checkSession(new String(key, 1, key.length - 1, UTF_8), value);
+          return true;
+        });
+  }
+
+  /** A mirror follows its source instead of its retention. */
+  private void checkRetention(Topic topic, List<SegmentTimes> segments) {
+    long lifeMillis = topic.partitionSettings().retentionMillis();
+    if (lifeMillis != LogSettings.UNLIMITED
+        && cluster.catalog().get(CatalogKind.MIRROR, topic.name()) == null
+        && segments.stream().anyMatch(each -> hasEndedSince(each.lastMillis(), lifeMillis))) {
+      losses.add("topic " + topic.name() + " has records that are older than its retention");
+    }
+  }
+
+  private void checkQueue(Queue queue, StoredSummary summary, List<SegmentTimes> segments) {
+    long ttlMillis = queue.getSettings().getTtlMillis();
+    // The time to live of a delayed message starts later than its append.
+    if (ttlMillis >= 0
+        && !queue.getSettings().hasStream()
+        && segments.stream()
+            .filter(each -> each.nextOffset() > summary.unsettledFrom())
+            .filter(each -> summary.hasWaiting() || !hadEnded(each.lastMillis(), ttlMillis))
+            .anyMatch(each -> hasEnded(each.firstMillis(), ttlMillis))) {
+      losses.add(
+          "queue " + queue.getName() + " may have messages that are older than its time to live");
+    }
+    if (hasEnded(summary.deadSinceMillis(), DeadRows.KEEP_MILLIS)) {
+      losses.add("queue " + queue.getName() + " may have dead letters that are too old to keep");
+    }
+  }
+
+  /** A group with members counts as unused only from the start of the cluster. */
+  private void checkGroup(KeyedState state, String group) {
+    byte[] bytes = state.groupRecord(group);
+    StoredGroup record = bytes == null ? null : StoredGroup.decode(bytes);
+    long usedMillis =
+        Math.max(state.lastUsedMillis(group), record == null ? 0 : record.emptySinceMillis());
+    if ((record == null || record.memberCount() == 0) && hasEnded(usedMillis, groupMillis)) {
+      losses.add("group " + group + " has been unused for longer than offsets-retention-millis");
+    }
+  }
+
+  private void checkShareGroups() {
+    for (CatalogEntry entry : cluster.catalog().scan(CatalogKind.SHARE_GROUP, "")) {
+      ShareGroup group = ShareGroupStore.decode(entry.name(), entry);
+      ShareGroup.Idle idle = group.idle();
+      if (group.exists() && idle != null && hasEndedSince(idle.sinceMillis(), groupMillis)) {
+        losses.add(
+            "share group %s has been unused for longer than offsets-retention-millis"
+                .formatted(group.id()));
+      }
+    }
+  }
+
+  /** So does a session with a connection. */
+  private void checkSession(String name, byte[] stored) {
+    StoredSession head;
+    try {
+      head = StoredSession.parseFrom(stored);
+    } catch (InvalidProtocolBufferException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (!head.hasNodeId()
+        && hasEndedSince(head.getDisconnectedAtMillis(), head.getExpiryMillis())) {
+      losses.add("the session of client " + SessionKeys.clientId(name) + " has expired");
+    }
+  }
+
+  private boolean hasEnded(long startMillis, long lifeMillis) {
+    return nowMillis - startMillis >= lifeMillis;
+  }
+
+  private boolean hadEnded(long startMillis, long lifeMillis) {
+    return cluster.timeMillis() - startMillis > lifeMillis;
+  }
+
+  /** What had ended earlier was about to be deleted anyway, or is kept for another reason. */
+  private boolean hasEndedSince(long startMillis, long lifeMillis) {
+    return hasEnded(startMillis, lifeMillis) && !hadEnded(startMillis, lifeMillis);
+  }
+}
