@@ -141,7 +141,10 @@ class MirrorCommandsTest {
       assertFailure(mirror.promote("open"), "open transaction at offset 1");
       producer.abortTransaction();
     }
-    assertThat(cli.run("mirror", "promote", "--topics", "open", "--force").succeeded().err())
+    assertThat(
+            cli.run("mirror", "promote", "--topics", "open", "--force", "--offset-gap", "0")
+                .succeeded()
+                .err())
         .contains("may be torn")
         .containsPattern("copying +1 ");
     assertThat(target.produce("open", 0, "own=1")).isOne();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies committed offsets, and the start offsets and configs of share groups. Not thread-safe. */
 final class GroupCopier {
-  private static final int OFFSETS_PER_REQUEST = 10_000;
+  static final int OFFSETS_PER_REQUEST = 10_000;
   private static final String RESET = "share.auto.offset.reset";
   private static final String BY_DURATION = "by_duration:";
   private static final Set<String> SHARE_CONFIGS =

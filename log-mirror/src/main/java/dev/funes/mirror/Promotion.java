@@ -73,8 +73,13 @@ public final class Promotion {
     report.summary(scope).forEach(notices::note);
   }
 
-  /** Promotes mirrors whose source is gone. */
-  public void force(List<MirrorInfo> mirrors, TopicSelection selection) {
+  /**
+   * Promotes mirrors whose source is gone.
+   *
+   * @param gap null to leave none
+   */
+  public void force(
+      List<MirrorInfo> mirrors, TopicSelection selection, @Nullable PromotionGap gap) {
     selection.requireExclusionsAmong(target.topics().keySet());
     listener.approve(mirrors);
     Map<TopicPartition, Long> ends = Map.of();
@@ -85,9 +90,12 @@ public final class Promotion {
               .cut(mirrors.stream().map(MirrorInfo::topic).toList(), new LogPosition.End())
               .offsets();
     } catch (FunesException e) {
+      if (gap != null) {
+        throw e;
+      }
       notices.note("the end offsets are not recorded: " + e.getMessage());
     }
-    release(mirrors, ends);
+    release(mirrors, gap == null ? ends : gap.write(target.admin(), ends, notices));
   }
 
   /** Leaves the mirrors fenced, and returns their end offsets. */

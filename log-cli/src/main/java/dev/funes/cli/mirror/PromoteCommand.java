@@ -11,10 +11,17 @@ import dev.funes.client.ProposedChange;
 import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.Promotion;
+import dev.funes.mirror.PromotionGap;
+import dev.funes.replication.backup.OffsetGap;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,10 +45,9 @@ final class PromoteCommand implements Callable<Integer> {
   private static final String RISKS =
       """
       Without the source, nothing can be checked. Each partition is a prefix of its source, but:
-      - The lag above is missing, and so is what the source accepted after the last copy. New records will take those offsets.
+      - The lag above is missing, and so is what the source accepted after the last copy.
       - A transaction may be torn: some of its records are here, and others are not.
       - Group offsets may be older or newer than the output that their consumers wrote, so work may repeat or be missing.
-      - Offsets stored outside the cluster may lie beyond the end. Reset them before producers start.
       - The newest topics, partitions and schemas may be missing.\
       """;
 
@@ -55,11 +61,27 @@ final class PromoteCommand implements Callable<Integer> {
       description = "Promote without comparing with the source, because it is gone.")
   private boolean force;
 
+  @Option(
+      names = "--offset-gap",
+      paramLabel = "COUNT",
+      description =
+          "With --force, the offsets that each partition leaves unused, so that no consumer skips"
+              + " new records. 0 is for a copy that no client of the source will use. Default:"
+              + " 1000000000, plus the lag, plus 100000 for each second since the last copy.")
+  private @Nullable Long offsetGap;
+
   @Override
   public Integer call() throws IOException {
     if (!force && !from.hasAddress()) {
       throw new ParameterException(
           spec.commandLine(), "give --from-kafka, or --force if the source is gone");
+    }
+    if (offsetGap != null && (!force || offsetGap < 0 || offsetGap > OffsetGap.OFFSETS_MAX)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          force
+              ? "--offset-gap must be 0 to " + OffsetGap.OFFSETS_MAX + ", was " + offsetGap
+              : "--offset-gap requires --force");
     }
     PrintWriter err = spec.commandLine().getErr();
     var progress = new CopyProgressPrinter(err);
@@ -71,7 +93,7 @@ final class PromoteCommand implements Callable<Integer> {
         MirrorStatusCommand.print(mirrors, err);
         err.println(RISKS);
         err.flush();
-        promotion.force(mirrors, from.topics());
+        promotion.force(mirrors, from.topics(), gap(mirrors, admin));
       } else {
         try (MirrorScope scope = from.open(connection, target)) {
           promotion.promote(scope);
@@ -81,6 +103,24 @@ final class PromoteCommand implements Callable<Integer> {
       progress.clear();
     }
     return ExitCode.OK;
+  }
+
+  private @Nullable PromotionGap gap(List<MirrorInfo> mirrors, Admin admin) {
+    if (mirrors.isEmpty() || (offsetGap != null && offsetGap == 0)) {
+      return null;
+    }
+    Instant now = admin.clusterTime();
+    Map<MirrorInfo, Long> offsets = new HashMap<>();
+    int schemaIds = 0;
+    for (MirrorInfo mirror : mirrors) {
+      OffsetGap gap =
+          offsetGap == null
+              ? OffsetGap.forAge(Duration.between(mirror.reported(), now).toMillis())
+              : new OffsetGap(offsetGap);
+      offsets.put(mirror, gap.offsets() + (offsetGap == null ? mirror.lag() : 0));
+      schemaIds = Math.max(schemaIds, gap.ids());
+    }
+    return new PromotionGap(offsets, schemaIds);
   }
 
   private final class Output implements Promotion.Listener {
