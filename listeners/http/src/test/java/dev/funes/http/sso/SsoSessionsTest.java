@@ -123,14 +123,15 @@ class SsoSessionsTest {
   }
 
   @Test
-  void afterASleepASessionIsConfirmedBeforeItIsUsed() throws SignOnException {
+  void aUserThatWasRemovedDuringASleepGetsNoFurtherRequest() throws SignOnException {
     useClusterClock();
     Opened session = logIn();
 
+    provider.status = 400;
+    provider.error = "invalid_grant";
     pass(RECHECK);
 
-    assertThat(find(first, session)).isNotNull();
-    assertThat(provider.spentRefreshTokens).containsExactly("refresh-0");
+    assertThat(find(first, session)).isNull();
   }
 
   @Test
