@@ -29,6 +29,8 @@ public interface Broker {
 
   MirrorApi mirrors();
 
+  QueueRestoreApi queueRestores();
+
   CatalogApi catalog();
 
   CatalogPeerApi catalogPeers();

@@ -20,12 +20,14 @@ import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.ReportForwardingResponse;
+import dev.funes.proto.v1.RestorePartsRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.TakePermitsRequest;
 import dev.funes.proto.v1.TakePermitsResponse;
+import dev.funes.proto.v1.WriteQueueStateResponse;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -60,6 +62,9 @@ public interface QueuePeerApi {
   CompletableFuture<RemoveMessagesResponse> remove(RemovePartsRequest request);
 
   CompletableFuture<RewindQueueResponse> rewind(RewindPartsRequest request);
+
+  /** Can be repeated. It fails with UNKNOWN_QUEUE unless the restore is unfinished. */
+  CompletableFuture<WriteQueueStateResponse> restore(RestorePartsRequest request);
 
   CompletableFuture<ReportForwardingResponse> report(ReportForwardingRequest request);
 

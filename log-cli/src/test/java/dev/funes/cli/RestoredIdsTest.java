@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.broker.QueueAttributes;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
-import dev.funes.client.NewQueue;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QueueSettings;
@@ -18,7 +16,6 @@ import dev.funes.client.StoredDeduplicationId;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.io.Directories;
-import dev.funes.proto.v1.Queue;
 import dev.funes.replication.ids.CopiedId;
 import dev.funes.replication.ids.DeduplicationFingerprint;
 import dev.funes.server.testing.FunesCluster;
@@ -60,7 +57,6 @@ class RestoredIdsTest {
 
   private static Admin admin;
   private static List<CopiedId> backedUp;
-  private static long fifoQueueId;
 
   @BeforeAll
   static void backUp() throws Exception {
@@ -78,7 +74,7 @@ class RestoredIdsTest {
     send("grown", names(60));
     run("topic alter grown --partitions 5");
 
-    fifoQueueId = admin.queues().create("jobs.fifo", FIFO).id();
+    admin.queues().create("jobs.fifo", FIFO);
     sendToFifoQueue("jobs.fifo", "once");
 
     run("topic create payments --deduplicate 1h");
@@ -135,22 +131,13 @@ class RestoredIdsTest {
   }
 
   @Test
-  void aFifoQueueWithTheAttributesOfItsOriginalDropsAResend() throws Exception {
-    restore("jobs.fifo", "jobs-2");
-    Queue.Builder queue = Queue.newBuilder().setName("jobs.fifo").setQueueId(fifoQueueId);
-    queue.getSettingsBuilder().setOrderedByKey(true);
-    admin
-        .queues()
-        .create(
-            NewQueue.named("copy.fifo")
-                .withTopic("jobs-2")
-                .withSettings(FIFO)
-                .withAttributes(QueueAttributes.ofRestored(queue.build())));
+  void aRestoredFifoQueueDropsAResend() throws Exception {
+    restore("jobs.fifo --queues", "copy.fifo");
 
     sendToFifoQueue("copy.fifo", "once");
     sendToFifoQueue("copy.fifo", "new");
 
-    assertThat(values("jobs-2")).containsExactly("once", "new");
+    assertThat(values("copy.fifo")).containsExactly("once", "new");
   }
 
   @Test
@@ -162,7 +149,7 @@ class RestoredIdsTest {
     for (int node = 1; node <= 3; node++) {
       try (Admin through =
           Admin.open(ClientConfig.builder().servers(CLUSTER.address(node)).build())) {
-        through.mirrors().importIds(mirror, 0, ids.subList(0, 2 * node));
+        through.mirrors().importIds(admin.topic(mirror.topic()), 0, ids.subList(0, 2 * node));
       }
     }
 
@@ -176,8 +163,8 @@ class RestoredIdsTest {
   void aMirrorWithoutAWindowKeepsItsIdsUntilItIsReleased() {
     MirrorInfo kept = mirror("kept", 10);
     MirrorInfo released = mirror("released", 10);
-    admin.mirrors().importIds(kept, 0, List.of(id("old", 7)));
-    admin.mirrors().importIds(released, 0, List.of(id("old", 7)));
+    admin.mirrors().importIds(admin.topic(kept.topic()), 0, List.of(id("old", 7)));
+    admin.mirrors().importIds(admin.topic(released.topic()), 0, List.of(id("old", 7)));
 
     admin.mirrors().release(released);
     await().atMost(WAIT).until(() -> StoredIdRows.of(CLUSTER, "released", 0).isEmpty());
@@ -210,15 +197,18 @@ class RestoredIdsTest {
             List.of(id("a", 1), id("b", 10_000)));
 
     cases.forEach((message, ids) ->
-        assertThatThrownBy(() -> mirrors.importIds(mirror, 0, ids)).hasMessageContaining(message));
-    assertThatThrownBy(() -> mirrors.importPartitionCounts(mirror, 0, 2, Map.of()))
+        assertThatThrownBy(() -> mirrors.importIds(admin.topic(mirror.topic()), 0, ids))
+            .hasMessageContaining(message));
+    assertThatThrownBy(
+            () -> mirrors.importPartitionCounts(admin.topic(mirror.topic()), 0, 2, Map.of()))
         .hasMessageContaining("partition_count must be 0 to 1");
-    assertThatThrownBy(() -> mirrors.importPartitionCounts(mirror, 0, 1, Map.of(0, 1L)))
+    assertThatThrownBy(
+            () -> mirrors.importPartitionCounts(admin.topic(mirror.topic()), 0, 1, Map.of(0, 1L)))
         .hasMessageContaining("former_counts must be above 0");
-    assertThatThrownBy(() -> mirrors.importIds(mirror, 1, List.of()))
+    assertThatThrownBy(() -> mirrors.importIds(admin.topic(mirror.topic()), 1, List.of()))
         .hasMessageContaining("partition");
     mirrors.release(mirror);
-    assertThatThrownBy(() -> mirrors.importIds(mirror, 0, List.of(id("a", 1))))
+    assertThatThrownBy(() -> mirrors.importIds(admin.topic(mirror.topic()), 0, List.of(id("a", 1))))
         .hasMessageContaining("is not a mirror");
     assertThat(StoredIdRows.of(CLUSTER, "invalid", 0)).isEmpty();
   }

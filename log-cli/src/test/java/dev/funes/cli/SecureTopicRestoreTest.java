@@ -35,19 +35,22 @@ class SecureTopicRestoreTest {
   void aRestoreNeedsPermissionsAndKeepsDenials() {
     run("admin", "topic create wages").succeeded();
     run("admin", "produce wages secret").succeeded();
+    run("admin", "queue create paying --topic wages").succeeded();
     run("admin", "offsets commit payroll wages/0=1").succeeded();
     run("admin", "backup create").succeeded();
-    run("admin", "topic delete wages --yes").succeeded();
+    run("admin", "topic delete wages --yes --force").succeeded();
     run("admin", "acl add eve --operation read --topic *").succeeded();
     run("admin", "acl add eve --deny --operation read --topic wages").succeeded();
     run("admin", "acl add olga --operation all --topic wages").succeeded();
     run("admin", "acl add olga --operation read --group payroll").succeeded();
+    run("admin", "acl add olga --operation all --group paying").succeeded();
     String restore = "topic restore wages --backup latest --store " + STORE;
 
     assertThat(run("eve", restore).exitCode()).isEqualTo(ExitCode.DENIED);
     assertThat(run("admin", "topic list").succeeded().text()).doesNotContain("wages");
 
-    run("olga", restore + " --groups").succeeded();
+    run("olga", restore).succeeded();
+    assertThat(run("olga", "queue consume paying -n 1").lines()).containsExactly("secret");
     run("admin", restore + " --as wages-2").succeeded();
 
     for (String topic : List.of("wages", "wages-2")) {
@@ -55,6 +58,31 @@ class SecureTopicRestoreTest {
       assertThat(run("admin", consume).succeeded().lines()).containsExactly("secret");
       assertThat(run("eve", consume).exitCode()).isNotZero();
     }
+  }
+
+  @Test
+  void aQueueNeedsItsOwnPermissionAndThoseOfItsTopicAndItsDeadLetterTarget() {
+    run("admin", "queue create failed").succeeded();
+    run("admin", "topic create bills").succeeded();
+    run("admin", "queue create billing --topic bills --dead-letters queue:failed").succeeded();
+    run("admin", "produce bills due").succeeded();
+    run("admin", "backup create").succeeded();
+    run("admin", "queue delete billing --yes").succeeded();
+    run("admin", "acl add ida --operation read --topic bills").succeeded();
+    run("admin", "acl add ida --operation describe --cluster").succeeded();
+    String restore = "topic restore bills --queue billing --backup latest --store " + STORE;
+
+    for (String rule :
+        List.of("read --group billing", "alter --topic bills", "write --topic failed")) {
+      Cli.Result denied = run("ida", restore);
+      assertThat(denied.exitCode())
+          .as("without %s: %s", rule, denied.err())
+          .isEqualTo(ExitCode.DENIED);
+      run("admin", "acl add ida --operation " + rule).succeeded();
+    }
+    run("ida", restore).succeeded();
+
+    assertThat(run("ida", "queue consume billing -n 1").lines()).containsExactly("due");
   }
 
   private static Cli.Result run(String user, String command) {

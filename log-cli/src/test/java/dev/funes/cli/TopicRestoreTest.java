@@ -11,10 +11,6 @@ import dev.funes.client.CommittedOffset;
 import dev.funes.client.LogPosition;
 import dev.funes.client.NewQueue;
 import dev.funes.client.ProducerRecord;
-import dev.funes.client.QueueConsumer;
-import dev.funes.client.QueuePosition;
-import dev.funes.client.QueueRecord;
-import dev.funes.client.Removal;
 import dev.funes.client.Schema;
 import dev.funes.client.SchemaReference;
 import dev.funes.client.SchemaType;
@@ -34,7 +30,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +101,7 @@ class TopicRestoreTest {
     run("produce orders -p 0 a b c d");
     run("topic trim orders -p 0 --offset 1 --yes");
     run("offsets commit shipping orders/0=3");
+    run("offsets commit current orders/0=4");
     run("topic create events");
     run("produce events old");
     admin.schemas().register("unit", Schema.of(SchemaType.JSON, "{\"type\": \"integer\"}"));
@@ -137,22 +133,7 @@ class TopicRestoreTest {
         .succeeded();
     run("produce inbox kept");
     run("produce feed kept");
-    run("queue create jobs --max-deliveries 7");
-    run("produce jobs --idempotency-key job done leased acked dead unread removed");
-    try (var consumer = QueueConsumer.open(config(), "jobs")) {
-      List<QueueRecord> held = new ArrayList<>();
-      await().atMost(WAIT).until(() -> held.addAll(consumer.poll(WAIT)) && held.size() == 6);
-      held.get(0).ack().join();
-      held.get(2).ack().join();
-      held.get(3).reject("bad").join();
-    }
-    await()
-        .atMost(WAIT)
-        .until(() ->
-            admin.queues().remove("jobs", Removal.at(List.of(new QueuePosition(0, 5)))).removed()
-                == 1);
     run("topic alter table --protect");
-    run("queue alter jobs --protect");
     var replica = CLUSTER.node(1).replica();
     Topic archive = replica.view().topic("archive");
     await().atMost(WAIT).until(() -> replica.log(archive.partition(0)).localStartOffset() == 2);
@@ -173,14 +154,18 @@ class TopicRestoreTest {
     run("produce orders -p 0 lost lost");
     run("topic delete orders --yes");
 
-    assertThat(restore("orders --groups --dry-run").succeeded().text())
+    assertThat(restore("orders --dry-run").succeeded().text())
         .contains("partition 0: offsets 1 to 3", "retention.ms=777600000", "group shipping");
     assertThat(admin.listTopics()).map(TopicInfo::name).doesNotContain("orders");
-    restore("orders --groups --offset-gap " + GAP).succeeded();
+    restore("orders --offset-gap " + GAP).succeeded();
 
     assertThat(records("orders")).hasSize(3).isEqualTo(before);
     assertThat(configs("orders")).isEqualTo(configs);
     assertThat(admin.committedOffsets("shipping")).map(CommittedOffset::offset).containsExactly(3L);
+    assertThat(admin.committedOffsets("current"))
+        .as("a group that had caught up")
+        .map(CommittedOffset::offset)
+        .containsExactly(GAP + 4);
     assertThat(admin.cut(List.of("orders"), new LogPosition.Start()).offsets().values())
         .containsExactly(1L, 0L);
     assertThat(admin.cut(List.of("orders"), new LogPosition.End()).offsets().values())
@@ -276,26 +261,6 @@ class TopicRestoreTest {
   }
 
   @Test
-  void aQueueDeliversWhatItHadNotSettled() {
-    run("queue alter jobs --no-protect");
-    run("queue delete jobs --yes");
-
-    assertThat(restore("jobs --dry-run").succeeded().text()).contains("without --queues: jobs");
-    assertThat(restore("jobs --queues").succeeded().text()).contains("become ready: 1");
-
-    run("produce jobs new");
-    assertThat(run("queue consume jobs -n 4").lines())
-        .containsExactly("leased", "dead", "unread", "new");
-    assertThat(attempt("queue purge jobs --yes").err()).contains("protected");
-    run("queue alter jobs --no-protect");
-    assertThat(admin.queues().remove("jobs", Removal.byMessageId("job#2")).matches())
-        .as("the settled message before the offset gap")
-        .hasSize(1);
-    assertThat(admin.queues().describe("jobs").summary().info().settings().deliveriesMax())
-        .isEqualTo(7);
-  }
-
-  @Test
   void queuesFollowTheNewNameOfTheirTopic() {
     restore("events --as events-2 --queues").succeeded();
     restore("mail --as mail-2 --queues").succeeded();
@@ -304,7 +269,7 @@ class TopicRestoreTest {
     assertThat(admin.queues().list("events-2"))
         .anyMatch(each -> "workers".equals(each.info().shareGroup()));
     assertThat(run("queue consume mail-2 -n 1").lines()).containsExactly("hello");
-    assertThat(configs("mail-2")).containsEntry("deduplicate.ms", "3600000");
+    assertThat(configs("mail-2")).isEqualTo(configs("mail"));
   }
 
   @Test
@@ -313,7 +278,7 @@ class TopicRestoreTest {
       var before = admin.queues().describe(queue).summary().info();
       run("queue delete " + queue + " --yes");
 
-      restore(queue + " --queues").succeeded();
+      restore(queue).succeeded();
 
       var after = admin.queues().describe(queue).summary().info();
       assertThat(after.attributes()).isNotEmpty().isEqualTo(before.attributes());
@@ -339,6 +304,10 @@ class TopicRestoreTest {
     restore("table --as a/b").failedWith(ExitCode.USAGE, "topic");
     restore("table --as t --offset-gap -1").failedWith(ExitCode.USAGE, "--offset-gap");
     restore("table --as t --set retention.ms=x").failedWith(ExitCode.USAGE, "retention.ms");
+    restore("table --as t --queue nobody").failedWith(ExitCode.NOT_FOUND, "queue nobody");
+    restore("table --as t --queue q --no-queues").failedWith(ExitCode.USAGE, "contradicts");
+    restore("table --as t --group g --no-groups").failedWith(ExitCode.USAGE, "contradicts");
+    restore("audit").failedWith(ExitCode.NOT_FOUND, "restore topic events with --queue audit");
     restore("table --as t --group nobody").failedWith(ExitCode.NOT_FOUND, "group nobody");
 
     assertThat(admin.listTopics()).map(TopicInfo::name).doesNotContain("t");

@@ -136,13 +136,14 @@ public final class MirrorAdmin {
   }
 
   /**
-   * Adds ids to a partition's deduplication window. None expires before the promotion. Ids up to
-   * the offset of the partition's newest one are skipped, so a call is safe to repeat.
+   * Adds ids to a partition's deduplication window. The topic must be a mirror, or have no window
+   * and a queue that is being restored. No id expires until that ends. Ids up to the offset of the
+   * partition's newest one are skipped, so a call is safe to repeat.
    *
    * @param ids with rising offsets below the partition's end offset
    * @throws FunesException INVALID_ARGUMENT below feature level 19, and as {@code append} does
    */
-  public void importIds(MirrorInfo mirror, int partition, List<StoredDeduplicationId> ids) {
+  public void importIds(TopicInfo topic, int partition, List<StoredDeduplicationId> ids) {
     var request = ImportIdsRequest.newBuilder();
     for (StoredDeduplicationId each : ids) {
       request
@@ -152,7 +153,7 @@ public final class MirrorAdmin {
           .setOffset(each.offset())
           .setStoredMillis(each.storedMillis());
     }
-    importIds(mirror, partition, request);
+    importIds(topic, partition, request);
   }
 
   /**
@@ -163,15 +164,15 @@ public final class MirrorAdmin {
    * @param formerCounts the earlier ones, each with the time at which it ended
    */
   public void importPartitionCounts(
-      MirrorInfo mirror, int partition, int count, Map<Integer, Long> formerCounts) {
+      TopicInfo topic, int partition, int count, Map<Integer, Long> formerCounts) {
     importIds(
-        mirror,
+        topic,
         partition,
         ImportIdsRequest.newBuilder().setPartitionCount(count).putAllFormerCounts(formerCounts));
   }
 
-  private void importIds(MirrorInfo mirror, int partition, ImportIdsRequest.Builder request) {
-    request.setTopic(mirror.topic()).setTopicId(mirror.topicId()).setPartition(partition);
+  private void importIds(TopicInfo topic, int partition, ImportIdsRequest.Builder request) {
+    request.setTopic(topic.name()).setTopicId(topic.topicId()).setPartition(partition);
     try {
       calls.callSlow(DeduplicationServiceGrpc.getImportIdsMethod(), request.build());
     } catch (FunesException e) {

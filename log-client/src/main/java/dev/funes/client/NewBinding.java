@@ -52,6 +52,16 @@ public final class NewBinding {
                     .addAllPresentHeaders(names)));
   }
 
+  /**
+   * Reads an encoded {@code BindingRequest}, which can also have the types of its arguments.
+   *
+   * @throws IllegalArgumentException if it is malformed
+   */
+  public static NewBinding parse(byte[] request) {
+    return new NewBinding(
+        EncodedMessages.parse(BindingRequest.parser(), request, "request").toBuilder());
+  }
+
   BindingRequest message() {
     return message;
   }

@@ -1,6 +1,5 @@
 package dev.funes.client;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.proto.v1.CreateQueueRequest;
 import java.util.List;
 import java.util.Map;
@@ -29,11 +28,8 @@ public final class NewQueue {
    * @throws IllegalArgumentException if the bytes are not such a message
    */
   public static NewQueue parse(byte[] request) {
-    try {
-      return new NewQueue(CreateQueueRequest.parseFrom(request).toBuilder());
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("request: not a CreateQueueRequest", e);
-    }
+    return new NewQueue(
+        EncodedMessages.parse(CreateQueueRequest.parser(), request, "request").toBuilder());
   }
 
   /** Returns a copy that reads this topic. A topic that does not exist is created. */

@@ -325,4 +325,9 @@ public final class QueueAdmin {
         .map(QueuePosition::of)
         .toList();
   }
+
+  /** Returns the calls that restore queues from a backup. */
+  public QueueRestoreAdmin restores() {
+    return new QueueRestoreAdmin(calls);
+  }
 }

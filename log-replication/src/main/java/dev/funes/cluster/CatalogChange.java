@@ -41,6 +41,16 @@ public record CatalogChange(List<Step> steps) {
       CatalogKey key, long expectedVersion, byte[] value, long topicId, List<CatalogKey> parents)
       implements Step {}
 
+  /**
+   * Gives an entry another key and value. It keeps its id, and so its rows, and its topic. Both a
+   * missing entry and an existing one with the new key are conflicts. Requires {@link
+   * FeatureLevel#RESTORED_STATE}.
+   */
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  public record Rename(
+      CatalogKey key, long expectedVersion, CatalogKey newKey, byte[] value, boolean ownsTopic)
+      implements Step {}
+
   /** Deletes an entry, if it exists, with its children and theirs. */
   public record Delete(CatalogKey key, long expectedVersion) implements Step {}
 
@@ -77,6 +87,11 @@ public record CatalogChange(List<Step> steps) {
   public CatalogChange put(
       CatalogKey key, long expectedVersion, byte[] value, long topicId, List<CatalogKey> parents) {
     return and(new Put(key, expectedVersion, value, topicId, List.copyOf(parents)));
+  }
+
+  /** See {@link Rename}. */
+  public CatalogChange rename(CatalogEntry entry, CatalogKey to, byte[] value, boolean ownsTopic) {
+    return and(new Rename(entry.key(), entry.version(), to, value, ownsTopic));
   }
 
   public CatalogChange delete(CatalogKey key, long expectedVersion) {

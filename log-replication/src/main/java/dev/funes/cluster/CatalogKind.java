@@ -29,7 +29,12 @@ public enum CatalogKind {
   /** The settings of a virtual host. */
   VIRTUAL_HOST(20),
   /** A console session from single sign-on. */
-  CONSOLE_SESSION(40);
+  CONSOLE_SESSION(40),
+  /**
+   * A queue whose restore is not finished. It owns rows, but does not count as a use of its topic.
+   * Requires {@link FeatureLevel#RESTORED_STATE}.
+   */
+  QUEUE_RESTORE(41);
 
   private final byte code;
 

@@ -5,6 +5,7 @@ import dev.funes.broker.AuditLog;
 import dev.funes.broker.Authenticator;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.BackupApi;
+import dev.funes.broker.CatalogApi;
 import dev.funes.broker.ClassicGroupApi;
 import dev.funes.broker.ClusterApi;
 import dev.funes.broker.ConnectionApi;
@@ -18,6 +19,7 @@ import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.OffsetApi;
 import dev.funes.broker.PolicyApi;
 import dev.funes.broker.QueueApi;
+import dev.funes.broker.QueueRestoreApi;
 import dev.funes.broker.RemovalApi;
 import dev.funes.broker.RoleApi;
 import dev.funes.broker.SchemaApi;
@@ -117,6 +119,10 @@ public final class AccessControl {
   }
 
   /** The function returns the operations that apply the given rules to their queue. */
+  public QueueRestoreApi protect(QueueRestoreApi restores, NodeQueues queues, CatalogApi catalog) {
+    return enabled ? new AuthorizedQueueRestores(restores, queues, catalog, guard) : restores;
+  }
+
   public RemovalApi protectRemovals(Function<QueueAccess, RemovalApi> removals) {
     return enabled ? new AuthorizedRemovals(removals, guard) : removals.apply(QueueAccess.NONE);
   }

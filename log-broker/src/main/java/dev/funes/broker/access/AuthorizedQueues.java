@@ -92,7 +92,7 @@ final class AuthorizedQueues implements QueueApi {
           if (!guard.allows(context, write) && queues.isDeadLetterTarget(request.getName())) {
             needs.add(write);
           }
-          needs.addAll(onTarget(request.getSettings()));
+          needs.addAll(onTarget(queues, request.getSettings()));
           return guard.all(context, needs).missing();
         };
     return change(
@@ -104,7 +104,7 @@ final class AuthorizedQueues implements QueueApi {
       RequestContext context, AlterQueueRequest request) {
     RequiredPermission group = RequiredPermission.onGroup(Operation.READ, request.getName());
     AccessRequirement requirement =
-        () -> guard.all(context, group.and(onTarget(request.getSettings()))).missing();
+        () -> guard.all(context, group.and(onTarget(queues, request.getSettings()))).missing();
     return change(
         context, Operation.READ, request.getName(), requirement, request, QueueApi::alter);
   }
@@ -301,7 +301,7 @@ final class AuthorizedQueues implements QueueApi {
   }
 
   /** Dead letters are written to the target on behalf of the principal that named it. */
-  private List<RequiredPermission> onTarget(QueueSettings settings) {
+  static List<RequiredPermission> onTarget(NodeQueues queues, QueueSettings settings) {
     String target = settings.getDeadLetters().getTarget();
     return switch (settings.getDeadLetters().getAction()) {
       case TO_QUEUE ->

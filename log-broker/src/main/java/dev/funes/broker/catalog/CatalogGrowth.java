@@ -29,7 +29,7 @@ record CatalogGrowth(String name, HeapCost cost) {
         case CatalogChange.Delete _, CatalogChange.DeleteTopic _ -> {
           return NONE;
         }
-        case CatalogChange.Require _ -> {}
+        case CatalogChange.Require _, CatalogChange.Rename _ -> {}
         case CatalogChange.CreateTopic create -> {
           createdPartitions = create.partitionCount();
           cost = cost.plus(HeapCost.TOPIC, 1).plus(HeapCost.PARTITION, createdPartitions);
@@ -51,7 +51,8 @@ record CatalogGrowth(String name, HeapCost cost) {
   private static HeapCost of(CatalogEntry entry, int partitions) {
     HeapCost cost = HeapCost.NONE.plus(HeapCost.CATALOG_BYTE, entry.sizeBytes());
     return switch (entry.key().kind()) {
-      case QUEUE -> cost.plus(HeapCost.QUEUE, 1).plus(HeapCost.QUEUE_PARTITION, partitions);
+      case QUEUE, QUEUE_RESTORE ->
+          cost.plus(HeapCost.QUEUE, 1).plus(HeapCost.QUEUE_PARTITION, partitions);
       case TAP -> cost.plus(HeapCost.QUEUE, 1);
       default -> cost;
     };

@@ -36,6 +36,12 @@ final class CatalogMessages {
           put.parents().forEach(CatalogMessages::requireValid);
           requireAtMost(put.value().length, CatalogChange.VALUE_BYTES_MAX, "a definition", "bytes");
         }
+        case CatalogChange.Rename rename -> {
+          requireValid(rename.key());
+          requireValid(rename.newKey());
+          requireAtMost(
+              rename.value().length, CatalogChange.VALUE_BYTES_MAX, "a definition", "bytes");
+        }
         case CatalogChange.Require(CatalogKey key, _) -> requireValid(key);
         case CatalogChange.Delete(CatalogKey key, _) -> requireValid(key);
         case CatalogChange.CreateTopic(String name, _, _, _) -> {

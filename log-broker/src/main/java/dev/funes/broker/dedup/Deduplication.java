@@ -177,8 +177,14 @@ public final class Deduplication implements DeduplicationApi {
 
   private CompletableFuture<ImportIdsResponse> importHere(Topic topic, ImportIdsRequest request) {
     Replica replica = routing.replica();
-    MirrorMarks.requireMirror(
-        replica.metadata().catalog(), topic.name(), request.getTopicId(), /* mayBeFenced= */ false);
+    if (topic.topicId() != request.getTopicId()
+        || !MirrorIds.awaitsWindow(replica, topic, windows.apply(topic))) {
+      MirrorMarks.requireMirror(
+          replica.metadata().catalog(),
+          topic.name(),
+          request.getTopicId(),
+          /* mayBeFenced= */ false);
+    }
     IdCommand.ImportIds command = MirrorIds.command(topic, request, clock.millis());
     return replica
         .importIds(command)

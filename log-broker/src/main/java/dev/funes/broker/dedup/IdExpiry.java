@@ -110,7 +110,8 @@ final class IdExpiry {
       return null;
     }
     boolean keepsAll =
-        MirrorIds.isMirror(replica, topic) && !copiedMirrors.contains(topic.topicId());
+        (MirrorIds.isMirror(replica, topic) && !copiedMirrors.contains(topic.topicId()))
+            || MirrorIds.awaitsWindow(replica, topic, windows.apply(topic));
     long beforeMillis =
         keepsAll ? 0 : clock.moment().expiryMillis() - windows.apply(topic).millis();
     return new IdCommand.ExpireIds(partition, beforeMillis);

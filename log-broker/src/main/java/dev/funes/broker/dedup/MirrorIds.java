@@ -27,6 +27,13 @@ import java.util.TreeMap;
 final class MirrorIds {
   private MirrorIds() {}
 
+  /** True if a queue that is being restored may bring the topic's only window. */
+  static boolean awaitsWindow(Replica replica, Topic topic, DeduplicationWindow window) {
+    return !window.isOn()
+        && replica.metadata().catalog().ofTopic(topic.topicId()).stream()
+            .anyMatch(entry -> entry.key().kind() == CatalogKind.QUEUE_RESTORE);
+  }
+
   static boolean isMirror(Replica replica, Topic topic) {
     return replica.metadata().catalog().get(CatalogKind.MIRROR, topic.name()) != null;
   }

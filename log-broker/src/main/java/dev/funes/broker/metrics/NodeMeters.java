@@ -1,6 +1,7 @@
 package dev.funes.broker.metrics;
 
 import dev.funes.cluster.BuildInfo;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.MetadataVoters;
@@ -45,6 +46,11 @@ public final class NodeMeters {
     int cacheUsed = StartupCacheUse.ofThisProcess() == StartupCacheUse.USED ? 1 : 0;
     Gauge.builder("startup.cache.used", () -> cacheUsed)
         .description("1 if the node's JVM started from the AOT cache")
+        .register(registry);
+    Gauge.builder(
+            "queue.restores.unfinished",
+            () -> replica.metadata().catalog().count(CatalogKind.QUEUE_RESTORE))
+        .description("Queues in the cluster whose restore has begun and not finished")
         .register(registry);
     for (Impairment.Cause cause : EnumSet.complementOf(EnumSet.of(Impairment.Cause.CUT_OFF))) {
       Gauge.builder(

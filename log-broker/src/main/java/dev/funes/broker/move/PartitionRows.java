@@ -17,7 +17,9 @@ public record PartitionRows(PartitionId partition, List<Long> queues) {
     return new PartitionRows(
         partition,
         catalog.ofTopic(partition.topicId()).stream()
-            .filter(entry -> entry.key().kind() == CatalogKind.QUEUE)
+            .filter(entry ->
+                entry.key().kind() == CatalogKind.QUEUE
+                    || entry.key().kind() == CatalogKind.QUEUE_RESTORE)
             .map(CatalogEntry::id)
             .toList());
   }

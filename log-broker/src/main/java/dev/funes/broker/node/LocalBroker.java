@@ -37,6 +37,7 @@ import dev.funes.broker.ProtectionApi;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.QueueLookup;
 import dev.funes.broker.QueuePeerApi;
+import dev.funes.broker.QueueRestoreApi;
 import dev.funes.broker.QueueRetention;
 import dev.funes.broker.RemovalApi;
 import dev.funes.broker.RoleApi;
@@ -55,6 +56,7 @@ import dev.funes.broker.diagnostics.Diagnostics;
 import dev.funes.broker.exchange.ExchangeOperations;
 import dev.funes.broker.mirror.MirrorOperations;
 import dev.funes.broker.queue.QueueAccess;
+import dev.funes.broker.queue.QueueRestores;
 import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.retention.ConsumedRecordTrimmer;
@@ -139,6 +141,11 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public DeduplicationApi deduplication() {
     return parts.traffic.measure(parts.access.protect(parts.deduplication));
+  }
+
+  @Override
+  public QueueRestoreApi queueRestores() {
+    return parts.access.protect(new QueueRestores(this, parts.queues), parts.queues, catalog());
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public final class PolicyTtls {
   /** Beyond this, the two oldest periods get the longer of their times. */
-  static final int CHANGES_MAX = 8;
+  public static final int CHANGES_MAX = 8;
 
   private PolicyTtls() {}
 

@@ -213,6 +213,10 @@ public final class NodeQueues implements AutoCloseable {
     return known == null ? null : known.getTopic();
   }
 
+  public @Nullable Queue byId(long queueId) {
+    return definitions.lookup().byId(queueId);
+  }
+
   /** See {@link dev.funes.broker.QueueLookup#isDeadLetterTarget}. */
   public boolean isDeadLetterTarget(String queue) {
     return definitions.lookup().isDeadLetterTarget(queue);

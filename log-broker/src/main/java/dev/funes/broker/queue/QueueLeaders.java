@@ -27,12 +27,14 @@ import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.ReportForwardingResponse;
+import dev.funes.proto.v1.RestorePartsRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.TakePermitsRequest;
 import dev.funes.proto.v1.TakePermitsResponse;
+import dev.funes.proto.v1.WriteQueueStateResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -135,6 +137,11 @@ final class QueueLeaders implements QueuePeerApi {
   @Override
   public CompletableFuture<RewindQueueResponse> rewind(RewindPartsRequest request) {
     return bulk(request.getParts(), request, engine::rewind, RewindQueueResponse.class);
+  }
+
+  @Override
+  public CompletableFuture<WriteQueueStateResponse> restore(RestorePartsRequest request) {
+    return bulk(request.getParts(), request, engine::restore, WriteQueueStateResponse.class);
   }
 
   private <Q extends Message, R extends Message> CompletableFuture<R> read(

@@ -15,6 +15,7 @@ import dev.funes.proto.v1.DeadLetterTopic;
 import dev.funes.proto.v1.Queue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +30,12 @@ public final class ShareQueues {
   private static final Pattern FORBIDDEN = Pattern.compile("[^a-zA-Z0-9._-]");
 
   private ShareQueues() {}
+
+  /** Returns the group that has created the queue, if there is one. */
+  public static Optional<String> ownerOf(Queue queue) {
+    return Optional.ofNullable(queue.getAttributesMap().get(OWNER))
+        .filter(group -> owns(group, queue));
+  }
 
   /** In order of preference. The last is for when the others are taken or not valid. */
   private static List<String> names(String group, String topic, long topicId) {

@@ -33,12 +33,14 @@ import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.ReportForwardingResponse;
+import dev.funes.proto.v1.RestorePartsRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.TakePermitsRequest;
 import dev.funes.proto.v1.TakePermitsResponse;
+import dev.funes.proto.v1.WriteQueueStateResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -197,6 +199,11 @@ final class ScriptedLeaders implements QueuePeerApi {
 
   @Override
   public CompletableFuture<TakePermitsResponse> takePermits(TakePermitsRequest request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<WriteQueueStateResponse> restore(RestorePartsRequest request) {
     throw new UnsupportedOperationException();
   }
 }

@@ -5,80 +5,143 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
-import dev.funes.client.MirrorInfo;
+import dev.funes.client.GroupInfo;
+import dev.funes.client.LogPosition;
 import dev.funes.client.TopicPartition;
-import dev.funes.cluster.Topic;
-import dev.funes.replication.backup.BackupPartition;
-import dev.funes.replication.backup.BackupReader;
+import dev.funes.replication.backup.OffsetGap;
 import dev.funes.state.GroupOffset;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
-import picocli.CommandLine.Option;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The options that give consumer groups the offsets that they had in a backup. */
+/** The consumer groups that get the offsets which they had in a backup. */
 final class RestoredGroups {
-  @Option(names = "--groups", description = "Also restore the offsets of all consumer groups.")
-  private boolean all;
-
-  @Option(
-      names = {"-g", "--group"},
-      paramLabel = "GROUP",
-      description = "Also restore the offsets of this consumer group. Repeatable.")
-  private List<String> named = new ArrayList<>();
+  private final Admin admin;
+  private final TopicInBackup source;
+  private final RestoreTarget target;
+  private final List<String> plan = new ArrayList<>();
+  private final SortedMap<String, List<CommittedOffset>> missing = new TreeMap<>();
+  private boolean hasEarlierResult;
 
   /** Checks the groups, and writes nothing. */
-  List<RestoreStep> plan(
-      Admin admin, BackupReader backup, Topic topic, List<BackupPartition> partitions)
+  RestoredGroups(Admin admin, TopicInBackup source, RestoreTarget target, GroupChoice choice)
       throws IOException {
-    if (!all && named.isEmpty()) {
-      return List.of();
+    this.admin = admin;
+    this.source = source;
+    this.target = target;
+    boolean byDefault = target.kind() == RestoreTarget.Kind.NEW;
+    if (!choice.mayInclude(byDefault)) {
+      return;
     }
-    SortedMap<String, List<GroupOffset>> stored = backup.offsets(topic);
-    for (String group : named) {
-      if (!stored.containsKey(group)) {
-        throw new CommandFailure(
-            ExitCode.NOT_FOUND,
-            "the backup has no offsets of group %s in topic %s"
-                .formatted(Terminal.printable(group), topic.name()));
-      }
-    }
-    stored.keySet().removeIf(group -> !all && !named.contains(group));
-    for (var group : admin.listGroups()) {
-      if (group.memberCount() > 0 && stored.containsKey(group.name())) {
-        throw new CommandFailure(
-            ExitCode.CONFLICT,
-            "group %s has members; stop them, or name the other groups with --group"
-                .formatted(Terminal.printable(group.name())));
-      }
-    }
-    List<RestoreStep> steps = new ArrayList<>();
-    stored.forEach((group, offsets) ->
-        steps.add(
-            new RestoreStep(
-                "group %s: offsets in %d of %d partitions"
-                    .formatted(group, offsets.size(), partitions.size()),
-                mirror ->
-                    admin
-                        .mirrors()
-                        .copyOffsets(
-                            group,
-                            offsets.stream()
-                                .map(each -> restored(mirror, each, partitions))
-                                .toList(),
-                            /* promoting= */ false))));
-    return List.copyOf(steps);
+    Map<String, GroupInfo> live =
+        admin.listGroups().stream().collect(Collectors.toMap(GroupInfo::name, each -> each));
+    choice
+        .available(source)
+        .forEach((group, stored) -> {
+          if (choice.includes(group, byDefault)) {
+            add(group, restored(stored), live.get(group), choice.isNamed(group));
+          } else if (byDefault) {
+            plan.add("left out: group " + group);
+          }
+        });
   }
 
-  /** A client may have committed an offset beyond the end. */
-  private static CommittedOffset restored(
-      MirrorInfo mirror, GroupOffset stored, List<BackupPartition> partitions) {
+  private void add(
+      String group, List<CommittedOffset> offsets, @Nullable GroupInfo live, boolean isNamed) {
+    List<CommittedOffset> present =
+        live != null && target.isKept()
+            ? admin.committedOffsets(group, List.of(target.topic()))
+            : List.of();
+    if (positions(present).equals(positions(offsets))) {
+      hasEarlierResult = true;
+      plan.add("group " + group + ": already has these offsets");
+    } else if (!present.isEmpty() && !isNamed) {
+      plan.add("group " + group + ": left as it is");
+    } else if (!present.isEmpty()) {
+      throw conflict(
+          "group %s has offsets in the topic, and a restore overwrites nothing; stop its members, and run 'funes offsets delete' first",
+          group);
+    } else if (live != null && live.memberCount() > 0) {
+      throw conflict(
+          "group %s has members; stop them, name the other groups with --group, or add --no-groups",
+          group);
+    } else {
+      missing.put(group, offsets);
+      plan.add(
+          "group %s: offsets in %d of %d partitions"
+              .formatted(group, offsets.size(), source.partitions().size()));
+    }
+  }
+
+  private List<CommittedOffset> restored(List<GroupOffset> stored) {
+    Map<Integer, CommittedOffset> offsets = new TreeMap<>();
+    for (GroupOffset each : stored) {
+      long end = source.partitions().get(each.partition()).endOffset();
+      long endAfter = target.ends().isEmpty() ? end : target.ends().get(each.partition());
+      offsets.put(
+          each.partition(),
+          offset(
+              each.partition(),
+              OffsetGap.groupOffset(each.offset().offset(), end, endAfter),
+              each.offset().metadata()));
+    }
+    if (target.isKept()) {
+      // Without an offset, a consumer may skip the records of a partition that was added since.
+      admin
+          .cut(List.of(target.topic()), new LogPosition.Start())
+          .offsets()
+          .forEach((partition, start) -> {
+            if (partition.partition() >= source.partitions().size()) {
+              offsets.put(partition.partition(), offset(partition.partition(), start, ""));
+            }
+          });
+    }
+    return List.copyOf(offsets.values());
+  }
+
+  private CommittedOffset offset(int partition, long offset, String metadata) {
     return new CommittedOffset(
-        new TopicPartition(mirror.topic(), stored.partition()),
-        Math.min(stored.offset().offset(), partitions.get(stored.partition()).endOffset()),
-        null,
-        stored.offset().metadata(),
-        0);
+        new TopicPartition(target.topic(), partition), offset, null, metadata, 0);
+  }
+
+  private static Map<TopicPartition, Long> positions(List<CommittedOffset> offsets) {
+    return offsets.stream()
+        .collect(Collectors.toMap(CommittedOffset::partition, CommittedOffset::offset));
+  }
+
+  private static CommandFailure conflict(String message, String group) {
+    return new CommandFailure(ExitCode.CONFLICT, message.replace("%s", Terminal.printable(group)));
+  }
+
+  List<String> plan() {
+    return plan;
+  }
+
+  /** The offsets to store, by group. */
+  SortedMap<String, List<CommittedOffset>> missing() {
+    return missing;
+  }
+
+  /** True if a chosen group already has the offsets of the backup. */
+  boolean hasEarlierResult() {
+    return hasEarlierResult;
+  }
+
+  /** The topic must have its records. */
+  void store(Consumer<String> out) {
+    missing.forEach((group, offsets) -> {
+      if (target.isKept()) {
+        admin.commitOffsets(group, offsets);
+      } else {
+        admin.mirrors().copyOffsets(group, offsets, /* promoting= */ false);
+      }
+      out.accept("restored group " + group);
+    });
   }
 }

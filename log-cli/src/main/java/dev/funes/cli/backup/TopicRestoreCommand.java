@@ -7,31 +7,28 @@ import dev.funes.cli.common.DenialOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.ImpactPrinter;
 import dev.funes.cli.common.Terminal;
-import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.Impact;
 import dev.funes.client.MirrorInfo;
+import dev.funes.client.PromotedTopic;
 import dev.funes.client.ProposedChange;
-import dev.funes.cluster.Catalog;
-import dev.funes.cluster.PartitionId;
-import dev.funes.cluster.Topic;
+import dev.funes.client.TopicInfo;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.cluster.TopicName;
-import dev.funes.mirror.SchemaLoad;
-import dev.funes.replication.backup.BackupPartition;
 import dev.funes.replication.backup.BackupReader;
 import dev.funes.replication.backup.OffsetGap;
 import dev.funes.store.backup.BackupManifest;
 import dev.funes.store.backup.BackupStore;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,21 +42,19 @@ import picocli.CommandLine.Spec;
     name = "restore",
     description = {
       "Restore one topic from a backup into the running cluster, with its offsets, timestamps,"
-          + " configs and schemas.",
+          + " configs, schemas, queues and consumer groups.",
+      "If the topic still exists, --queue and --group restore a deleted queue or group onto it.",
       "It overwrites nothing. If the command is interrupted, the topic stays read-only. Run it"
           + " again to continue."
     },
     footer = {
       "%nExamples:",
-      "  funes topic restore orders --backup latest --config cluster.yaml --groups --dry-run",
+      "  funes topic restore orders --backup latest --config cluster.yaml --dry-run",
       "  funes topic restore orders --backup 20260131-235900-3fa9 --store /mnt/funes --as orders-old",
-      "  funes topic restore jobs --backup latest --config cluster.yaml --queues"
+      "  funes topic restore orders --backup latest --config cluster.yaml --queue billing"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class TopicRestoreCommand implements Callable<Integer> {
-  private static final String SOURCE_PREFIX = "backup/";
-  private static final int PARTITIONS_SHOWN_MAX = 20;
-
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
 
@@ -95,18 +90,14 @@ public final class TopicRestoreCommand implements Callable<Integer> {
           "A topic config that replaces the backup's, such as retention.ms=-1. Repeatable.")
   private Map<String, String> overrides = new HashMap<>();
 
-  @Option(
-      names = "--queues",
-      description = "Also restore its queues and share groups, with their unsettled messages.")
-  private boolean withQueues;
-
   @Option(names = "--no-schemas", description = "Leave the schema registry as it is.")
   private boolean noSchemas;
 
   @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
   private boolean dryRun;
 
-  @Mixin private RestoredGroups groups;
+  @Mixin private QueueChoice queues;
+  @Mixin private GroupChoice groups;
   @Mixin private StoreOptions store;
   @Mixin private BackupSelector choice;
   @Mixin private DenialOption denials;
@@ -129,6 +120,8 @@ public final class TopicRestoreCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw StoreOptions.usage("--set: " + e.getMessage());
     }
+    queues.requireConsistent();
+    groups.requireConsistent();
     return store.with(this::restore);
   }
 
@@ -145,164 +138,152 @@ public final class TopicRestoreCommand implements Callable<Integer> {
               .findAny()
               .orElse("");
       // A newer backup may have become the latest since the restore began.
-      boolean resumes = id.equals(BackupSelector.LATEST) && begun.startsWith(SOURCE_PREFIX);
-      BackupManifest backup = choice.one(backups, resumes ? begun.split("/", -1)[1] : id);
+      BackupManifest backup =
+          choice.one(
+              backups,
+              id.equals(BackupSelector.LATEST) ? TopicInBackup.backupOf(begun).orElse(id) : id);
       RestoreCommand.requireSupported(backup);
       try (BackupReader reader = new BackupReader(backups.store(), backup)) {
-        Topic topic = reader.topic(name).orElseThrow(() -> notInBackup(backup));
-        if (!begun.equals(sourceId(backup, topic))) {
-          if (isRestored(admin, backup, topic)) {
-            print(
-                "topic %s was already restored from backup %s; to restore it again, choose another name with --as"
-                    .formatted(target(), backup.id()));
-            return ExitCode.OK;
-          }
-          requireUnused(admin, begun);
+        TopicInBackup source = TopicInBackup.open(backup, reader, name);
+        TopicInfo live =
+            admin.listTopics().stream()
+                .filter(each -> each.name().equals(target()))
+                .findAny()
+                .orElse(null);
+        if (live == null || begun.equals(source.sourceId())) {
+          restoreTopic(admin, source);
+        } else {
+          restoreOnto(admin, source, live, begun);
         }
-        restore(admin, backup, reader, topic);
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
       }
     }
     return ExitCode.OK;
   }
 
-  private CommandFailure notInBackup(BackupManifest backup) {
-    return new CommandFailure(
-        ExitCode.NOT_FOUND,
-        "backup %s has no topic %s; choose an earlier one from 'funes backup list'"
-            .formatted(backup.id(), name));
-  }
-
-  private static String sourceId(BackupManifest backup, Topic topic) {
-    return SOURCE_PREFIX + backup.id() + "/" + topic.topicId();
-  }
-
-  private boolean isRestored(Admin admin, BackupManifest backup, Topic topic) {
-    return admin.mirrors().listPromoted().stream()
-        .anyMatch(each ->
-            each.topic().equals(target()) && each.sourceId().equals(sourceId(backup, topic)));
-  }
-
-  private void requireUnused(Admin admin, String begun) {
-    if (admin.listTopics().stream().anyMatch(each -> each.name().equals(target()))) {
-      throw new CommandFailure(
-          ExitCode.CONFLICT,
-          begun.startsWith(SOURCE_PREFIX)
-              ? "topic %s is an unfinished restore from backup %s; continue that one, or delete the topic"
-                  .formatted(target(), Terminal.printable(begun.split("/", -1)[1]))
-              : "topic %s exists, and a restore overwrites nothing; choose another name with --as"
-                  .formatted(target()));
-    }
-  }
-
-  private void restore(Admin admin, BackupManifest backup, BackupReader reader, Topic topic)
-      throws IOException {
-    List<BackupPartition> partitions = new ArrayList<>();
-    for (PartitionId each : topic.partitions().toList()) {
-      partitions.add(reader.partition(each));
-    }
+  private void restoreTopic(Admin admin, TopicInBackup source) throws IOException {
     OffsetGap gap =
         offsetGap == null
-            ? OffsetGap.forAge(admin.clusterTime().toEpochMilli() - backup.timeMillis())
+            ? OffsetGap.forAge(admin.clusterTime().toEpochMilli() - source.backup().timeMillis())
             : new OffsetGap(offsetGap);
-    // The restored topic is no mirror, even if the original was one.
-    Map<PartitionId, Long> ends =
-        gap.endOffsets(topic, Catalog.EMPTY, each -> partitions.get(each.partition()).endOffset());
-    var subjects = new RestoredSchemas(topic, target());
-    var queues =
-        new RestoredQueues(
-            admin, reader.catalog(), backup.featureLevel(), topic, target(), partitions);
-    SchemaLoad schemas =
-        noSchemas
-            ? new SchemaLoad(admin.schemas(), List.of())
-            : subjects.plan(admin, backup.featureLevel(), reader.catalog());
-    Map<String, String> configs = new TreeMap<>(topic.explicitConfigs());
-    List<RestoreStep> steps = new ArrayList<>(groups.plan(admin, reader, topic, partitions));
-    if (noSchemas) {
-      configs.remove(TopicConfig.SCHEMA_SUBJECT.key());
-      configs.remove(TopicConfig.SCHEMA_MODE.key());
-    }
-    configs.computeIfPresent(TopicConfig.SCHEMA_SUBJECT.key(), (_, old) -> subjects.renamed(old));
-    if (withQueues) {
-      configs.putAll(queues.topicConfigs());
-      steps.addAll(queues.plan(this::print));
-    }
-    configs.putAll(overrides);
-    Runnable deny =
-        target().equals(name) ? () -> {} : denials.prepareTransfer(admin, name, target());
-
+    var topic = new RestoredTopic(admin, source, target(), gap, overrides, !noSchemas);
+    var readers = new RestoredReaders(admin, source, topic.target(), queues, groups);
+    Runnable deny = prepareDenials(admin);
     print(
-        "plan: restore topic %s from backup %s of %s"
-            .formatted(
-                newName == null ? name : name + " as " + newName,
-                backup.id(),
-                Instant.ofEpochMilli(backup.timeMillis())));
-    printPartitions(topic, partitions, ends);
-    configs.forEach((key, value) -> print("  config " + key + "=" + value));
-    schemas
-        .missing()
-        .forEach(
-            each -> print("  subject %s: version %d".formatted(each.subject(), each.number())));
-    steps.forEach(step -> print("  " + step.description()));
-    if (!withQueues && !queues.names().isEmpty()) {
-      print("  left out without --queues: " + String.join(", ", queues.names()));
-    }
-    if (dryRun) {
-      print("dry run: nothing was changed");
+        "plan: restore topic %s from %s"
+            .formatted(newName == null ? name : name + " as " + newName, title(source)));
+    if (!approve(Stream.concat(topic.plan().stream(), readers.plan().stream()).toList(), readers)) {
       return;
     }
-
-    schemas.run();
-    MirrorInfo mirror =
-        admin
-            .mirrors()
-            .create(
-                target(),
-                "topic %s in backup %s".formatted(name, backup.id()),
-                sourceId(backup, topic),
-                partitions.stream().map(BackupPartition::startOffset).toList());
+    MirrorInfo mirror = topic.create();
     deny.run();
-    // Protection comes last, so that an unfinished restore can be deleted or get other configs.
-    String protect = configs.remove(TopicConfig.PROTECT.key());
+    readers.begin(mirror.topicId());
     String totals =
-        new RestoredRecords(connection, admin, spec.commandLine().getErr())
-            .load(mirror, configs, partitions, topic, ends);
-    steps.forEach(step -> step.action().accept(mirror));
-    requireRecordsKept(admin);
-    if (protect != null) {
-      admin.alterTopicConfigs(target(), Map.of(TopicConfig.PROTECT.key(), protect), List.of());
+        topic.load(mirror, new RestoredRecords(connection, admin, spec.commandLine().getErr()));
+    readers.writeStates();
+    if (!readers.holdRetention()) {
+      requireRecordsKept(admin);
     }
-    admin.mirrors().release(mirror);
-    print("restored topic %s from backup %s: %s".formatted(target(), backup.id(), totals));
+    // Only now, so that a restore that has failed can be deleted, or get other configs.
+    readers.finish(this::print);
+    topic.release(mirror);
+    print("restored topic %s from backup %s: %s".formatted(target(), source.backup().id(), totals));
+    readers.requireComplete();
   }
 
-  private void printPartitions(
-      Topic topic, List<BackupPartition> partitions, Map<PartitionId, Long> ends) {
-    for (int i = 0; i < Math.min(partitions.size(), PARTITIONS_SHOWN_MAX); i++) {
-      BackupPartition each = partitions.get(i);
+  /** Adds queues and groups to a topic that has the records of the backup. */
+  private void restoreOnto(Admin admin, TopicInBackup source, TopicInfo live, String begun)
+      throws IOException {
+    Optional<PromotedTopic> earlier =
+        admin.mirrors().listPromoted().stream()
+            .filter(
+                each -> each.topic().equals(target()) && each.sourceId().equals(source.sourceId()))
+            .findAny();
+    boolean isRestored = earlier.isPresent();
+    if (!isRestored) {
+      requireOriginal(admin, source, live, begun);
+    }
+    if (!queues.isExplicit() && !groups.isExplicit()) {
+      String advice =
+          "to add its missing queues or groups, give --queues, --queue, --groups or --group; to get the records of the backup, choose another name with --as";
+      if (!isRestored) {
+        throw new CommandFailure(
+            ExitCode.CONFLICT,
+            "topic %s exists, and a restore overwrites nothing; %s".formatted(target(), advice));
+      }
       print(
-          "  partition %d: %s; new records start at %d"
-              .formatted(
-                  i,
-                  each.startOffset() == each.endOffset()
-                      ? "empty"
-                      : "offsets %d to %d, %s"
-                          .formatted(
-                              each.startOffset(),
-                              each.endOffset() - 1,
-                              SizeFormat.print(each.sizeBytes())),
-                  ends.get(topic.partition(i))));
+          "topic %s was already restored from backup %s; %s"
+              .formatted(target(), source.backup().id(), advice));
+      return;
     }
-    if (partitions.size() > PARTITIONS_SHOWN_MAX) {
-      print(
-          "  all %d partitions: %s"
-              .formatted(
-                  partitions.size(),
-                  SizeFormat.print(
-                      partitions.stream().mapToLong(BackupPartition::sizeBytes).sum())));
+    var target =
+        new RestoreTarget(
+            target(),
+            RestoreTarget.Kind.KEPT,
+            earlier.map(PromotedTopic::endOffsets).orElse(List.of()));
+    var readers = new RestoredReaders(admin, source, target, queues, groups);
+    if (readers.isEmpty() && !isRestored) {
+      throw new CommandFailure(
+          ExitCode.CONFLICT,
+          "topic %s exists, and lacks none of the chosen queues and groups; to get the records of the backup, choose another name with --as"
+              .formatted(target()));
     }
-    if (partitions.stream().anyMatch(each -> each.openTransactions() > 0)) {
-      print("  left out: the records of transactions that were open");
+    print(
+        "plan: add to topic %s from %s; its records and configs stay as they are"
+            .formatted(target(), title(source)));
+    if (approve(readers.plan(), readers)) {
+      readers.begin(live.topicId());
+      readers.writeIds(source, admin.topicWithDetails(target()));
+      readers.writeStates();
+      readers.finish(this::print);
+      readers.requireComplete();
     }
+  }
+
+  /** Offsets mean nothing in a topic that merely has the same name. */
+  private void requireOriginal(Admin admin, TopicInBackup source, TopicInfo live, String begun) {
+    Optional<String> unfinished = TopicInBackup.backupOf(begun);
+    if (unfinished.isPresent()) {
+      throw new CommandFailure(
+          ExitCode.CONFLICT,
+          "topic %s is an unfinished restore from backup %s; continue that one, or delete the topic"
+              .formatted(target(), Terminal.printable(unfinished.get())));
+    }
+    if (live.topicId() != source.topic().topicId()
+        || !admin
+            .describeClusterWithDetails()
+            .uuid()
+            .equals(Optional.of(source.backup().clusterUuid()))) {
+      throw new CommandFailure(
+          ExitCode.CONFLICT,
+          "topic %s exists, but is not the one in the backup, and a restore overwrites nothing; choose another name with --as"
+              .formatted(target()));
+    }
+  }
+
+  private Runnable prepareDenials(Admin admin) {
+    return target().equals(name) ? () -> {} : denials.prepareTransfer(admin, name, target());
+  }
+
+  private static String title(TopicInBackup source) {
+    return "backup %s of %s"
+        .formatted(source.backup().id(), Instant.ofEpochMilli(source.backup().timeMillis()));
+  }
+
+  /** Prints the plan. Returns false for a dry run, and fails if messages would be lost. */
+  private boolean approve(List<String> plan, RestoredReaders readers) throws IOException {
+    plan.forEach(line -> print("  " + line));
+    List<String> losses = readers.losses();
+    losses.forEach(line -> print("  loss: " + line));
+    if (dryRun) {
+      print("dry run: nothing was changed");
+    } else if (!losses.isEmpty() && !dataLoss.isAllowed()) {
+      throw StoreOptions.usage(
+          Terminal.printable(losses.getFirst())
+              + ", and --allow-data-loss accepts the loss; nothing was changed");
+    }
+    return !dryRun;
   }
 
   /** Retention counts from the original times, and starts when the topic becomes writable. */

@@ -101,11 +101,23 @@ public final class BackupReader implements Closeable {
     TransactionRecord record =
         new TransactionRows(part(metadata.placement().raftGroupOfTransactionalId(id)).state.rows())
             .get(id);
-    TransactionEnd end = record == null ? null : record.latest().end();
-    return end != null
-        && end.commit()
-        && end.producerId() == slot.producerId()
-        && end.number() == slot.number();
+    return record != null && commits(record, slot.producerId(), slot.number());
+  }
+
+  /** For the slots of queues, which do not name their transactional id. */
+  public boolean isCommitted(long producerId, long number) throws IOException {
+    for (int group = 1; group <= metadata.dataRaftGroupCount(); group++) {
+      var active = new TransactionRows(part(new RaftGroupId(group)).state.rows()).active();
+      if (active.values().stream().anyMatch(each -> commits(each, producerId, number))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean commits(TransactionRecord record, long producerId, long number) {
+    TransactionEnd end = record.latest().end();
+    return end != null && end.commit() && end.producerId() == producerId && end.number() == number;
   }
 
   /** Returns the committed offsets in a topic, by consumer group. */

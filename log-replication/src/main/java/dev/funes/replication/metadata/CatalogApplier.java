@@ -6,6 +6,7 @@ import dev.funes.cluster.CatalogChange.CreateTopic;
 import dev.funes.cluster.CatalogChange.Delete;
 import dev.funes.cluster.CatalogChange.DeleteTopic;
 import dev.funes.cluster.CatalogChange.Put;
+import dev.funes.cluster.CatalogChange.Rename;
 import dev.funes.cluster.CatalogChange.Require;
 import dev.funes.cluster.CatalogChange.Step;
 import dev.funes.cluster.CatalogEntry;
@@ -112,6 +113,7 @@ final class CatalogApplier {
       case Require(CatalogKey key, long expected) -> conflict(key, expected);
       case Put put -> conflict(put.key(), put.expectedVersion());
       case Delete(CatalogKey key, long expected) -> conflict(key, expected);
+      case Rename rename -> conflict(rename.key(), rename.expectedVersion());
       case CreateTopic _, DeleteTopic _ -> null;
     };
   }
@@ -127,6 +129,7 @@ final class CatalogApplier {
     return switch (step) {
       case Require _ -> null;
       case Put put -> put(put);
+      case Rename rename -> rename(rename);
       case Delete(CatalogKey key, _) -> {
         CatalogEntry entry = catalog.get(key);
         if (entry != null) {
@@ -149,7 +152,10 @@ final class CatalogApplier {
   private boolean isUnused(long topicId) {
     return catalog.ofTopic(topicId).stream()
         .map(entry -> entry.key().kind())
-        .allMatch(kind -> kind == CatalogKind.TOPIC_CLAIM || kind == CatalogKind.PROMOTION);
+        .allMatch(kind ->
+            kind == CatalogKind.TOPIC_CLAIM
+                || kind == CatalogKind.PROMOTION
+                || kind == CatalogKind.QUEUE_RESTORE);
   }
 
   private @Nullable CatalogOutcome put(Put put) {
@@ -186,6 +192,26 @@ final class CatalogApplier {
                     old.parents(),
                     put.value()));
     changed.add(put.key());
+    return null;
+  }
+
+  private @Nullable CatalogOutcome rename(Rename rename) {
+    CatalogEntry old = catalog.get(rename.key());
+    if (old == null || catalog.get(rename.newKey()) != null) {
+      return new Conflict(old == null ? rename.key() : rename.newKey());
+    }
+    var renamed =
+        new CatalogEntry(
+            rename.newKey(),
+            old.id(),
+            nextVersion(),
+            old.topicId(),
+            rename.ownsTopic(),
+            old.parents(),
+            rename.value());
+    catalog = catalog.without(old.key()).with(renamed);
+    changed.add(old.key());
+    changed.add(renamed.key());
     return null;
   }
 

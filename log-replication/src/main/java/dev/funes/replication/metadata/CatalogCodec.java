@@ -6,6 +6,7 @@ import dev.funes.cluster.CatalogChange.CreateTopic;
 import dev.funes.cluster.CatalogChange.Delete;
 import dev.funes.cluster.CatalogChange.DeleteTopic;
 import dev.funes.cluster.CatalogChange.Put;
+import dev.funes.cluster.CatalogChange.Rename;
 import dev.funes.cluster.CatalogChange.Require;
 import dev.funes.cluster.CatalogChange.Step;
 import dev.funes.cluster.CatalogEntry;
@@ -31,6 +32,7 @@ public final class CatalogCodec {
   private static final byte CREATE_TOPIC = 4;
   private static final byte DELETE_TOPIC = 5;
   private static final byte CREATE_TOPIC_ON_NODE = 6;
+  private static final byte RENAME = 7;
 
   private static final byte CHANGED = 1;
   private static final byte CONFLICT = 2;
@@ -71,6 +73,13 @@ public final class CatalogCodec {
                   + Integer.BYTES
                   + WireFormat.SETTINGS_BYTES
                   + (leader == null ? 0 : Integer.BYTES);
+          case Rename(CatalogKey key, _, CatalogKey newKey, byte[] value, _) ->
+              keyBytes(key)
+                  + Long.BYTES
+                  + keyBytes(newKey)
+                  + Integer.BYTES
+                  + value.length
+                  + Byte.BYTES;
           case DeleteTopic _ -> Long.BYTES + Byte.BYTES;
         };
   }
@@ -91,6 +100,10 @@ public final class CatalogCodec {
         if (leader != null) {
           out.putInt(leader.value());
         }
+      }
+      case Rename(CatalogKey key, long expected, CatalogKey newKey, byte[] value, boolean owns) -> {
+        putKey(out.put(RENAME), key).putLong(expected);
+        putKey(out, newKey).putInt(value.length).put(value).put(flag(owns));
       }
       case DeleteTopic(long topicId, boolean ifUnused) ->
           out.put(DELETE_TOPIC).putLong(topicId).put(flag(ifUnused));
@@ -115,8 +128,15 @@ public final class CatalogCodec {
               WireFormat.readInt(in),
               WireFormat.readSettings(in),
               type == CREATE_TOPIC ? null : PlacementWire.readNode(in));
+      case RENAME ->
+          new Rename(
+              readKey(in),
+              WireFormat.readLong(in),
+              readKey(in),
+              WireFormat.readBytes(in, WireFormat.readInt(in)),
+              WireFormat.readFlag(in));
       case DELETE_TOPIC -> new DeleteTopic(WireFormat.readLong(in), WireFormat.readFlag(in));
-      default -> throw new UnknownCommandException("catalog step", type, "steps 1 to 6");
+      default -> throw new UnknownCommandException("catalog step", type, "steps 1 to 7");
     };
   }
 

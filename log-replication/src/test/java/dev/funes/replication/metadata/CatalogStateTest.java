@@ -238,6 +238,32 @@ class CatalogStateTest {
     assertThat(state.catalog().scan(CatalogKind.BINDING, "")).hasSize(5);
   }
 
+  @Test
+  void aRenamedEntryKeepsItsIdAndTopicAndNeedsAFreeKey() throws IOException {
+    CatalogKey pending = CatalogKind.QUEUE_RESTORE.key("audit");
+    change(CREATE_JOBS);
+    long topicId = state.catalog().get(JOBS).topicId();
+    change(NONE.put(pending, ABSENT, VALUE, topicId, List.of()));
+    CatalogEntry before = state.catalog().get(pending);
+    byte[] value = {7};
+
+    assertThat(change(NONE.rename(before, JOBS, value, false)))
+        .isEqualTo(new CatalogOutcome.Conflict(JOBS));
+    assertThat(change(NONE.rename(before, AUDIT, value, true)))
+        .isInstanceOf(CatalogOutcome.Changed.class);
+    assertThat(change(NONE.rename(before, AUDIT, value, true)))
+        .isEqualTo(new CatalogOutcome.Conflict(pending));
+    state.close();
+    state = restore();
+
+    assertThat(keys()).containsExactly(JOBS, AUDIT);
+    CatalogEntry after = state.catalog().get(before.id());
+    assertThat(List.of(after.key(), after.topicId(), after.ownsTopic()))
+        .containsExactly(AUDIT, topicId, true);
+    assertThat(after.value()).isEqualTo(value);
+    assertThat(state.catalog().queueCount()).isEqualTo(2);
+  }
+
   private List<CatalogKey> keys() {
     return state.catalog().entries().stream().map(CatalogEntry::key).toList();
   }

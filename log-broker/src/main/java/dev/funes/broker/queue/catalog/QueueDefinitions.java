@@ -124,6 +124,7 @@ public final class QueueDefinitions {
           Topic topic = routing.replica().view().topic(queue.getTopic());
           QueueDeduplication.requireOwnTopic(queue, topic == null);
           if (topic != null) {
+            PendingRestore.requireNotRestoring(catalog.current(), topic.name());
             StreamTopics.requireSameRetention(queue.getSettings().getStream(), topic);
             if (request.getClaimTopic()) {
               TopicSuitability.requireForQueue(topic, queue);
@@ -181,12 +182,7 @@ public final class QueueDefinitions {
               .formatted(topic.name(), topic.partitionCount(), request.getPartitionCount()));
     }
     requireStartOffsets(request, topic.partitionCount());
-    if (cache.ofTopic(topic.topicId()).size() >= QUEUES_PER_TOPIC_MAX) {
-      String message =
-          "topic %s would have more than %d queues".formatted(topic.name(), QUEUES_PER_TOPIC_MAX);
-      throw new BrokerException(
-          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "topic", message, QUEUES_PER_TOPIC_MAX));
-    }
+    requireRoom(topic, 1);
     if (request.getStartOffsetsCount() > 0) {
       return store(queue, topic.topicId(), change);
     }
@@ -215,7 +211,16 @@ public final class QueueDefinitions {
         });
   }
 
-  private QueueSettings override(QueueSettings settings, QueueSettings given) {
+  void requireRoom(Topic topic, int added) {
+    if (cache.ofTopic(topic.topicId()).size() + added > QUEUES_PER_TOPIC_MAX) {
+      String message =
+          "topic %s would have more than %d queues".formatted(topic.name(), QUEUES_PER_TOPIC_MAX);
+      throw new BrokerException(
+          BrokerErrors.overLimit(ErrorCode.LIMIT_EXCEEDED, "topic", message, QUEUES_PER_TOPIC_MAX));
+    }
+  }
+
+  QueueSettings override(QueueSettings settings, QueueSettings given) {
     QueueSettings merged = QueueRules.override(settings, given);
     if (merged.hasStream()) {
       routing.features().requireApplied(FeatureLevel.STREAMS, "a stream");
@@ -253,7 +258,7 @@ public final class QueueDefinitions {
     return FilterSemantics.checked(merged, routing);
   }
 
-  private CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
+  CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
     return routing.replica().view().featureLevel() < FeatureLevel.TOPIC_CLAIMS
         ? change
         : change.put(
@@ -386,7 +391,7 @@ public final class QueueDefinitions {
   }
 
   /** Returns a change that requires the queue that receives the dead letters, if there is one. */
-  private CatalogChange requireTarget(Queue queue, Catalog current, Predicate<String> mayWrite) {
+  CatalogChange requireTarget(Queue queue, Catalog current, Predicate<String> mayWrite) {
     DeadLetterPolicy policy = queue.getSettings().getDeadLetters();
     if (policy.getAction() != DeadLetterPolicy.Action.TO_QUEUE) {
       return CatalogChange.NONE;
@@ -430,7 +435,7 @@ public final class QueueDefinitions {
     return CatalogKind.QUEUE.key(queue.getName());
   }
 
-  private static BrokerException exists(Queue queue) {
+  static BrokerException exists(Queue queue) {
     return new BrokerException(
         BrokerErrors.of(ErrorCode.QUEUE_EXISTS, "queue " + queue.getName() + " already exists")
             .withField("name"));

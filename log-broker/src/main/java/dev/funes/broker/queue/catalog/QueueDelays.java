@@ -9,7 +9,7 @@ import dev.funes.proto.v1.Queue;
  */
 public final class QueueDelays {
   /** The records from before this many changes get the oldest delay that is known. */
-  private static final int CHANGES_MAX = 32;
+  static final int CHANGES_MAX = 32;
 
   private QueueDelays() {}
 

@@ -102,7 +102,8 @@ final class FigureReader {
       unread = Math.clamp(unread + behind - snapshot.purgedAhead(), 0, unread);
       behind = Math.max(0, behind - snapshot.purgedAhead());
       // A trim causes no step. The next one will count the same loss.
-      long trimmed = Math.max(0, start - progress.next()) + snapshot.scanned() - scanned;
+      long trimmed =
+          snapshot.offsetGaps().used(progress.next(), start) + snapshot.scanned() - scanned;
       if (trimmed > 0) {
         figures
             .setLostTotal(progress.lostTotal() + trimmed)

@@ -54,12 +54,14 @@ import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.ReportForwardingResponse;
+import dev.funes.proto.v1.RestorePartsRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.TakePermitsRequest;
 import dev.funes.proto.v1.TakePermitsResponse;
+import dev.funes.proto.v1.WriteQueueStateResponse;
 import dev.funes.replication.data.RetentionFloor;
 import dev.funes.time.ClusterTime;
 import dev.funes.transaction.Participant;
@@ -236,6 +238,13 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
   @Override
   public CompletableFuture<RewindQueueResponse> rewind(RewindPartsRequest request) {
     return submit(request.getParts(), new RewindCall(request));
+  }
+
+  @Override
+  public CompletableFuture<WriteQueueStateResponse> restore(RestorePartsRequest request) {
+    return asLeader(
+        request.getParts().getRaftGroup(),
+        leadership -> new RestoreWriter(context, leadership).write(request));
   }
 
   @Override

@@ -5,7 +5,7 @@
  * rows, which {@code StepWriter} proposes.
  *
  * <p>Each subpackage uses only those before it: {@code log}, {@code rows}, {@code step}, {@code
- * window}, {@code partition}, {@code machine} and {@code call}.
+ * window}, {@code partition}, {@code transfer}, {@code machine} and {@code call}.
  */
 @NullMarked
 package dev.funes.broker.queue.engine;

@@ -135,6 +135,7 @@ public final class GrpcListener implements Listener {
             new CatalogPeerService(broker.catalogPeers(), unary),
             new TraceService(broker.traces(), unary),
             new RemovalService(broker.removals(), unary),
+            new QueueRestoreService(broker.queueRestores(), unary),
             new ImpactService(broker.impact(), unary),
             new QueueService(context, unary),
             new QueuePeerService(broker.queuePeers(), unary),

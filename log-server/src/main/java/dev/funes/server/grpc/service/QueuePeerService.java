@@ -22,12 +22,14 @@ import dev.funes.proto.v1.RenewHoldersRequest;
 import dev.funes.proto.v1.RenewHoldersResponse;
 import dev.funes.proto.v1.ReportForwardingRequest;
 import dev.funes.proto.v1.ReportForwardingResponse;
+import dev.funes.proto.v1.RestorePartsRequest;
 import dev.funes.proto.v1.RewindPartsRequest;
 import dev.funes.proto.v1.RewindQueueResponse;
 import dev.funes.proto.v1.SettlePartsRequest;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.TakePermitsRequest;
 import dev.funes.proto.v1.TakePermitsResponse;
+import dev.funes.proto.v1.WriteQueueStateResponse;
 import dev.funes.server.grpc.transport.UnaryResponder;
 import io.grpc.stub.StreamObserver;
 
@@ -114,5 +116,11 @@ final class QueuePeerService extends QueuePeerServiceGrpc.QueuePeerServiceImplBa
   public void takePermits(
       TakePermitsRequest request, StreamObserver<TakePermitsResponse> responses) {
     unary.respond(responses, () -> api.takePermits(request));
+  }
+
+  @Override
+  public void restoreParts(
+      RestorePartsRequest request, StreamObserver<WriteQueueStateResponse> responses) {
+    unary.respond(responses, () -> api.restore(request));
   }
 }

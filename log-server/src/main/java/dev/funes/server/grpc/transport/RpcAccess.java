@@ -24,6 +24,7 @@ import dev.funes.proto.v1.NodeReportServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.PolicyServiceGrpc;
 import dev.funes.proto.v1.QueuePeerServiceGrpc;
+import dev.funes.proto.v1.QueueRestoreServiceGrpc;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RaftGroupServiceGrpc;
 import dev.funes.proto.v1.RemovalServiceGrpc;
@@ -178,7 +179,13 @@ public enum RpcAccess {
                   "RemoveParts",
                   "ReportForwarding",
                   "TakePermits",
+                  "RestoreParts",
                   "RewindParts"),
+              CLIENTS.to(
+                  QueueRestoreServiceGrpc.SERVICE_NAME,
+                  "BeginQueueRestore",
+                  "WriteQueueState",
+                  "FinishQueueRestores"),
               CLIENTS.to(TraceServiceGrpc.SERVICE_NAME, "TraceMessages", "LookUpKey"),
               CLIENTS.to(RemovalServiceGrpc.SERVICE_NAME, "RemoveMessages"),
               CLIENTS.to(ImpactServiceGrpc.SERVICE_NAME, "AssessChanges"),

@@ -118,8 +118,13 @@ public interface QueuePartitionLog {
   /** Changes when compaction rewrites a segment. */
   long generation();
 
-  /** True if offsets lack records only because every queue had settled them. */
-  boolean hasOnlySettledGaps();
+  /**
+   * False if no offset lacks a record that a queue has lost. The record was then settled by every
+   * queue, or was a marker or aborted in the source of a mirror, or has never existed.
+   */
+  boolean mayHaveCompacted();
+
+  OffsetGaps offsetGaps();
 
   /** True if settled records were about to be removed when the step began. */
   boolean isRemovalPending();

@@ -50,6 +50,8 @@ public final class ReplicaLog implements QueuePartitionLog {
   private volatile boolean follows = true;
   private long generation = -1;
   private GapCause gaps = GapCause.NONE;
+  private boolean isCompacted;
+  private OffsetGaps offsetGaps = OffsetGaps.NONE;
   private boolean removalPending;
   private long uncommittedEnd;
   private long end;
@@ -108,12 +110,15 @@ public final class ReplicaLog implements QueuePartitionLog {
     if (generation != current) {
       generation = current;
       Topic topic = replica.view().topic(id.topicId());
-      gaps =
-          gaps.updated(
-              topic != null && topic.isCompacted(),
-              CompactionProgress.read(group.state(), id),
-              current);
+      isCompacted = topic != null && topic.isCompacted();
+      gaps = gaps.updated(isCompacted, CompactionProgress.read(group.state(), id), current);
       slots.values().forEach(cache::empty);
+    }
+    if (isolated != null) {
+      PartitionLog log = isolated.log();
+      offsetGaps =
+          offsetGaps.updated(
+              log.logStartOffset(), storedEnd, (from, to) -> RecordCounts.stored(log, from, to));
     }
   }
 
@@ -197,8 +202,13 @@ public final class ReplicaLog implements QueuePartitionLog {
   }
 
   @Override
-  public boolean hasOnlySettledGaps() {
-    return gaps == GapCause.SETTLED;
+  public boolean mayHaveCompacted() {
+    return isCompacted || gaps == GapCause.COMPACTION;
+  }
+
+  @Override
+  public OffsetGaps offsetGaps() {
+    return offsetGaps;
   }
 
   @Override
@@ -256,9 +266,14 @@ public final class ReplicaLog implements QueuePartitionLog {
       cache.put(slot, chunk);
     }
     Found found = chunk.find(offset);
-    return found.compacted() > 0 && hasOnlySettledGaps()
-        ? new Found(found.offset(), found.record(), 0, found.producerId())
-        : found;
+    if (found.compacted() == 0) {
+      return found;
+    }
+    long compacted =
+        mayHaveCompacted()
+            ? Math.min(found.compacted(), offsetGaps.used(offset, found.offset()))
+            : 0;
+    return new Found(found.offset(), found.record(), compacted, found.producerId());
   }
 
   /** Consumers that keep up with the scan for priorities read the records that it has decoded. */

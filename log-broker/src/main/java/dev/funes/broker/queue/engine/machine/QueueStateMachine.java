@@ -1,6 +1,5 @@
 package dev.funes.broker.queue.engine.machine;
 
-import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.SelectorLanguage;
 import dev.funes.broker.queue.engine.log.QueuePartitionLog;
 import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
@@ -12,7 +11,6 @@ import dev.funes.broker.queue.engine.rows.StoredRows;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordRules;
-import dev.funes.broker.queue.engine.window.KeyOrder;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import java.util.ArrayList;
@@ -114,16 +112,7 @@ public final class QueueStateMachine {
 
   /** Loads a partition. */
   public void addPartition(int partition, QueuePartitionLog log, long elapsedMillis) {
-    Queue queue = rules.queue();
-    long start = partition < queue.getStartOffsetsCount() ? queue.getStartOffsets(partition) : 0;
-    QueuePartitionState state =
-        new QueuePartitionState(
-            partition,
-            log,
-            rows,
-            start,
-            new KeyOrder(
-                QueueAttributes.hasMessageGroups(queue), QueueAttributes.hasOvertaking(queue)));
+    var state = new QueuePartitionState(rules.queue(), partition, log, rows);
     partitions.put(partition, state);
     isolated.reload();
     state

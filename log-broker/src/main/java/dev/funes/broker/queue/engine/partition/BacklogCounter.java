@@ -110,8 +110,7 @@ final class BacklogCounter {
       countedTo = found.next();
       if (record != null
           && state.isUnread(step, record)
-          && !state.purged().tail().contains(found)
-          && !state.cancelled().isAhead(record.offset())
+          && state.isUnsettled(step, found)
           && QueueFilterCheck.wouldAdmit(step, state, record)) {
         count(step, record);
       }

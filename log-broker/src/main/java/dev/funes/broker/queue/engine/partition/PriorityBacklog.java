@@ -171,7 +171,7 @@ public final class PriorityBacklog {
     return true;
   }
 
-  private StoredLevels current() {
+  public StoredLevels current() {
     return spans.isEmpty() ? StoredLevels.NONE : new StoredLevels(count, doubt, spans.all());
   }
 

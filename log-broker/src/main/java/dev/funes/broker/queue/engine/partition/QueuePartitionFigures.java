@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine.partition;
 
+import dev.funes.broker.queue.engine.log.OffsetGaps;
 import dev.funes.broker.queue.engine.rows.QueueProgress;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.window.PassedCounts;
@@ -37,6 +38,7 @@ public record QueuePartitionFigures(
     long heldOffset,
     long purgedAhead,
     long selectable,
+    OffsetGaps offsetGaps,
     @Nullable String problem,
     String forwardingProblem) {
   static QueuePartitionFigures of(
@@ -69,6 +71,7 @@ public record QueuePartitionFigures(
         Math.min(Math.min(unsettled, state.dead().lowestOffset()), storedFirstUnread),
         state.purged().tail().remaining() + state.cancelled().ahead(),
         state.cursor().hidesRecords() ? window.ready() : Long.MAX_VALUE,
+        state.log().offsetGaps(),
         state.cursor().problem(),
         state.dead().forwardingProblem());
   }

@@ -1,5 +1,6 @@
 package dev.funes.broker.queue.engine.partition;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.log.QueuePartitionLog;
 import dev.funes.broker.queue.engine.rows.DeadLetterRow;
 import dev.funes.broker.queue.engine.rows.DropReason;
@@ -22,9 +23,11 @@ import dev.funes.broker.queue.engine.window.WaitingRows;
 import dev.funes.broker.queue.engine.window.WindowEviction;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.proto.v1.Queue;
 import dev.funes.record.LogRecord;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,9 +92,12 @@ public final class QueuePartitionState {
   private long deadTotal;
   private long lostTotal;
 
-  /** Loads the state. It starts at the given offset if it has no rows yet. */
-  public QueuePartitionState(
-      int partition, QueuePartitionLog log, RowDraft rows, long startOffset, KeyOrder keys) {
+  /** Loads the state. It begins at the queue's start offset if it has no rows yet. */
+  public QueuePartitionState(Queue queue, int partition, QueuePartitionLog log, RowDraft rows) {
+    long startOffset =
+        partition < queue.getStartOffsetsCount() ? queue.getStartOffsets(partition) : 0;
+    var keys =
+        new KeyOrder(QueueAttributes.hasMessageGroups(queue), QueueAttributes.hasOvertaking(queue));
     byte[] row = rows.get(RowKeys.of(partition, RowKeys.PROGRESS));
     this.stored = row == null ? QueueProgress.startingAt(startOffset) : RowValues.progress(row);
     this.partition = partition;
@@ -201,6 +207,13 @@ public final class QueuePartitionState {
     return record.offset() >= Math.min(next, priorities.spans().first(step.rules().level(record)));
   }
 
+  /** True if a record that was found has yet to be settled, provided that the queue selects it. */
+  public boolean isUnsettled(QueueStep step, QueuePartitionLog.Found found) {
+    return isUnread(step, Objects.requireNonNull(found.record()))
+        ? !purged.tail().contains(found) && !cancelled.isAhead(found.offset())
+        : rangeAt(found.offset()) != null || waiting.contains(found.offset());
+  }
+
   public LeaseEndings endings() {
     return endings;
   }
@@ -238,7 +251,9 @@ public final class QueuePartitionState {
     long start = log.start();
     if (firstUnread() < start) {
       priorities.trimmed(start);
-      countLost(DropReason.REMOVED, Math.max(0, start - next - cancelled.passedTo(start)));
+      countLost(
+          DropReason.REMOVED,
+          Math.max(0, log.offsetGaps().used(next, start) - cancelled.passedTo(start)));
       moveNext(Math.max(next, start));
       cursor.reset();
     }
@@ -258,8 +273,9 @@ public final class QueuePartitionState {
     // Without a read, compacted records cannot be distinguished from markers and aborted records.
     // Once compaction has run, all of them count, so that no loss is hidden.
     boolean mayBeCompacted =
-        !log.hasOnlySettledGaps() && (!log.hasTransactions() || log.generation() > 0);
-    countDropped(DropReason.COMPACTED, mayBeCompacted ? offset - next - records : 0);
+        log.mayHaveCompacted() && (!log.hasTransactions() || log.generation() > 0);
+    countDropped(
+        DropReason.COMPACTED, mayBeCompacted ? log.offsetGaps().used(next, offset) - records : 0);
     moveNext(offset);
     return Math.max(0, scanned + records);
   }
@@ -426,7 +442,7 @@ public final class QueuePartitionState {
         this, progress(), Math.min(stored.next(), priorities.storedLowest()));
   }
 
-  private QueueProgress progress() {
+  public QueueProgress progress() {
     return new QueueProgress(
         next,
         leaseId,

@@ -139,6 +139,11 @@ public final class StagedSettlements {
     sweepFrom = some.size() < SWEPT_SLOTS ? 0 : RowKeys.offset(some.getLast().key()) + 1;
   }
 
+  /** Returns the slot of the transaction that has staged a range. */
+  public @Nullable QueueSlot slotOf(UnsettledRange staged) {
+    return slot(producerOf(staged.holder()));
+  }
+
   private @Nullable QueueSlot slot(long producerId) {
     byte[] value = rows.get(key(producerId));
     return value == null ? null : QueueSlot.decode(key(producerId), value);

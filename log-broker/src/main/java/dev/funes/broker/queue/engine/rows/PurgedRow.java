@@ -16,7 +16,9 @@ public final class PurgedRow {
     byte[] row = rows.get(RowKeys.of(partition, RowKeys.PURGED));
     this.rows = rows;
     this.partition = partition;
-    this.stored = row == null ? PurgedTail.NONE : RowValues.purgedTail(row);
+    byte[] spared = row == null ? null : rows.get(RowKeys.of(partition, RowKeys.PURGE_SPARED));
+    PurgedTail loaded = row == null ? PurgedTail.NONE : RowValues.purgedTail(row);
+    this.stored = spared == null ? loaded : loaded.sparing(RowValues.pairs(spared));
     this.tail = stored;
   }
 
@@ -55,6 +57,15 @@ public final class PurgedRow {
       rows.delete(key);
     } else {
       rows.put(key, RowValues.of(tail));
+    }
+    // They have their own row, because they can be many, and do not change with each step.
+    if (!tail.spared().equals(stored.spared())) {
+      byte[] sparedKey = RowKeys.of(partition, RowKeys.PURGE_SPARED);
+      if (tail.spared().isEmpty()) {
+        rows.delete(sparedKey);
+      } else {
+        rows.put(sparedKey, RowValues.ofPairs(tail.spared()));
+      }
     }
     stored = tail;
   }

@@ -8,7 +8,8 @@ import java.util.Arrays;
 /**
  * The keys of a state machine's rows, which are a stored format. A key is the partition (4 bytes),
  * the kind of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
- * {@link dev.funes.transaction.QueueSlot} adds the kind {@code s}.
+ * {@link dev.funes.transaction.QueueSlot} adds the kind {@code s}. The package {@code transfer}
+ * must carry whatever a new kind stores, or a restore loses it.
  */
 public final class RowKeys {
   /** One row for the partition. */
@@ -28,6 +29,12 @@ public final class RowKeys {
 
   /** At most one row for the partition. */
   public static final byte PURGED = 'p';
+
+  /** At most one row for the partition: the {@link PurgedTail#spared} offsets. */
+  public static final byte PURGE_SPARED = 'q';
+
+  /** At most one row for the partition: the progress of a restore that is not complete. */
+  public static final byte RESTORE = 'm';
 
   /** At most one row for the partition. */
   public static final byte LEVEL_SPANS = 'l';

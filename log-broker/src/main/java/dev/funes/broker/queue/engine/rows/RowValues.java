@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -80,13 +81,11 @@ public final class RowValues {
   }
 
   public static byte[] of(PurgedTail tail) {
-    ByteBuffer open = ByteBuffer.allocate(tail.open().size() * 2 * Long.BYTES);
-    new TreeMap<>(tail.open())
-        .forEach((producerId, first) -> open.putLong(producerId).putLong(first));
+    ByteBuffer open = encode(tail.open());
     return writer(2 * Long.BYTES + open.capacity())
         .putLong(tail.to())
         .putLong(tail.remaining())
-        .put(open.flip())
+        .put(open)
         .array();
   }
 
@@ -94,11 +93,43 @@ public final class RowValues {
     ByteBuffer in = reader(value);
     long to = in.getLong();
     long remaining = in.getLong();
-    Map<Long, Long> open = new TreeMap<>();
+    return new PurgedTail(to, remaining, Map.copyOf(decode(in)));
+  }
+
+  static byte[] ofPairs(Map<Long, Long> pairs) {
+    ByteBuffer encoded = encode(pairs);
+    return writer(encoded.capacity()).put(encoded).array();
+  }
+
+  static NavigableMap<Long, Long> pairs(byte[] value) {
+    return decode(reader(value));
+  }
+
+  private static ByteBuffer encode(Map<Long, Long> pairs) {
+    ByteBuffer out = ByteBuffer.allocate(pairs.size() * 2 * Long.BYTES);
+    new TreeMap<>(pairs).forEach((key, value) -> out.putLong(key).putLong(value));
+    return out.flip();
+  }
+
+  private static NavigableMap<Long, Long> decode(ByteBuffer in) {
+    NavigableMap<Long, Long> pairs = new TreeMap<>();
     while (in.hasRemaining()) {
-      open.put(in.getLong(), in.getLong());
+      pairs.put(in.getLong(), in.getLong());
     }
-    return new PurgedTail(to, remaining, Map.copyOf(open));
+    return pairs;
+  }
+
+  public static byte[] of(RestoreProgress progress) {
+    return writer(3 * Long.BYTES)
+        .putLong(progress.nextPage())
+        .putLong(progress.entriesEnd())
+        .putLong(progress.cancelledEnd())
+        .array();
+  }
+
+  public static RestoreProgress restoreProgress(byte[] value) {
+    ByteBuffer in = reader(value);
+    return new RestoreProgress(in.getLong(), in.getLong(), in.getLong());
   }
 
   public static byte[] of(UnsettledRange range) {

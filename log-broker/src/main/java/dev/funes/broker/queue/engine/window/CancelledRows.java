@@ -73,6 +73,27 @@ public final class CancelledRows {
     return offset < forgottenEnd;
   }
 
+  /** No record from this offset on has been forgotten. */
+  public long forgottenEnd() {
+    return forgottenEnd;
+  }
+
+  /** Returns the first unread records from an offset on that are cancelled. */
+  public List<Long> aheadFrom(long offset, int countMax) {
+    return offsets(tombstones, Math.max(offset, staleEnd), countMax);
+  }
+
+  /** Returns the first records of the history from an offset on. */
+  public List<Long> rememberedFrom(long offset, int countMax) {
+    return offsets(history, offset, countMax);
+  }
+
+  private static List<Long> offsets(OffsetRows kind, long from, int countMax) {
+    return kind.scan(from, Long.MAX_VALUE, countMax).stream()
+        .map(row -> RowKeys.offset(row.key()))
+        .toList();
+  }
+
   public void addTombstone(long offset) {
     tombstones.add(offset, RowValues.marker());
     aheadEnd = Math.max(aheadEnd, offset + 1);

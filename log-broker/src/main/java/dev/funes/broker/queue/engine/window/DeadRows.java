@@ -72,6 +72,11 @@ public final class DeadRows {
     }
   }
 
+  /** Keeps the dead letters for as long as if none were older than this time. */
+  public void keepFrom(long millis) {
+    sinceMillis = Math.max(sinceMillis, millis);
+  }
+
   /** Why the dead letters are not forwarded; empty if no cause is known. It is not stored. */
   public String forwardingProblem() {
     return forwardingProblem;

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@link PassedRecords}.
  */
 public final class UnsettledWindow {
-  static final int RECORDS_MAX = 150_000;
+  public static final int RECORDS_MAX = 150_000;
 
   /** The limit below feature level 7, and while the node has only its reserve left. */
   public static final int SMALL_RECORDS_MAX = 10_000;

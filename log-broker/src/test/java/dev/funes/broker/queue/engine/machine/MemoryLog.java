@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.queue.engine.log.OffsetGaps;
 import dev.funes.broker.queue.engine.log.QueuePartitionLog;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
@@ -32,6 +33,7 @@ final class MemoryLog implements QueuePartitionLog {
   long reads;
   int valueBytes = 8;
   boolean follows;
+  private OffsetGaps gaps = OffsetGaps.NONE;
 
   /** Runs whenever a step asks for the end of the log. */
   Runnable onEnd = () -> {};
@@ -51,6 +53,19 @@ final class MemoryLog implements QueuePartitionLog {
             list);
     records.put(end++, record);
     return record;
+  }
+
+  /** The copy is not corrupt. */
+  MemoryLog copy() {
+    var copy = new MemoryLog();
+    copy.records.putAll(records);
+    copy.transactional.addAll(transactional);
+    copy.start = start;
+    copy.end = end;
+    copy.generation = generation;
+    copy.settledGaps = settledGaps;
+    copy.committed = committed;
+    return copy;
   }
 
   void trim(long offset) {
@@ -113,8 +128,14 @@ final class MemoryLog implements QueuePartitionLog {
   }
 
   @Override
-  public boolean hasOnlySettledGaps() {
-    return settledGaps;
+  public boolean mayHaveCompacted() {
+    return !settledGaps;
+  }
+
+  @Override
+  public OffsetGaps offsetGaps() {
+    gaps = gaps.updated(start, end, this::count);
+    return gaps;
   }
 
   @Override
@@ -149,11 +170,11 @@ final class MemoryLog implements QueuePartitionLog {
       throw new UnreadableException("corrupt at " + corruptOffset);
     }
     return found == null
-        ? new Found(end, null, settledGaps ? 0 : end - offset)
+        ? new Found(end, null, settledGaps ? 0 : offsetGaps().used(offset, end))
         : new Found(
             found.getKey(),
             found.getValue(),
-            settledGaps ? 0 : found.getKey() - offset,
+            settledGaps ? 0 : offsetGaps().used(offset, found.getKey()),
             transactional.contains(found.getKey()) ? found.getKey() : NO_PRODUCER);
   }
 }

@@ -107,6 +107,9 @@ final class PassedRecordsModelTest {
         };
     for (int i = 0; i < OPERATIONS; i++) {
       operate(HOLDERS.get(random.nextInt(HOLDERS.size())));
+      if (random.nextInt(OPERATIONS / 3) == 0) {
+        restore();
+      }
     }
     for (int round = 0; !unsettled.isEmpty(); round++) {
       assertThat(round).as("rounds to drain the queue").isLessThan(5_000);
@@ -140,6 +143,14 @@ final class PassedRecordsModelTest {
     } else {
       queue.reload();
     }
+  }
+
+  /** The run goes on with the restored queue, in which every lease has ended. */
+  private void restore() {
+    LongSupplier nanos = queue.nanos;
+    queue = new RestoreComparison(queue, random).restore(queue);
+    queue.nanos = nanos;
+    leased().forEach(each -> each.holder = null);
   }
 
   private void append() {

@@ -134,8 +134,7 @@ public final class QueueFixture implements StoredRows {
 
   void step() {
     RowDraft.Changes changes = propose();
-    changes.deletes().forEach(rows::remove);
-    changes.puts().forEach(row -> rows.put(row.key(), row.value()));
+    store(changes);
     writes += changes.isEmpty() ? 0 : 1;
     stepBytesMax =
         Math.max(
@@ -148,6 +147,22 @@ public final class QueueFixture implements StoredRows {
         .map(QueueCall::complete)
         .filter(Objects::nonNull)
         .forEach(machine::submit);
+  }
+
+  void store(RowDraft.Changes changes) {
+    changes.deletes().forEach(rows::remove);
+    changes.puts().forEach(row -> rows.put(row.key(), row.value()));
+  }
+
+  /** Returns a fixture with this one's definition, time and records, and without rows. */
+  QueueFixture withoutRows() {
+    var copy = new QueueFixture(0, settings -> settings);
+    copy.queue = queue;
+    copy.now = now;
+    copy.featureLevel = FeatureLevel.SUPPORTED;
+    copy.windowCapacity = windowCapacity;
+    logs.forEach(log -> copy.logs.add(log.copy()));
+    return copy;
   }
 
   /** Runs steps until the state machine has nothing to do at this time. */

@@ -124,6 +124,9 @@ final class QueueStateMachineModelTest {
       if (chance(30)) {
         checkAtRest();
       }
+      if (chance(200)) {
+        new RestoreComparison(test, random).check();
+      }
     }
     drain();
   }

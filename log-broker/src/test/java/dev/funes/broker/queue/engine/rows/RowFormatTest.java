@@ -31,6 +31,18 @@ final class RowFormatTest {
   }
 
   @Test
+  void theRowsOfARestoreKeepTheirLayout() {
+    var progress = new RestoreProgress(1, 2, 3);
+
+    assertBytes(RowKeys.of(1, RowKeys.RESTORE), "00000001 6d");
+    assertBytes(RowValues.of(progress), "01 0000000000000001 0000000000000002 0000000000000003");
+    assertThat(RowValues.restoreProgress(RowValues.of(progress))).isEqualTo(progress);
+    assertBytes(RowKeys.of(1, RowKeys.PURGE_SPARED), "00000001 71");
+    assertBytes(RowValues.ofPairs(Map.of(4L, 6L)), "01 0000000000000004 0000000000000006");
+    assertThat(RowValues.pairs(RowValues.ofPairs(Map.of(4L, 6L)))).isEqualTo(Map.of(4L, 6L));
+  }
+
+  @Test
   void keysHaveTheirStoredBytes() {
     assertBytes(RowKeys.of(258, RowKeys.PROGRESS), "00000102 68");
     assertBytes(RowKeys.of(1, RowKeys.RANGE, 2), "00000001 72 0000000000000002");

@@ -1,0 +1,110 @@
+package dev.funes.cli.backup;
+
+import dev.funes.broker.QueueRestoreApi;
+import dev.funes.broker.queue.catalog.QueueDefinitions;
+import dev.funes.broker.queue.engine.transfer.StateExport;
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
+import dev.funes.cluster.PartitionId;
+import dev.funes.cluster.Topic;
+import dev.funes.proto.v1.Queue;
+import dev.funes.record.RecordBatch;
+import dev.funes.replication.backup.BackupPartition;
+import dev.funes.replication.backup.BackupReader;
+import dev.funes.store.backup.BackupManifest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A topic as a backup has it. It is valid while the reader is open. */
+record TopicInBackup(
+    BackupManifest backup, BackupReader reader, Topic topic, List<BackupPartition> partitions) {
+  static TopicInBackup open(BackupManifest backup, BackupReader reader, String name)
+      throws IOException {
+    Topic topic =
+        reader
+            .topic(name)
+            .orElseThrow(
+                () -> new CommandFailure(ExitCode.NOT_FOUND, notFound(backup, reader, name)));
+    List<BackupPartition> partitions = new ArrayList<>();
+    for (PartitionId each : topic.partitions().toList()) {
+      partitions.add(reader.partition(each));
+    }
+    return new TopicInBackup(backup, reader, topic, partitions);
+  }
+
+  /** A queue may read a topic with another name. */
+  private static String notFound(BackupManifest backup, BackupReader reader, String name) {
+    CatalogEntry queue = reader.catalog().get(CatalogKind.QUEUE, name);
+    String advice =
+        Stream.ofNullable(queue)
+            .flatMap(entry -> QueueDefinitions.stored(reader.catalog(), entry.topicId()).stream())
+            .map(each ->
+                "for the queue of that name, restore topic %s with --queue %s"
+                    .formatted(each.getTopic(), name))
+            .findAny()
+            .orElse("choose an earlier one from 'funes backup list'");
+    return "backup %s has no topic %s; %s".formatted(backup.id(), name, advice);
+  }
+
+  String name() {
+    return topic.name();
+  }
+
+  /** Identifies the mirror into which it is restored. */
+  String sourceId() {
+    return QueueRestoreApi.SOURCE_PREFIX + backup.id() + "/" + topic.topicId();
+  }
+
+  /** Returns the id of the backup in a {@link #sourceId}; empty for any other source. */
+  static Optional<String> backupOf(String sourceId) {
+    return sourceId.startsWith(QueueRestoreApi.SOURCE_PREFIX)
+        ? Optional.of(sourceId.split("/", -1)[1])
+        : Optional.empty();
+  }
+
+  /** Returns the state that a queue of the backup has in a partition. */
+  StateExport state(Queue queue, int partition) {
+    return StateExport.of(
+        queue,
+        partition,
+        partitions.get(partition).rows(),
+        (producerId, number) -> {
+          try {
+            return reader.isCommitted(producerId, number);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
+  }
+
+  /** Visits the batches of a partition that end after an offset. */
+  void forEachBatch(int partition, long from, Consumer<RecordBatch> visitor) throws IOException {
+    partitions.get(partition).read(from, (batches, _) -> batches.forEach(visitor));
+  }
+
+  /** Counts the records of a partition from one offset up to another. */
+  long count(int partition, long from, long to) throws IOException {
+    long[] count = {0};
+    forEachBatch(
+        partition,
+        from,
+        batch -> {
+          if (batch.baseOffset() >= from && batch.nextOffset() <= to) {
+            count[0] += batch.recordCount();
+          } else if (batch.baseOffset() < to) {
+            count[0] +=
+                batch.records(RecordBatch.UNCOMPRESSED_BYTES_MAX).stream()
+                    .filter(each -> each.offset() >= from && each.offset() < to)
+                    .count();
+          }
+        });
+    return count[0];
+  }
+}
