@@ -253,6 +253,19 @@ class RestoreDefaultsTest {
     }
   }
 
+  @Test
+  void aBackupShowsSecurityWithoutAnyUserOrProducer() throws Exception {
+    try (FileCluster cluster = cluster("source", 1)) {
+      cluster.home.run("security init --config %s", cluster.config).succeeded();
+      cluster.start(1);
+      cluster.run("topic create orders");
+      cluster.run("backup create");
+    }
+    try (FileCluster copy = cluster("copy", 1)) {
+      restore(copy, "latest --node 1").failedWith(ExitCode.FAILED, "'security: off'");
+    }
+  }
+
   private FileCluster cluster(String name, int nodes) throws IOException {
     return new FileCluster(
         directory.resolve(name),

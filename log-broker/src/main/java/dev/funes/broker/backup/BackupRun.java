@@ -47,7 +47,8 @@ final class BackupRun implements Runnable {
       LocalParts local,
       NodeStore store,
       BackupMeters meters,
-      InstantSource clock) {
+      InstantSource clock,
+      boolean isSecure) {
     /** True for a backup of this cluster, and not of another one that shares the store. */
     boolean isOwn(BackupManifest backup) {
       return backup.cluster().equals(routing.replica().placement().clusterId())
@@ -151,7 +152,8 @@ final class BackupRun implements Runnable {
                 update(next ->
                     next.setDoneBytes(next.getDoneBytes() + done)
                         .setUploadedBytes(next.getUploadedBytes() + uploaded)));
-    writer.add(MetadataBackup.FILE, "", bytes.length, ByteSource.of(bytes));
+    String identity = context.isSecure ? MetadataBackup.SECURE : "";
+    writer.add(MetadataBackup.FILE, identity, bytes.length, ByteSource.of(bytes));
     List<BackupFile> parts = new ArrayList<>(List.of(writer.finish()));
     groups.forEach(
         each -> parts.add(PartWriter.part(each.getListBytes(), each.getListChunksList())));

@@ -72,7 +72,8 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
       PeerClient peers,
       @Nullable StoreSettings settings,
       MeterRegistry registry,
-      InstantSource clock) {
+      InstantSource clock,
+      boolean isSecure) {
     NodeStore store = new NodeStore(routing.replica().self(), settings);
     BackupMeters meters = new BackupMeters(registry, store.isConfigured());
     var shared =
@@ -85,7 +86,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
             new Pacer(Pacer.NO_LIMIT, Duration.ofMillis(500)),
             meters);
     LocalParts local = new LocalParts(routing.replica(), shared);
-    this.context = new BackupRun.Context(routing, peers, local, store, meters, clock);
+    this.context = new BackupRun.Context(routing, peers, local, store, meters, clock, isSecure);
     this.last = new LastBackup(context, threads);
   }
 

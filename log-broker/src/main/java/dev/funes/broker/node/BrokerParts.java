@@ -343,7 +343,7 @@ public final class BrokerParts {
     this.sockets =
         new NodeSockets(replica.self(), registry, clock, replica.monitor().health()::cannotServe);
     this.connections = access.protect(new ClusterConnections(replica, sockets, peers));
-    this.backups = new Backups(routing, peers, objectStore, registry, clock);
+    this.backups = new Backups(routing, peers, objectStore, registry, clock, security != null);
     this.mover = new PartitionMover(routing, network.newClient());
     MoveMeters.register(registry, replica, mover);
     this.reports = new NodeReports(routing, peers, addresses, threads.requests());

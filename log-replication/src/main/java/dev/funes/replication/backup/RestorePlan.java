@@ -59,6 +59,7 @@ public final class RestorePlan implements StoredCluster {
   private final MetadataBackup original;
   private final long fingerprint;
   private final OffsetGap gap;
+  private final boolean isMarkedSecure;
   private final Placement placement;
   private final Set<Long> topicIds = new HashSet<>();
   private final Map<RaftGroupId, List<BackupFile>> files = new HashMap<>();
@@ -88,7 +89,10 @@ public final class RestorePlan implements StoredCluster {
     this.configured = configured;
     this.fingerprint = fingerprint(backupId, configured, label, gap);
     BackupChunks first = new BackupChunks(source, RaftGroupId.METADATA.value());
-    this.original = MetadataBackup.decode(read(first, first.files(backup), MetadataBackup.FILE));
+    List<BackupFile> metadataFiles = first.files(backup);
+    this.isMarkedSecure =
+        metadataFiles.stream().anyMatch(file -> file.identity().equals(MetadataBackup.SECURE));
+    this.original = MetadataBackup.decode(read(first, metadataFiles, MetadataBackup.FILE));
     this.placement = metadata(original.catalog()).placement();
     if (backup.parts().size() != original.dataRaftGroupCount() + 1) {
       throw StoreException.damaged(backup.id(), "it does not have every raft group");
@@ -202,7 +206,7 @@ public final class RestorePlan implements StoredCluster {
 
   @Override
   public boolean wasSecure() {
-    return original.showsSecurity();
+    return isMarkedSecure || original.showsSecurity();
   }
 
   /** Downloads one keyed state at a time into a temporary directory. */

@@ -17,6 +17,9 @@ public final class MetadataBackup {
   /** Its name in the backup. */
   public static final String FILE = MetadataSnapshot.FILE;
 
+  /** The identity of that file if the cluster had security. Older versions ignore it. */
+  public static final String SECURE = "secure";
+
   /**
    * The source went on allocating producer ids after the backup, and those producers may connect to
    * the restored cluster. If it allocated their ids again, it would drop records as duplicates.
