@@ -60,9 +60,10 @@ class BehaviorBaselineTest {
   void restoringABackupOfTheFirstReleaseChangesNoResult() throws Exception {
     unpackWithoutNode(LEVELS.getFirst());
     Path config = directory.resolve("cluster.yaml");
-    Files.writeString(config, Files.readString(config).replace("raft-groups: 1\n", ""));
+    Files.writeString(
+        config, Files.readString(config).replace("raft-groups: 1\n", "security: off\n"));
     try (Distribution funes = new Distribution(directory)) {
-      funes.run("restore latest --config cluster.yaml --node 1");
+      funes.run("restore latest --config cluster.yaml --node 1 --offset-gap 0 --allow-data-loss");
     }
 
     assertRepeats(List.of(UPGRADE), USE_RESULTS);

@@ -145,7 +145,7 @@ class StoredDataTest {
     Files.move(directory.resolve("store/tier"), directory.resolve("source-tier"));
     try (Distribution funes = new Distribution(directory)) {
       connect(funes, "127.0.0.1:17171");
-      funes.run("restore latest --config cluster.yaml --node 1");
+      funes.run("restore latest --config cluster.yaml --node 1 --offset-gap 0 --allow-data-loss");
 
       startNodes(funes, 1);
       assertPrintsWhatTheReleasedBuildPrinted(funes);
@@ -192,9 +192,11 @@ class StoredDataTest {
   void aBackupOfLevel18RestoresItsQueuesIdsAndProtection() throws Exception {
     unpack("data-level-18.tar.gz");
     Files.move(directory.resolve("node-1"), directory.resolve("source"));
+    Path config = directory.resolve("cluster.yaml");
+    Files.writeString(config, Files.readString(config) + "security: off\n");
     try (Distribution funes = new Distribution(directory)) {
       connect(funes, "127.0.0.1:17171");
-      funes.run("restore latest --config cluster.yaml --node 1 --offset-gap 0");
+      funes.run("restore latest --config cluster.yaml --node 1 --offset-gap 0 --allow-data-loss");
       // The stored time starts a hold, so that nothing has expired since the backup.
       Files.copy(
           directory.resolve("source/raft/clock"),
