@@ -3,6 +3,7 @@ package dev.funes.server;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.broker.move.PartitionRows;
+import dev.funes.broker.queue.engine.rows.RecoveredSlots;
 import dev.funes.broker.schema.SchemaIds;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
@@ -89,7 +90,8 @@ public final class NodeRecovery implements AutoCloseable {
                 new RecoveryPlan.NodeFiles(config.data(), config.raftData()),
                 files.work(),
                 tier,
-                PartitionRows::ofQueues));
+                PartitionRows::ofQueues,
+                new RecoveredSlots()));
     plan = prepared;
     prepared.prepare(gap);
     return prepared;

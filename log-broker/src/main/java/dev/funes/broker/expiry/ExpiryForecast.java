@@ -7,8 +7,8 @@ import dev.funes.broker.InternalNames;
 import dev.funes.broker.SessionKeys;
 import dev.funes.broker.policy.PolicySet;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
-import dev.funes.broker.queue.engine.rows.ReplicaRows;
-import dev.funes.broker.queue.engine.rows.StoredSummary;
+import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
+import dev.funes.broker.queue.engine.transfer.StateExport;
 import dev.funes.broker.queue.engine.window.DeadRows;
 import dev.funes.broker.share.ShareGroup;
 import dev.funes.broker.share.ShareGroupStore;
@@ -85,7 +85,7 @@ public final class ExpiryForecast {
         for (Queue queue : QueueDefinitions.stored(cluster.catalog(), topic.topicId())) {
           checkQueue(
               policies.applyTo(queue),
-              StoredSummary.read(new ReplicaRows(rows, queue.getQueueId()), id.partition()),
+              StateExport.of(queue, id.partition(), rows, (_, _) -> false).figures(),
               segments);
         }
       }
@@ -110,19 +110,20 @@ public final class ExpiryForecast {
     }
   }
 
-  private void checkQueue(Queue queue, StoredSummary summary, List<SegmentTimes> segments) {
+  private void checkQueue(Queue queue, QueuePartitionFigures figures, List<SegmentTimes> segments) {
     long ttlMillis = queue.getSettings().getTtlMillis();
     // The time to live of a delayed message starts later than its append.
     if (ttlMillis >= 0
         && !queue.getSettings().hasStream()
         && segments.stream()
-            .filter(each -> each.nextOffset() > summary.unsettledFrom())
-            .filter(each -> summary.hasWaiting() || !hadEnded(each.lastMillis(), ttlMillis))
+            .filter(each -> each.nextOffset() > figures.startOffset())
+            .filter(each -> figures.delayed() > 0 || !hadEnded(each.lastMillis(), ttlMillis))
             .anyMatch(each -> hasEnded(each.firstMillis(), ttlMillis))) {
       losses.add(
           "queue " + queue.getName() + " may have messages that are older than its time to live");
     }
-    if (hasEnded(summary.deadSinceMillis(), DeadRows.KEEP_MILLIS)) {
+    if (figures.progress().dead() > 0
+        && hasEnded(figures.progress().deadSinceMillis(), DeadRows.KEEP_MILLIS)) {
       losses.add("queue " + queue.getName() + " may have dead letters that are too old to keep");
     }
   }

@@ -166,7 +166,7 @@ record QueueInBackup(TopicInBackup source, Queue stored, BeginQueueRestoreReques
       StateExport state = source.state(queue, partition);
       source.forEachBatch(
           partition,
-          state.startOffset(),
+          state.figures().startOffset(),
           batch ->
               count[0] +=
                   batch.records(RecordBatch.UNCOMPRESSED_BYTES_MAX).stream()
@@ -191,7 +191,7 @@ record QueueInBackup(TopicInBackup source, Queue stored, BeginQueueRestoreReques
       if (state.dependsOnTransactions()) {
         source.forEachBatch(
             partition,
-            state.startOffset(),
+            state.figures().startOffset(),
             batch -> {
               if (batch.isTransactional()) {
                 state.notice(batch.producerId(), batch.baseOffset(), batch.nextOffset());

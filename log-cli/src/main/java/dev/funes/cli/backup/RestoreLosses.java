@@ -38,7 +38,7 @@ record RestoreLosses(Admin admin, TopicInBackup source, RestoreTarget target) {
       if (target.isKept() && !queue.isStream()) {
         Map<Integer, Long> held = new TreeMap<>();
         for (int partition = 0; partition < source.partitions().size(); partition++) {
-          held.put(partition, source.state(queue.stored(), partition).heldOffset());
+          held.put(partition, source.state(queue.stored(), partition).figures().heldOffset());
         }
         addRemoved(losses, queue.title(), held);
       }

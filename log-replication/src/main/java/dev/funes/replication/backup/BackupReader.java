@@ -6,7 +6,6 @@ import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.log.checkpoint.CheckpointStore;
 import dev.funes.log.checkpoint.ManifestPartition;
-import dev.funes.replication.checkpoint.Checkpointer;
 import dev.funes.replication.disk.DirectoryOperations;
 import dev.funes.replication.metadata.MetadataBackup;
 import dev.funes.state.GroupOffset;
@@ -153,22 +152,13 @@ public final class BackupReader implements Closeable {
     List<BackupFile> listed = chunks.files(backup);
     Path staged = directory.resolve(Integer.toString(group.value()));
     Map<String, BackupFile> files = new HashMap<>();
-    for (BackupFile file : listed) {
-      files.put(file.name(), file);
-      if (file.name().startsWith(Checkpointer.STATE + "/")) {
-        new GroupRestore(chunks, listed, staged)
-            .download(file, staged.resolve(file.name()), _ -> {});
-      }
-    }
+    listed.forEach(file -> files.put(file.name(), file));
     Map<PartitionId, ManifestPartition> partitions = new HashMap<>();
     CheckpointStore.manifest(RestorePlan.read(chunks, listed, CheckpointStore.MANIFEST))
         .partitions()
         .forEach(each -> partitions.put(new PartitionId(each.topicId(), each.partition()), each));
     return new Part(
-        chunks,
-        files,
-        partitions,
-        KeyedState.restore(staged.resolve(Checkpointer.STATE), staged.resolve("opened")));
+        chunks, files, partitions, new GroupRestore(chunks, listed, staged).openState());
   }
 
   @Override

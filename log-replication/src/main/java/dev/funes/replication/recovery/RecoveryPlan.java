@@ -64,7 +64,8 @@ public final class RecoveryPlan implements StoredCluster, AutoCloseable {
       NodeFiles source,
       NodeFiles target,
       @Nullable ObjectStore tier,
-      BiFunction<PartitionId, Catalog, List<RowRange>> queueRows) {}
+      BiFunction<PartitionId, Catalog, List<RowRange>> queueRows,
+      QueueSlotRows queueSlots) {}
 
   /** What the node has of a data Raft group. The time of its last change is 0 if there was none. */
   public record GroupSummary(
@@ -132,7 +133,7 @@ public final class RecoveryPlan implements StoredCluster, AutoCloseable {
                 groups.size())
             .withPartitions(partitions.run(groups));
     ClusterView view = former().with(placement, request.members);
-    new TransactionRepair(groups, view, catalog(), transactions, notes).run();
+    new TransactionRepair(groups, view, catalog(), transactions, request.queueSlots, notes).run();
     for (SurvivingGroup group : groups.values()) {
       tier.plan(group, namespace(group.id()), view, notes);
       if (group.isMissing()) {

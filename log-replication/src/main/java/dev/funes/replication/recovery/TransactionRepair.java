@@ -71,6 +71,7 @@ final class TransactionRepair {
   private final ClusterView view;
   private final Catalog catalog;
   private final TransactionHistory history;
+  private final SurvivingQueueSlots queueSlots;
   private final RecoveryNotes notes;
   private final Map<SlotKey, Slot> slots = new HashMap<>();
   private final Map<Long, String> ids = new HashMap<>();
@@ -86,7 +87,9 @@ final class TransactionRepair {
       ClusterView view,
       Catalog catalog,
       TransactionHistory history,
+      QueueSlotRows queueSlotRows,
       RecoveryNotes notes) {
+    this.queueSlots = new SurvivingQueueSlots(queueSlotRows);
     this.groups = groups;
     this.view = view;
     this.catalog = catalog;
@@ -126,7 +129,7 @@ final class TransactionRepair {
                 });
           }
         });
-    SurvivingQueueSlots.forEach(
+    queueSlots.forEach(
         group,
         view,
         catalog,
@@ -302,7 +305,7 @@ final class TransactionRepair {
                 switch (key.participant) {
                   case Participant.Partition(var id) -> new Command.CloseSlot(id, end);
                   case Participant.QueuePartition queue ->
-                      SurvivingQueueSlots.close(groupOf(queue), queue, end);
+                      queueSlots.close(groupOf(queue), queue, end);
                   case Participant.Group(var name) -> new GroupCommand.CloseGroupSlot(name, end);
                 });
         notes.repair(

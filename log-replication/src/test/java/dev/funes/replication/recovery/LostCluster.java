@@ -21,7 +21,6 @@ import dev.funes.replication.command.Command;
 import dev.funes.replication.command.DataEntry;
 import dev.funes.replication.command.GroupCommand;
 import dev.funes.replication.command.Outcome;
-import dev.funes.replication.command.RowCommand;
 import dev.funes.replication.command.TestCommands;
 import dev.funes.replication.command.TransactionCommand;
 import dev.funes.replication.command.TransactionOutcome;
@@ -235,12 +234,8 @@ final class LostCluster implements AutoCloseable {
 
     private Command store(Participant.QueuePartition queue, QueueSlot slot) {
       StateHarness replica = requireNonNull(states.get(queue.raftGroup(PLACEMENT)));
-      byte[] key = QueueSlot.key(queue.id().partition(), slot.producerId());
-      return new RowCommand.ChangeRows(
-          QUEUE_ID,
-          new OwnedRows(replica.state.keyed().rows()).version(QUEUE_ID),
-          List.of(new RowCommand.Row(key, slot.encode())),
-          List.of());
+      return new SimulatedSlotRows()
+          .write(new OwnedRows(replica.state.keyed().rows()), queue, slot);
     }
 
     private void coordinate(TransactionCommand command) {

@@ -52,7 +52,9 @@ final class Survivor implements AutoCloseable {
       group.replay(log, history::read);
       group.enterTerm(LostCluster.TERM + 1);
     }
-    new TransactionRepair(groups, LostCluster.VIEW, LostCluster.CATALOG, history, notes).run();
+    new TransactionRepair(
+            groups, LostCluster.VIEW, LostCluster.CATALOG, history, new SimulatedSlotRows(), notes)
+        .run();
     Map<PartitionId, Long> ends = new HashMap<>();
     LostCluster.TOPIC.partitions().forEach(id -> ends.put(id, END_OFFSET));
     for (SurvivingGroup group : groups.values()) {
@@ -108,9 +110,11 @@ final class Survivor implements AutoCloseable {
 
   private static @Nullable QueueSlot slot(
       StateHarness replica, Participant.QueuePartition queue, long producerId) {
-    byte[] key = QueueSlot.key(queue.id().partition(), producerId);
-    byte[] value = new OwnedRows(replica.state.keyed().rows()).get(queue.queueId(), key);
-    return value == null ? null : QueueSlot.decode(key, value);
+    return new SimulatedSlotRows()
+        .read(new OwnedRows(replica.state.keyed().rows()), queue).stream()
+            .filter(slot -> slot.producerId() == producerId)
+            .findAny()
+            .orElse(null);
   }
 
   /** The slots that would block readers, or keep the records of a queue leased. */
@@ -136,8 +140,8 @@ final class Survivor implements AutoCloseable {
           .scan(
               LostCluster.QUEUE_ID,
               new byte[0],
-              (key, value) -> {
-                QueueSlot slot = QueueSlot.decode(key, value);
+              (_, value) -> {
+                QueueSlot slot = SimulatedSlotRows.decode(value);
                 if (slot.isOpen()) {
                   open.add(slot);
                 }

@@ -3,6 +3,7 @@ package dev.funes.broker.queue.engine.partition;
 import dev.funes.broker.queue.engine.rows.HolderNames;
 import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.broker.queue.engine.rows.RowKeys;
+import dev.funes.broker.queue.engine.rows.RowValues;
 import dev.funes.broker.queue.engine.rows.StoredRows;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.step.QueueStep;
@@ -122,14 +123,14 @@ public final class StagedSettlements {
     if (before == null) {
       sweep(step);
     }
-    rows.put(key(slot.producerId()), slot.encode());
+    rows.put(key(slot.producerId()), RowValues.of(slot));
   }
 
   /** Each new slot checks some others, so the rows do not grow with the producers of the past. */
   private void sweep(QueueStep step) {
     List<StoredRows.Entry> some = rows.scan(key(sweepFrom), key(Long.MAX_VALUE), SWEPT_SLOTS);
     for (StoredRows.Entry row : some) {
-      QueueSlot slot = QueueSlot.decode(row.key(), row.value());
+      QueueSlot slot = RowValues.slot(row);
       if (!slot.isOpen()
           && !closing.contains(slot.producerId())
           && step.nowMillis() - slot.millis() > CLOSED_MILLIS_MIN) {
@@ -146,11 +147,11 @@ public final class StagedSettlements {
 
   private @Nullable QueueSlot slot(long producerId) {
     byte[] value = rows.get(key(producerId));
-    return value == null ? null : QueueSlot.decode(key(producerId), value);
+    return value == null ? null : RowValues.slot(new StoredRows.Entry(key(producerId), value));
   }
 
   private byte[] key(long producerId) {
-    return QueueSlot.key(state.partition(), producerId);
+    return RowKeys.of(state.partition(), RowKeys.SLOT, producerId);
   }
 
   private static long producerOf(String holder) {

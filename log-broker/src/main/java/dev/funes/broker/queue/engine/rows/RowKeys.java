@@ -8,8 +8,7 @@ import java.util.Arrays;
 /**
  * The keys of a state machine's rows, which are a stored format. A key is the partition (4 bytes),
  * the kind of row (1 byte) and up to two numbers (8 bytes each), all big-endian and not negative.
- * {@link dev.funes.transaction.QueueSlot} adds the kind {@code s}. The package {@code transfer}
- * must carry whatever a new kind stores, or a restore loses it.
+ * The package {@code transfer} must carry whatever a new kind stores, or a restore loses it.
  */
 public final class RowKeys {
   /** One row for the partition. */
@@ -62,6 +61,9 @@ public final class RowKeys {
 
   /** One row for a partition with cancelled records. */
   public static final byte CANCELLED_TOTALS = 'z';
+
+  /** By producer id: the slot of its latest transaction. */
+  public static final byte SLOT = 's';
 
   private static final int DUE_BITS = 48;
   private static final byte SOLE_CONSUMER = 'c';

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.proto.v1.DeadLetterReason;
+import dev.funes.transaction.QueueSlot;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -279,6 +280,20 @@ public final class RowValues {
     ByteBuffer in = reader(value);
     return new CancelledTotals(
         in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
+  }
+
+  public static byte[] of(QueueSlot slot) {
+    return writer(2 * Long.BYTES + 1)
+        .putLong(slot.number())
+        .put(code(slot.status()))
+        .putLong(slot.millis())
+        .array();
+  }
+
+  public static QueueSlot slot(StoredRows.Entry row) {
+    ByteBuffer in = reader(row.value());
+    return new QueueSlot(
+        RowKeys.offset(row.key()), in.getLong(), QueueSlot.Status.values()[in.get()], in.getLong());
   }
 
   /** The value of a row whose key says everything. */

@@ -1,6 +1,7 @@
 package dev.funes.broker.queue.engine.transfer;
 
 import dev.funes.broker.queue.engine.log.QueuePartitionLog;
+import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
 import dev.funes.broker.queue.engine.partition.QueuePartitionState;
 import dev.funes.broker.queue.engine.rows.HolderNames;
 import dev.funes.broker.queue.engine.rows.PurgedTail;
@@ -60,14 +61,9 @@ public final class StateExport {
     return new StateExport(queue, partition, new ReplicaRows(rows, queue.getQueueId()), decisions);
   }
 
-  /** The lowest offset that the queue needs for an unsettled record or a dead letter. */
-  public long heldOffset() {
-    return state.figures().heldOffset();
-  }
-
-  /** The lowest offset that is not settled. */
-  public long startOffset() {
-    return state.figures().startOffset();
+  /** No time has passed, so every waiting record counts as delayed. */
+  public QueuePartitionFigures figures() {
+    return state.figures();
   }
 
   /**
@@ -89,7 +85,7 @@ public final class StateExport {
     return !state.purged().tail().open().isEmpty();
   }
 
-  /** Takes the batches of committed transactions from the {@link #startOffset} on, in order. */
+  /** Takes the batches of committed transactions from the first unsettled record on, in order. */
   public void notice(long producerId, long from, long to) {
     PurgedTail tail = state.purged().tail();
     if (from < tail.to() && tail.isOfOpenTransaction(producerId, from)) {

@@ -11,6 +11,7 @@ import dev.funes.broker.queue.engine.rows.HolderNames;
 import dev.funes.broker.queue.engine.rows.QueueProgress;
 import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.broker.queue.engine.rows.RowKeys;
+import dev.funes.broker.queue.engine.rows.RowValues;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.transfer.StateExport;
 import dev.funes.broker.queue.engine.transfer.StateImport;
@@ -177,7 +178,8 @@ record RestoreComparison(QueueFixture queue, Random random, StateExport.Decision
       var closed =
           new QueueSlot(
               slot.producerId(), slot.number(), QueueSlot.Status.COMMITTED, slot.millis());
-      original.rows.put(QueueSlot.key(state.partition(), slot.producerId()), closed.encode());
+      original.rows.put(
+          RowKeys.of(state.partition(), RowKeys.SLOT, slot.producerId()), RowValues.of(closed));
       return true;
     }
     return slot != null && slot.status() == QueueSlot.Status.COMMITTED;

@@ -223,11 +223,11 @@ final class RowFormatTest {
   @Test
   void transactionSlotsKeepTheirLayout() {
     var slot = new QueueSlot(5, 6, QueueSlot.Status.ABORTED, 7);
-    assertThat(HexFormat.of().formatHex(QueueSlot.key(1, 5)))
+    assertThat(HexFormat.of().formatHex(RowKeys.of(1, RowKeys.SLOT, 5)))
         .isEqualTo("00000001" + "73" + "0000000000000005");
-    assertThat(HexFormat.of().formatHex(slot.encode()))
+    assertThat(HexFormat.of().formatHex(RowValues.of(slot)))
         .isEqualTo("01" + "0000000000000006" + "02" + "0000000000000007");
-    assertThat(QueueSlot.decode(QueueSlot.key(1, 5), slot.encode())).isEqualTo(slot);
+    assertThat(RowValues.slot(row(5, RowValues.of(slot)))).isEqualTo(slot);
     assertThat(QueueSlot.Status.values())
         .extracting(Enum::name)
         .containsExactly("OPEN", "COMMITTED", "ABORTED");
