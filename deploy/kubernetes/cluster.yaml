@@ -1,6 +1,5 @@
 # The Funes configuration. Each pod runs the node that has its DNS name as host.
 cluster: kubernetes
-new-cluster-needs-all-nodes: true
 data: /var/lib/funes/node-{id}
 bind: 0.0.0.0
 
