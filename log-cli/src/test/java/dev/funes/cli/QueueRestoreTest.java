@@ -390,10 +390,12 @@ class QueueRestoreTest {
             .setLast(true)
             .setHead(QueueStateHead.newBuilder().setNextOffset(1));
 
-    assertThatThrownBy(() -> restores.write(replaced, page.build().toByteArray()))
+    assertThatThrownBy(() -> restores.write("partial", replaced, page.build().toByteArray()))
         .hasMessageContaining("has ended");
-    restores.write(id, page.build().toByteArray());
-    assertThatThrownBy(() -> restores.finish(List.of(id)))
+    assertThatThrownBy(() -> restores.write("other", id, page.build().toByteArray()))
+        .hasMessageContaining("has ended");
+    restores.write("partial", id, page.build().toByteArray());
+    assertThatThrownBy(() -> restores.finish("partial", List.of(id)))
         .hasMessageContaining("partition 1 of queue partial lacks its last page");
     assertThat(admin.queues().list("partial")).isEmpty();
     var replica = CLUSTER.node(1).replica();
@@ -405,11 +407,12 @@ class QueueRestoreTest {
     run("topic move partial:0 --to-raft-group " + target);
     await().atMost(WAIT).until(() -> replica.placement().raftGroupOf(moved).value() == target);
     restores.write(
+        "partial",
         id,
         page.setPartition(1).setHead(QueueStateHead.getDefaultInstance()).build().toByteArray());
 
-    assertThat(restores.finish(List.of(id))).map(QueueInfo::id).containsExactly(id);
-    assertThat(restores.finish(List.of(id))).as("a repetition").hasSize(1);
+    assertThat(restores.finish("partial", List.of(id))).map(QueueInfo::id).containsExactly(id);
+    assertThat(restores.finish("partial", List.of(id))).as("a repetition").hasSize(1);
     assertThat(run("queue consume partial -e").lines()).containsExactly("open");
   }
 

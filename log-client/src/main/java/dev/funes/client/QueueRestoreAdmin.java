@@ -42,10 +42,11 @@ public final class QueueRestoreAdmin {
    *
    * @param page a {@code QueueStatePage}
    */
-  public void write(long restoreId, byte[] page) {
+  public void write(String topic, long restoreId, byte[] page) {
     calls.call(
         QueueRestoreServiceGrpc.getWriteQueueStateMethod(),
         WriteQueueStateRequest.newBuilder()
+            .setTopic(topic)
             .setRestoreId(restoreId)
             .setPage(EncodedMessages.parse(QueueStatePage.parser(), page, "page"))
             .build(),
@@ -57,11 +58,14 @@ public final class QueueRestoreAdmin {
    *
    * @throws FunesException QUEUE_EXISTS; INVALID_ARGUMENT if a partition lacks its last page
    */
-  public List<QueueInfo> finish(List<Long> restoreIds) {
+  public List<QueueInfo> finish(String topic, List<Long> restoreIds) {
     return calls
         .call(
             QueueRestoreServiceGrpc.getFinishQueueRestoresMethod(),
-            FinishQueueRestoresRequest.newBuilder().addAllRestoreIds(restoreIds).build(),
+            FinishQueueRestoresRequest.newBuilder()
+                .setTopic(topic)
+                .addAllRestoreIds(restoreIds)
+                .build(),
             FEATURE)
         .getQueuesList()
         .stream()

@@ -54,14 +54,14 @@ record AuthorizedQueueRestores(
   @Override
   public CompletableFuture<WriteQueueStateResponse> write(
       RequestContext context, WriteQueueStateRequest request) {
-    return needs(context, List.of(request.getRestoreId()))
+    return needs(context, request.getTopic(), List.of(request.getRestoreId()))
         .thenCompose(needs -> guard.call(context, needs, () -> restores.write(context, request)));
   }
 
   @Override
   public CompletableFuture<FinishQueueRestoresResponse> finish(
       RequestContext context, FinishQueueRestoresRequest request) {
-    return needs(context, request.getRestoreIdsList())
+    return needs(context, request.getTopic(), request.getRestoreIdsList())
         .thenCompose(needs ->
             guard.call(
                 context,
@@ -82,19 +82,17 @@ record AuthorizedQueueRestores(
 
   /** A repeated request may name a finished queue, whose definition it then gets. */
   private CompletableFuture<List<RequiredPermission>> needs(
-      RequestContext context, List<Long> ids) {
+      RequestContext context, String topic, List<Long> ids) {
     return guard
-        .authorizer()
-        .ready(context)
-        .thenCompose(_ -> catalog.sync())
+        .call(context, RequiredPermission.onTopic(Operation.ALTER, topic), catalog::sync)
         .thenApply(current ->
             ids.stream()
                 .distinct()
                 .limit(QueueDefinitions.QUEUES_PER_TOPIC_MAX)
                 .flatMap(id -> {
-                  Queue finished = queues.byId(id);
+                  Queue finished = queues.byId(topic, id);
                   return (finished == null
-                          ? needs(context, PendingRestore.require(current, id).request())
+                          ? needs(context, PendingRestore.require(current, topic, id).request())
                           : onQueue(
                               ShareQueues.ownerOf(finished).orElse(finished.getName()),
                               finished.getTopic()))
@@ -136,7 +134,7 @@ record AuthorizedQueueRestores(
   private static List<RequiredPermission> onQueue(String queueOrShareGroup, String topic) {
     return List.of(
         RequiredPermission.onGroup(Operation.READ, queueOrShareGroup),
-        RequiredPermission.onTopic(Operation.READ, topic).shownAs("the topic of the queue"),
-        RequiredPermission.onTopic(Operation.ALTER, topic).shownAs("the topic of the queue"));
+        RequiredPermission.onTopic(Operation.READ, topic),
+        RequiredPermission.onTopic(Operation.ALTER, topic));
   }
 }

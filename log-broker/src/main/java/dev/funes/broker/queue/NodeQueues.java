@@ -213,8 +213,10 @@ public final class NodeQueues implements AutoCloseable {
     return known == null ? null : known.getTopic();
   }
 
-  public @Nullable Queue byId(long queueId) {
-    return definitions.lookup().byId(queueId);
+  /** Returns null unless a queue of the topic has the id. */
+  public @Nullable Queue byId(String topic, long queueId) {
+    Queue known = definitions.lookup().byId(queueId);
+    return known != null && known.getTopic().equals(topic) ? known : null;
   }
 
   /** See {@link dev.funes.broker.QueueLookup#isDeadLetterTarget}. */

@@ -67,7 +67,8 @@ public final class QueueRestores implements QueueRestoreApi {
         .catalog()
         .sync()
         .thenCompose(catalog -> {
-          QueueLayout layout = layout(PendingRestore.require(catalog, request.getRestoreId()));
+          QueueLayout layout =
+              layout(PendingRestore.require(catalog, request.getTopic(), request.getRestoreId()));
           int partition = request.getPage().getPartition();
           if (partition < 0 || partition >= layout.partitionCount()) {
             throw new BrokerException(
@@ -101,8 +102,8 @@ public final class QueueRestores implements QueueRestoreApi {
             finish(
                 context,
                 ids.stream()
-                    .filter(id -> broker.queueLookup().byId(id) == null)
-                    .map(id -> PendingRestore.require(catalog, id))
+                    .filter(id -> node.byId(request.getTopic(), id) == null)
+                    .map(id -> PendingRestore.require(catalog, request.getTopic(), id))
                     .toList()))
         .thenCompose(_ -> Futures.results(ids.stream().map(broker.queueLookup()::find).toList()))
         .thenApply(queues -> FinishQueueRestoresResponse.newBuilder().addAllQueues(queues).build());

@@ -198,7 +198,8 @@ record QueueInBackup(TopicInBackup source, Queue stored, BeginQueueRestoreReques
               }
             });
       }
-      state.forEachPage(page -> restores.write(restoreId, page.toByteArray()));
+      state.forEachPage(
+          page -> restores.write(request.getQueue().getTopic(), restoreId, page.toByteArray()));
     }
   }
 }

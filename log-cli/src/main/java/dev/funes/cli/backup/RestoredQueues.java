@@ -19,6 +19,7 @@ import java.util.function.Consumer;
  */
 final class RestoredQueues {
   private final Admin admin;
+  private final String topic;
   private final List<String> plan = new ArrayList<>();
 
   /** The queues to create. */
@@ -32,6 +33,7 @@ final class RestoredQueues {
   /** Checks the names, and writes nothing. */
   RestoredQueues(Admin admin, TopicInBackup source, RestoreTarget target, QueueChoice choice) {
     this.admin = admin;
+    this.topic = target.topic();
     List<QueueInfo> live = admin.queues().listDefinitions();
     for (QueueInBackup queue : choice.available(source, target.topic())) {
       QueueInfo existing = live.stream().filter(queue::matches).findAny().orElse(null);
@@ -113,7 +115,7 @@ final class RestoredQueues {
 
   void finish(Consumer<String> out) {
     if (!missing.isEmpty()) {
-      admin.queues().restores().finish(restoreIds);
+      admin.queues().restores().finish(topic, restoreIds);
       missing.forEach(each -> out.accept("restored " + each.title()));
     }
   }

@@ -162,6 +162,15 @@ final class EveryRpcTest {
               rpc("PurgeQueue", QUEUE, READ_GROUP),
               rpc("RemoveMessages", QUEUE + " key: 'k'", READ_GROUP),
               rpc("RewindQueue", QUEUE, READ_GROUP),
+              rpc(
+                  "BeginQueueRestore",
+                  "queue {name: '$group' topic: '$topic'}",
+                  READ_GROUP,
+                  READ_TOPIC,
+                  "ALTER topic $topic"),
+              // SecureTopicRestoreTest covers the permissions that depend on the queue.
+              rpc("WriteQueueState", "topic: '$topic'", "ALTER topic $topic"),
+              rpc("FinishQueueRestores", "topic: '$topic'", "ALTER topic $topic"),
               rpc("DescribeExchange", NAME, "DESCRIBE topic exchange.$topic"),
               rpc("ListSessions", "", "DESCRIBE cluster *"),
               rpc("DeleteSession", "client_id: '$group'", "ALTER cluster *"),

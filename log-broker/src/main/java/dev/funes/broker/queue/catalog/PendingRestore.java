@@ -12,7 +12,6 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.BeginQueueRestoreRequest;
 import dev.funes.proto.v1.Mirror;
 import dev.funes.proto.v1.Queue;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A queue whose restore is not finished. Its catalog entry owns rows, but nothing runs or lists it.
@@ -20,27 +19,32 @@ import org.jspecify.annotations.Nullable;
  * @param request as it was checked and completed
  */
 public record PendingRestore(CatalogEntry entry, BeginQueueRestoreRequest request) {
-  /** Returns null unless the id is that of an unfinished restore. */
-  public static @Nullable PendingRestore find(Catalog catalog, long id) {
-    CatalogEntry entry = catalog.get(id);
-    return entry == null || entry.key().kind() != CatalogKind.QUEUE_RESTORE
-        ? null
-        : new PendingRestore(entry, parse(BeginQueueRestoreRequest.parser(), entry));
-  }
-
   /** Throws UNKNOWN_QUEUE unless the id is that of an unfinished restore. */
   public static PendingRestore require(Catalog catalog, long id) {
-    PendingRestore found = find(catalog, id);
-    if (found == null) {
-      throw new BrokerException(
-          BrokerErrors.of(
-                  ErrorCode.UNKNOWN_QUEUE,
-                  "restore "
-                      + id
-                      + " has ended: another restore of its queue has begun, or its topic was deleted")
-              .withField("restore_id"));
+    CatalogEntry entry = catalog.get(id);
+    if (entry == null || entry.key().kind() != CatalogKind.QUEUE_RESTORE) {
+      throw ended(id);
+    }
+    return new PendingRestore(entry, parse(BeginQueueRestoreRequest.parser(), entry));
+  }
+
+  /** A restore of another topic gives the same error, which reveals nothing about it. */
+  public static PendingRestore require(Catalog catalog, String topic, long id) {
+    PendingRestore found = require(catalog, id);
+    if (!found.request.getQueue().getTopic().equals(topic)) {
+      throw ended(id);
     }
     return found;
+  }
+
+  private static BrokerException ended(long id) {
+    return new BrokerException(
+        BrokerErrors.of(
+                ErrorCode.UNKNOWN_QUEUE,
+                "restore "
+                    + id
+                    + " has ended: another restore of its queue has begun, or its topic was deleted")
+            .withField("restore_id"));
   }
 
   /**

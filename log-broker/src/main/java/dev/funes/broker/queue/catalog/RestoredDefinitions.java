@@ -60,23 +60,20 @@ public record RestoredDefinitions(
         });
   }
 
-  /** Turns the restores into queues with one change, so that no queue runs before another. */
+  /**
+   * Turns restores of one topic into queues with one change, so that no queue runs before another.
+   */
   public CompletableFuture<Void> finish(List<PendingRestore> restores) {
+    Topic topic = topicOf(restores.getFirst().queue());
+    definitions.requireRoom(topic, restores.size());
+    QueueRules.require(
+        restores.stream().filter(each -> each.queue().getOwnsTopic()).count() <= 1,
+        "topic_use",
+        "be OWNS for at most one queue of a topic");
     CatalogChange change = CatalogChange.NONE;
     for (PendingRestore each : restores) {
       Queue queue = each.queue();
-      Topic topic = topicOf(queue);
       requireFree(each.request(), topic);
-      List<Queue> beside =
-          restores.stream()
-              .map(PendingRestore::queue)
-              .filter(other -> other.getTopicId() == topic.topicId())
-              .toList();
-      definitions.requireRoom(topic, beside.size());
-      QueueRules.require(
-          beside.stream().filter(Queue::getOwnsTopic).count() <= 1,
-          "topic_use",
-          "be OWNS for at most one queue of a topic");
       change =
           change.rename(
               each.entry(),
