@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** A topic as a backup has it. It is valid while the reader is open. */
 record TopicInBackup(
@@ -43,7 +42,7 @@ record TopicInBackup(
   private static String notFound(BackupManifest backup, BackupReader reader, String name) {
     CatalogEntry queue = reader.catalog().get(CatalogKind.QUEUE, name);
     String advice =
-        Stream.ofNullable(queue)
+        Optional.ofNullable(queue).stream()
             .flatMap(entry -> QueueDefinitions.stored(reader.catalog(), entry.topicId()).stream())
             .map(each ->
                 "for the queue of that name, restore topic %s with --queue %s"

@@ -55,9 +55,7 @@ record RestoreComparison(QueueFixture queue, Random random, StateExport.Decision
     int first = Arrays.mismatch(actual.toArray(), expected.toArray());
     if (first >= 0) {
       assertThat(actual.stream().skip(first).limit(5).toList())
-          .as(
-              "observation %d, window capacity %d, %s",
-              first, queue.windowCapacity, queue.queue.toString().replaceAll("\s+", " "))
+          .as("observation %d, window capacity %d, %s", first, queue.windowCapacity, queue.queue)
           .isEqualTo(expected.stream().skip(first).limit(5).toList());
     }
   }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -167,7 +168,9 @@ final class RestoreModelTest {
   private void disturb(int partition, MemoryLog log) {
     switch (random.nextInt(6)) {
       case 0 -> {
-        log.trim(Math.min(log.end(), Math.min(anyOffset(log), anyOffset(log))));
+        log.trim(
+            Math.min(
+                log.end(), LongStream.generate(() -> anyOffset(log)).limit(2).min().orElseThrow()));
         queue.run(); // Only a leader that has seen an offset gap knows it after a trim.
       }
       case 1 -> log.compact(anyOffset(log));
