@@ -2,7 +2,6 @@ package dev.funes.broker.queue.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.call.InspectCall;
 import dev.funes.broker.queue.engine.call.RedriveCall;
 import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Restores the stored state of a queue, and requires the same deliveries, dead letters, figures and
@@ -154,11 +154,19 @@ record RestoreComparison(QueueFixture queue, Random random, StateExport.Decision
   }
 
   /**
-   * The end of a group's lease moves other records of the group into memory, which changes the
-   * order between groups. {@link PassedRecordsModelTest} checks restored groups that stay on disk.
+   * The end of a key's lease may move other records of the key into memory, which changes the order
+   * between keys and how far the queue reads ahead. {@link PassedRecordsModelTest} checks such keys
+   * while they stay on disk.
    */
-  private static void loadGroups(QueueFixture observed) {
-    if (QueueAttributes.hasMessageGroups(observed.queue)) {
+  private void loadAllIfKeysWereLeased(QueueFixture observed) {
+    boolean hadLeasedKey =
+        queue.load().partitions().stream()
+            .flatMap(state ->
+                Stream.concat(
+                    state.window().from(0).stream(),
+                    state.passed().from(0, Integer.MAX_VALUE).stream()))
+            .anyMatch(range -> range.key() != 0 && range.state() == UnsettledRange.State.LEASED);
+    if (hadLeasedKey) {
       observed.windowCapacity = Long.MAX_VALUE / 2;
       for (QueuePartitionState state : observed.machine.partitions()) {
         for (UnsettledRange range : state.passed().from(0, Integer.MAX_VALUE)) {
@@ -197,7 +205,7 @@ record RestoreComparison(QueueFixture queue, Random random, StateExport.Decision
   private List<String> observe(QueueFixture observed, long seed) {
     List<String> seen = new ArrayList<>();
     Random script = new Random(seed);
-    loadGroups(observed);
+    loadAllIfKeysWereLeased(observed);
     observed.run();
     describe(observed, seen);
     for (int round = 0; round < 12; round++) {
