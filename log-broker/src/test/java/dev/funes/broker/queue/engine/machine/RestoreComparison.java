@@ -167,7 +167,6 @@ record RestoreComparison(QueueFixture queue, Random random, StateExport.Decision
                     state.passed().from(0, Integer.MAX_VALUE).stream()))
             .anyMatch(range -> range.key() != 0 && range.state() == UnsettledRange.State.LEASED);
     if (hadLeasedKey) {
-      observed.windowCapacity = Long.MAX_VALUE / 2;
       for (QueuePartitionState state : observed.machine.partitions()) {
         for (UnsettledRange range : state.passed().from(0, Integer.MAX_VALUE)) {
           state.window().add(state.passed().extract(range, range.from(), range.to()));
@@ -205,6 +204,8 @@ record RestoreComparison(QueueFixture queue, Random random, StateExport.Decision
   private List<String> observe(QueueFixture observed, long seed) {
     List<String> seen = new ArrayList<>();
     Random script = new Random(seed);
+    // In a full window, the order of due and requeued records depends on what took its room before.
+    observed.windowCapacity = Long.MAX_VALUE / 2;
     loadAllIfKeysWereLeased(observed);
     observed.run();
     describe(observed, seen);
