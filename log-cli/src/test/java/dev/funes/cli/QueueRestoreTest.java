@@ -215,6 +215,25 @@ class QueueRestoreTest {
   }
 
   @Test
+  void aQueueOfAVirtualHostIsFoundAndGetsItsBindingOnceTheExchangeExists() {
+    String exchange = "exchanges: [{name: sales, vhost: shop, type: fanout}]\n";
+    apply(
+        exchange
+            + "queues: [{name: sold, vhost: shop, amqp: {durable: true}}]\nbindings: [{exchange: sales, vhost: shop, queue: sold}]");
+    run("backup create");
+    run("queue delete sold --vhost shop --yes");
+    run("exchange delete sales --vhost shop --yes");
+
+    restore("sold").failedWith(ExitCode.NOT_FOUND, "add --vhost shop");
+    assertThat(restore("sold --vhost shop").succeeded().text())
+        .contains("left out: binding of queue sold", "again with --queues");
+    apply(exchange);
+    restore("sold --vhost shop --queues").succeeded();
+
+    assertThat(run("exchange describe sales --vhost shop").text()).contains("sold");
+  }
+
+  @Test
   void aQueueAndAGroupReturnOntoTheirTopic() {
     run("topic create orders");
     run("queue create billing --topic orders");

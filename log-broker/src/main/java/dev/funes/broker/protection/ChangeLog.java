@@ -86,7 +86,16 @@ public final class ChangeLog {
   public static void dropped(RequestContext context, String action, Queue queue) {
     boolean isRoutine =
         QueueAttributes.isTemporary(queue) || context.principal().kind() == Principal.Kind.NODE;
-    write(isRoutine ? Level.DEBUG : Level.INFO, context, action + " queue " + queue.getName());
+    write(isRoutine ? Level.DEBUG : Level.INFO, context, action + " queue " + title(queue));
+  }
+
+  /** People search the log for the name that their client uses, which the stored name may hide. */
+  static String title(Queue queue) {
+    String declared = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, queue.getName());
+    String host = queue.getAttributesOrDefault(QueueAttributes.VIRTUAL_HOST, "/");
+    return declared.equals(queue.getName())
+        ? declared
+        : "%s (%s in virtual host %s)".formatted(queue.getName(), declared, host);
   }
 
   /** A policy is null before its creation and after its deletion. */

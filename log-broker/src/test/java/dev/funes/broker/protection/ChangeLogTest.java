@@ -2,6 +2,7 @@ package dev.funes.broker.protection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
@@ -33,5 +34,16 @@ class ChangeLogTest {
 
     assertThat(ChangeLog.differences(before, after.build()))
         .isEqualTo("dead_letters {action: KEEP} -> {action: DISCARD}, ttl_millis -1 -> 5");
+  }
+
+  @Test
+  void namesAQueueAsItsClientsDo() {
+    Queue.Builder queue = Queue.newBuilder().setName("jobs-1f");
+    assertThat(ChangeLog.title(queue.build())).isEqualTo("jobs-1f");
+
+    queue.putAttributes(QueueAttributes.DECLARED_NAME, "jobs/eu");
+    queue.putAttributes(QueueAttributes.VIRTUAL_HOST, "shop");
+
+    assertThat(ChangeLog.title(queue.build())).isEqualTo("jobs-1f (jobs/eu in virtual host shop)");
   }
 }

@@ -11,11 +11,13 @@ import dev.funes.client.FunesException;
 import dev.funes.client.NewBinding;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.BindingRequest;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.StoredBinding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -69,7 +71,9 @@ final class RestoredBindings {
           throw e;
         }
         denied += e.code() == ErrorCode.PERMISSION_DENIED ? 1 : 0;
-        out.accept("left out: " + title(each) + ": " + e.getMessage());
+        out.accept(
+            "left out: %s: %s; correct that, and run the command again with --queues"
+                .formatted(title(each), e.getMessage()));
       }
     }
   }
@@ -83,11 +87,15 @@ final class RestoredBindings {
     }
   }
 
-  private static String title(BindingRequest binding) {
-    return "binding of queue %s to exchange %s with key '%s'"
+  private static String title(BindingRequest request) {
+    Binding binding = request.getBinding();
+    return "binding of queue %s to exchange %s with key '%s'%s"
         .formatted(
-            binding.getBinding().getDestination(),
-            binding.getExchange(),
-            binding.getBinding().getRoutingKey());
+            binding.getDestination(),
+            request.getExchange(),
+            binding.getRoutingKey(),
+            binding.getArgumentsCount() == 0
+                ? ""
+                : " and arguments " + new TreeMap<>(binding.getArgumentsMap()));
   }
 }

@@ -1,10 +1,13 @@
 package dev.funes.cli.backup;
 
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueRestoreApi;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.queue.engine.transfer.StateExport;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.PartitionId;
@@ -38,18 +41,30 @@ record TopicInBackup(
     return new TopicInBackup(backup, reader, topic, partitions);
   }
 
-  /** A queue may read a topic with another name. */
+  /** People know a queue by its own name, which may not be that of its topic. */
   private static String notFound(BackupManifest backup, BackupReader reader, String name) {
-    CatalogEntry queue = reader.catalog().get(CatalogKind.QUEUE, name);
+    Catalog catalog = reader.catalog();
     String advice =
-        Optional.ofNullable(queue).stream()
-            .flatMap(entry -> QueueDefinitions.stored(reader.catalog(), entry.topicId()).stream())
-            .map(each ->
-                "for the queue of that name, restore topic %s with --queue %s"
-                    .formatted(each.getTopic(), name))
-            .findAny()
+        catalog.scan(CatalogKind.QUEUE, "").stream()
+            .map(CatalogEntry::topicId)
+            .distinct()
+            .flatMap(topicId -> QueueDefinitions.stored(catalog, topicId).stream())
+            .flatMap(queue -> advice(queue, name).stream())
+            .findFirst()
             .orElse("choose an earlier one from 'funes backup list'");
-    return "backup %s has no topic %s; %s".formatted(backup.id(), name, advice);
+    return Terminal.printable("backup %s has no topic %s; %s".formatted(backup.id(), name, advice));
+  }
+
+  private static Optional<String> advice(Queue queue, String name) {
+    if (queue.getName().equals(name)) {
+      return Optional.of(
+          "for the queue of that name, restore topic %s with --queue %s"
+              .formatted(queue.getTopic(), name));
+    }
+    return Optional.ofNullable(queue.getAttributesMap().get(QueueAttributes.VIRTUAL_HOST))
+        .filter(_ -> name.equals(queue.getAttributesMap().get(QueueAttributes.DECLARED_NAME)))
+        .map(host ->
+            "for the queue of that name in virtual host %s, add --vhost %s".formatted(host, host));
   }
 
   String name() {

@@ -206,7 +206,7 @@ public final class TopicRestoreCommand implements Callable<Integer> {
     }
     if (!queues.isExplicit() && !groups.isExplicit()) {
       String advice =
-          "to add its missing queues or groups, give --queues, --queue, --groups or --group; to get the records of the backup, choose another name with --as";
+          "to add any queues, bindings or groups that it lacks, give --queues, --queue, --groups or --group; to get the records of the backup, choose another name with --as";
       if (!isRestored) {
         throw new CommandFailure(
             ExitCode.CONFLICT,
