@@ -304,7 +304,7 @@ class TopicRestoreTest {
     restore("table --as a/b").failedWith(ExitCode.USAGE, "topic");
     restore("table --as t --offset-gap -1").failedWith(ExitCode.USAGE, "--offset-gap");
     restore("table --as t --set retention.ms=x").failedWith(ExitCode.USAGE, "retention.ms");
-    restore("table --as t --queue nobody").failedWith(ExitCode.NOT_FOUND, "queue nobody");
+    restore("table --as t --queue absent").failedWith(ExitCode.NOT_FOUND, "queue absent");
     restore("table --as t --queue q --no-queues").failedWith(ExitCode.USAGE, "contradicts");
     restore("table --as t --group g --no-groups").failedWith(ExitCode.USAGE, "contradicts");
     restore("audit").failedWith(ExitCode.NOT_FOUND, "restore topic events with --queue audit");

@@ -52,7 +52,7 @@ public final class ClusterClock implements ClusterTime {
       return wall <= confirmedOwn + ClockVote.AGREEMENT_MICROS;
     }
 
-    /** The monotonic clock may have stood still, so an unconfirmed wall clock may be right. */
+    /** The monotonic clock may have paused, so an unconfirmed wall clock may be right. */
     long latest(long wall) {
       return isConfirmed(wall) ? line.latest() : Math.max(line.latest(), wall);
     }

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("cluster")
 class DeduplicatedQueuesTest {
-  // The timeouts outlast a garbage collection, because a new leader may forward a dead letter
-  // again.
+  // The timeouts outlast a GC pause, because a new leader may forward a dead letter again.
   @RegisterExtension
   static final FunesCluster CLUSTER = FunesCluster.ofNodes(3).withElectionMillis(2_000, 3_000);
 

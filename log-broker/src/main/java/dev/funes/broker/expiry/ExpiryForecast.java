@@ -151,7 +151,7 @@ public final class ExpiryForecast {
     }
   }
 
-  /** So does a session with a connection. */
+  /** A session with a connection begins to expire only at the start of the cluster. */
   private void checkSession(String name, byte[] stored) {
     StoredSession head;
     try {

@@ -7,6 +7,7 @@ import dev.funes.broker.ClientIdentity;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
+import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.proto.v1.Policy;
@@ -92,7 +93,9 @@ public final class ChangeLog {
   /** People search the log for the name that their client uses, which the stored name may hide. */
   static String title(Queue queue) {
     String declared = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, queue.getName());
-    String host = queue.getAttributesOrDefault(QueueAttributes.VIRTUAL_HOST, "/");
+    String host =
+        queue.getAttributesOrDefault(
+            QueueAttributes.VIRTUAL_HOST, ResourceNames.DEFAULT_VIRTUAL_HOST);
     return declared.equals(queue.getName())
         ? declared
         : "%s (%s in virtual host %s)".formatted(queue.getName(), declared, host);

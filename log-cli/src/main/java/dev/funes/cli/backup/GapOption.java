@@ -9,13 +9,13 @@ import org.jspecify.annotations.Nullable;
  * @param given null if the command chooses the gap
  */
 record GapOption(@Nullable Long given) {
-  /** Each 2^30 offsets take a segment in every partition. */
-  static final long OFFSETS_MAX = 1_000_000_000_000L;
+  /** Includes the gaps of earlier restores. Each 2^30 offsets take a segment in a partition. */
+  private static final long CUMULATIVE_MAX = 1_000_000_000_000L;
 
   void requireAtLeast(long least) {
-    if (given != null && (given < least || given > OFFSETS_MAX)) {
+    if (given != null && (given < least || given > CUMULATIVE_MAX)) {
       throw StoreOptions.usage(
-          "--offset-gap must be %d to %d, was %d".formatted(least, OFFSETS_MAX, given));
+          "--offset-gap must be %d to %d, was %d".formatted(least, CUMULATIVE_MAX, given));
     }
   }
 
@@ -27,10 +27,10 @@ record GapOption(@Nullable Long given) {
    * @param minimum see {@link EarlierGaps#minimum}
    */
   OffsetGap choose(long ageMillis, long minimum) {
-    if (minimum > OFFSETS_MAX) {
+    if (minimum > CUMULATIVE_MAX) {
       throw StoreOptions.usage(
           "after the earlier restores, the offset gap would exceed its limit of %d; delete the notes of those that served no clients under restores/gaps/ in the store"
-              .formatted(OFFSETS_MAX));
+              .formatted(CUMULATIVE_MAX));
     }
     if (given == null) {
       return new OffsetGap(Math.max(minimum, OffsetGap.forAge(ageMillis).offsets()));
