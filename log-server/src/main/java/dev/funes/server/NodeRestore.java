@@ -97,13 +97,6 @@ public final class NodeRestore {
   /**
    * Starts or resumes the restore. Progress is reported in increments that count towards {@link
    * #sizeBytes}.
-   */
-  public void run(LongConsumer progress) throws IOException {
-    run(progress, Duration.ZERO, () -> {});
-  }
-
-  /**
-   * Like {@link #run(LongConsumer)}.
    *
    * @param hold how long after the node's start expiry continues from the time of the backup
    * @param lastStep must succeed before the node can start

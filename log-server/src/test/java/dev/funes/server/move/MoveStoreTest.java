@@ -29,6 +29,7 @@ import dev.funes.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -138,7 +139,7 @@ class MoveStoreTest {
     NodeConfig config = config(cluster);
     var backup = new BackupStore(store).list().backups().getLast();
     new NodeRestore(config, new RestorePlan(store, backup, config.placement(), "", OffsetGap.NONE))
-        .run(_ -> {});
+        .run(_ -> {}, Duration.ZERO, () -> {});
     return config;
   }
 

@@ -79,7 +79,7 @@ class StoredIdsTest {
       var backup = new BackupStore(store).list().backups().getLast();
       new NodeRestore(
               restored, new RestorePlan(store, backup, restored.placement(), "", OffsetGap.NONE))
-          .run(_ -> {});
+          .run(_ -> {}, Duration.ZERO, () -> {});
     }
     start(restored);
     assertThat(send("a", "c", "d")).containsExactly(0L, 2L, 3L);
