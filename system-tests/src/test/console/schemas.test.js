@@ -20,6 +20,19 @@ async function registerSchema(cluster, subject, schema) {
   });
 }
 
+/** Puts the magic byte and the four bytes of the schema id before the payload. */
+function framed(id, ...payload) {
+  const bytes = Buffer.of(0, 0, 0, 0, 0, ...payload);
+  bytes.writeInt32BE(id, 1);
+  return bytes;
+}
+
+/** The API sends bytes that are not UTF-8 as base64. */
+function bytesOf(record, field) {
+  const encoded = record[`${field}_base64`];
+  return encoded === undefined ? record[field] && Buffer.from(record[field]) : Buffer.from(encoded, "base64");
+}
+
 test("a difference has the fewest changes, and always contains both texts", () => {
   const signs = { same: "", added: "+", removed: "-" };
   const compare = (before, after) => diff(before, after).map(({ kind, text }) => signs[kind] + text);
@@ -38,7 +51,7 @@ pageTest("a subject shows its versions, and its topic decodes and encodes record
   const id = await register(cluster, [text]);
   await register(cluster, [text, { name: "author", type: "string", default: MARKUP }]);
   await cluster.api("POST", "/topics", { name: "ui-notes" });
-  const value = Buffer.concat([Buffer.of(0, 0, 0, 0, id, MARKUP.length * 2), Buffer.from(MARKUP)]);
+  const value = framed(id, MARKUP.length * 2, ...Buffer.from(MARKUP));
   await cluster.api("POST", "/topics/ui-notes/records", value);
   const schema = page.getByRole("region", { name: "Schema", exact: true });
 
@@ -72,7 +85,7 @@ pageTest("a subject shows its versions, and its topic decodes and encodes record
   await produce(dialog);
   await dialog.waitFor({ state: "detached" });
   const { records } = await cluster.api("GET", "/topics/ui-notes/records");
-  assert.equal(records[1].value, value.toString(), "an unedited copy keeps the first version");
+  assert.deepEqual(bytesOf(records[1], "value"), value, "an unedited copy keeps the first version");
 
   await produce(page);
   await editor.fill('{"text": 5}');
@@ -126,15 +139,14 @@ pageTest(
     await cluster.api("POST", "/topics/ui-sales/records?encode&encodeKey&key=7", { status: "PAID" });
     await cluster.api("POST", `/topics/ui-sales/records?key=${"%00".repeat(7)}%01`, { raw: 1 });
 
-    const framed = (id, byte) => Buffer.of(0, 0, 0, 0, id, byte).toString();
     const { records } = await cluster.api("GET", "/topics/ui-sales/records");
     assert.deepEqual(
-      records.map((record) => [record.key, record.value]),
+      records.map((record) => [bytesOf(record, "key"), bytesOf(record, "value")]),
       [
         [framed(keyId, 84), framed(valueId, 2)],
         [framed(keyId, 84), null],
         [framed(keyId, 14), framed(valueId, 0)],
-        ["\0\0\0\0\0\0\0\x01", '{"raw":1}'],
+        [Buffer.of(0, 0, 0, 0, 0, 0, 0, 1), Buffer.from('{"raw":1}')],
       ],
     );
     for (const [query, keys] of [
