@@ -16,6 +16,11 @@ export class Balancer {
       const target = this.targets[this.#turn++ % this.targets.length];
       const { method, headers, url: path } = request;
       const forwarded = https.request(target, { method, headers, path, agent }, (reply) => {
+        // The page may have closed meanwhile, and pipeline throws for a destroyed stream.
+        if (response.destroyed) {
+          reply.destroy();
+          return;
+        }
         response.writeHead(reply.statusCode, reply.headers).flushHeaders();
         pipeline(reply, response, () => {});
       });
