@@ -32,7 +32,10 @@ final class NodeWarmUp {
   /** Each gets a port on every node, and a topic with its name. */
   private static final List<String> LISTENERS = List.of("kafka", "amqp", "mqtt", "aws");
 
-  private static final Duration HEALTHY_MAX = Duration.ofSeconds(60);
+  /** Replaces the default timeout, because an installation often keeps the machine busy. */
+  private static final Duration REQUEST_MAX = Duration.ofSeconds(60);
+
+  private static final Duration START_MAX = Duration.ofMinutes(2);
 
   /** The run takes less than a minute on two slow CPU cores. */
   private static final Duration TOTAL_MAX = Duration.ofMinutes(5);
@@ -96,26 +99,32 @@ final class NodeWarmUp {
   }
 
   private static void load(String servers) throws InterruptedException {
-    ClientConfig client = ClientConfig.builder().servers(servers).build();
+    awaitCluster(ClientConfig.builder().servers(servers).build());
+    ClientConfig client =
+        ClientConfig.builder().servers(servers).requestTimeout(REQUEST_MAX).build();
     createTopics(client);
     FeatureWarmUp.run(client);
     CountDownLatch end = new CountDownLatch(1);
     Thread reader = Thread.ofPlatform().daemon().start(() -> read(client, end));
+    String options =
+        " --warm-up 0s -f json --timeout %ds --server %s"
+            .formatted(REQUEST_MAX.toSeconds(), servers);
     for (String load : LOADS) {
-      run(("perf " + load + " --warm-up 0s -f json --server " + servers).split(" ", -1));
+      run(("perf " + load + options).split(" ", -1));
     }
     end.countDown();
-    reader.join(HEALTHY_MAX.toMillis());
+    reader.join(REQUEST_MAX.toMillis());
   }
 
-  /** Creates the topics, retrying until the nodes are up and have elected a leader. */
-  private static void createTopics(ClientConfig client) throws InterruptedException {
-    long deadline = System.nanoTime() + HEALTHY_MAX.toNanos();
+  /**
+   * Waits until the nodes are up and have elected a leader. It repeats a read, because a change
+   * that times out may still take effect, and would then be rejected in every later attempt.
+   */
+  private static void awaitCluster(ClientConfig client) throws InterruptedException {
+    long deadline = System.nanoTime() + START_MAX.toNanos();
     while (true) {
       try (Admin admin = Admin.open(client)) {
-        admin.createTopic("small", PARTITIONS, TopicSettings.DEFAULTS);
-        admin.createTopic("large", PARTITIONS, TopicSettings.DEFAULTS);
-        LISTENERS.forEach(name -> admin.createTopic(name, PARTITIONS, TopicSettings.DEFAULTS));
+        var _ = admin.listTopics();
         return;
       } catch (FunesException e) {
         if (System.nanoTime() > deadline) {
@@ -123,6 +132,14 @@ final class NodeWarmUp {
         }
         Thread.sleep(50);
       }
+    }
+  }
+
+  private static void createTopics(ClientConfig client) {
+    try (Admin admin = Admin.open(client)) {
+      admin.createTopic("small", PARTITIONS, TopicSettings.DEFAULTS);
+      admin.createTopic("large", PARTITIONS, TopicSettings.DEFAULTS);
+      LISTENERS.forEach(name -> admin.createTopic(name, PARTITIONS, TopicSettings.DEFAULTS));
     }
   }
 
