@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -28,7 +27,6 @@ record CacheRebuild(Installation installation, PrintWriter progress, BooleanSupp
   private static final Duration TRAINING_MAX = Duration.ofMinutes(15);
   private static final int POLL_MILLIS = 250;
   private static final String LOG = "training.log";
-  private static final int LOG_LINES_SHOWN = 10;
 
   void run() throws IOException, InterruptedException {
     Path caches = installation.cacheDirectory();
@@ -79,7 +77,7 @@ record CacheRebuild(Installation installation, PrintWriter progress, BooleanSupp
           await(training.directory(staging.toFile()).redirectOutput(log.toFile()).start());
       requireNotCancelled();
       if (exitCode != 0 || !Files.exists(staging.resolve(kind.fileName))) {
-        printEnd(log);
+        printExcerpt(log);
         throw failure("training made no %s cache (exit code %d)".formatted(kind.label(), exitCode));
       }
     } finally {
@@ -113,7 +111,7 @@ record CacheRebuild(Installation installation, PrintWriter progress, BooleanSupp
     requireNotCancelled();
     if (!probe.isUsed()) {
       // A JVM may exit with 0 although it failed to write the cache.
-      printEnd(staging.resolve(LOG));
+      printExcerpt(staging.resolve(LOG));
       throw failure("the JVM rejects the new %s cache: %s".formatted(kind.label(), probe.cause()));
     }
   }
@@ -126,10 +124,9 @@ record CacheRebuild(Installation installation, PrintWriter progress, BooleanSupp
     }
   }
 
-  private void printEnd(Path log) throws IOException {
-    List<String> lines =
-        new String(Files.readAllBytes(log), StandardCharsets.UTF_8).lines().toList();
-    lines.stream().skip(Math.max(0, lines.size() - LOG_LINES_SHOWN)).forEach(progress::println);
+  private void printExcerpt(Path log) throws IOException {
+    TrainingLog.excerpt(new String(Files.readAllBytes(log), StandardCharsets.UTF_8))
+        .forEach(progress::println);
   }
 
   private void requireNotCancelled() {
