@@ -122,9 +122,9 @@ final class EntryStreamTest {
       stream.onNext(message);
     }
 
-    await()
-        .untilAsserted(
-            () -> assertThat(follower.requests).containsExactly(small, large, small, large));
+    // A failed comparison formats the payloads, which takes longer than the wait allows.
+    await().until(() -> follower.requests.size() >= 4);
+    assertThat(follower.requests).containsExactly(small, large, small, large);
   }
 
   @Test
