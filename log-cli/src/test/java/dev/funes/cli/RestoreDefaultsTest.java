@@ -152,9 +152,11 @@ class RestoreDefaultsTest {
     try (FileCluster copy = cluster("lossy", 1)) {
       restore(copy, "latest --all-nodes --allow-data-loss").succeeded();
       copy.start(1);
+      // A read fails if retention deletes its records meanwhile.
       await()
           .atMost(FileCluster.WAIT)
-          .until(() -> copy.run("consume orders -o start -e").lines().isEmpty());
+          .untilAsserted(() -> assertThat(start(copy)).isEqualTo(end(copy)));
+      assertThat(copy.run("consume orders -o start -e").lines()).isEmpty();
     }
   }
 
@@ -291,6 +293,10 @@ class RestoreDefaultsTest {
 
   private static long committed(FileCluster cluster, String group) {
     return number(cluster.run("offsets show " + group + " -f json"), "offset");
+  }
+
+  private static long start(FileCluster cluster) {
+    return number(cluster.run("topic describe orders -f json"), "startOffset");
   }
 
   private static long end(FileCluster cluster) {
