@@ -1,7 +1,6 @@
 package dev.funes.replication.compaction;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Pacer;
@@ -174,10 +173,7 @@ public final class Compactor implements AutoCloseable {
 
   /** Returns true if a pass ended early because its key map was full. */
   private boolean round() throws InterruptedException {
-    ClusterView view = node.metadata().view();
-    if (view.featureLevel() < FeatureLevel.COMPACTION) {
-      return false;
-    }
+
     boolean more = false;
     for (Planned earlier : findDue()) {
       pace.sleepMillis(0);

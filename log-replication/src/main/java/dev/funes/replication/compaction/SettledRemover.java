@@ -1,6 +1,5 @@
 package dev.funes.replication.compaction;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Pacer;
@@ -103,7 +102,7 @@ public final class SettledRemover {
 
   void round(Collection<DataGroup> groups) throws InterruptedException {
     NeededRecords.Source queues = source;
-    if (queues == null || node.metadata().view().featureLevel() < FeatureLevel.SETTLED_REMOVAL) {
+    if (queues == null) {
       return;
     }
     Set<PartitionId> eligible = new HashSet<>();

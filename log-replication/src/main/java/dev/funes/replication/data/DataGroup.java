@@ -1,7 +1,6 @@
 package dev.funes.replication.data;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -11,7 +10,6 @@ import dev.funes.log.LogSettings;
 import dev.funes.log.PartitionLog;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.node.RaftNode;
-import dev.funes.record.RecordBatch;
 import dev.funes.replication.apply.DataGroupState;
 import dev.funes.replication.apply.MoveStates;
 import dev.funes.replication.apply.OwnedRows;
@@ -26,7 +24,6 @@ import dev.funes.replication.command.Outcome.Busy;
 import dev.funes.replication.command.Outcome.NotLeader;
 import dev.funes.replication.command.Outcome.UnknownPartition;
 import dev.funes.replication.command.RowCommand;
-import dev.funes.replication.propose.BatchSplitter;
 import dev.funes.replication.propose.CpuLoad;
 import dev.funes.replication.propose.DirectAppends;
 import dev.funes.replication.propose.EntryBatcher;
@@ -215,12 +212,6 @@ public final class DataGroup {
    * @param oneFollows as for {@link dev.funes.replication.node.Replica#append}
    */
   public CompletableFuture<Outcome> append(Command.OfPartition append, boolean oneFollows) {
-    if (BatchSplitter.isLarge(append) && views.get().featureLevel() < FeatureLevel.LARGE_BATCHES) {
-      return CompletableFuture.completedFuture(
-          new Outcome.Invalid(
-              "a batch above %d bytes requires feature level %d"
-                  .formatted(RecordBatch.UNSPLIT_BYTES_MAX, FeatureLevel.LARGE_BATCHES)));
-    }
     return proposeTo(append.partition(), append, oneFollows);
   }
 
@@ -283,11 +274,9 @@ public final class DataGroup {
     }
   }
 
-  /** The configs of tiered storage have no effect until the cluster can use them. */
+  /** The configs of tiered storage have no effect without an object store. */
   LogSettings settingsOf(Topic topic) {
-    return hasObjectStore && views.get().featureLevel() >= FeatureLevel.GROWTH
-        ? topic.tieredPartitionSettings()
-        : topic.partitionSettings();
+    return hasObjectStore ? topic.tieredPartitionSettings() : topic.partitionSettings();
   }
 
   /** True if a partition has segments in an object store, but this node has none configured. */

@@ -4,7 +4,6 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.group.ClassicRecord;
@@ -109,14 +108,13 @@ final class LeaderExpiry {
       agenda.wakeAll(); // Recent segments now have times in the future.
     }
     stampLeadMillis = leadMillis;
-    boolean storesRows = views.get().featureLevel() >= FeatureLevel.QUEUES;
+
     for (PartitionAgenda.Visit visit :
         agenda.due(List.of(group), views.get(), round.expiryMillis())) {
       LocalPartitions.Partition partition = visit.partition();
       PartitionLog log = partition.log();
       Moment now = clock.moment();
-      AheadAppends.Expiry sighted =
-          storesRows ? ahead.expiry(partition.id(), log, now) : AheadAppends.Expiry.NEVER;
+      AheadAppends.Expiry sighted = ahead.expiry(partition.id(), log, now);
       LongUnaryOperator startAt =
           millis ->
               Math.max(log.retentionStart(millis), sighted == null ? 0 : sighted.startAt(millis));

@@ -56,10 +56,8 @@ final class OutdatedPartitions {
 
   synchronized List<PartitionId> find() {
     ClusterView view = views.get();
-    // The settings of a partition depend on the feature level.
-    if (checksAll.getAndSet(false)
-        || checked == null
-        || checked.featureLevel() != view.featureLevel()) {
+
+    if (checksAll.getAndSet(false) || checked == null) {
       Stream.concat(view.partitionsOf(group), stored.all()).forEach(unchecked::add);
     } else {
       view.changesSince(checked).stream()

@@ -26,9 +26,7 @@ final class SlotExpiry {
     this.lifeMillis = Math.max(producerExpiryMillis, LIFE_MILLIS_MIN);
   }
 
-  /**
-   * Returns null unless a slot has expired. Slots exist only at the feature level of the command.
-   */
+  /** Returns null unless a slot has expired. */
   @Nullable ExpireSlots due(RowReader rows, long nowMillis) {
     if (Math.abs(nowMillis - scannedMillis) < lifeMillis / SCANS_PER_LIFE) {
       return null;

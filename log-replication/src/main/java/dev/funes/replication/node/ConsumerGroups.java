@@ -1,6 +1,5 @@
 package dev.funes.replication.node;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.group.ClassicRecord;
@@ -65,16 +64,8 @@ public final class ConsumerGroups {
       String instanceId,
       long generation,
       List<GroupOffset> offsets) {
-    // Below the level there is no classic group, and older nodes cannot read the instance id.
-    int level = replica.view().featureLevel();
-    return propose(
-        new CommitOffsets(
-            group,
-            memberId,
-            generation,
-            offsets,
-            level >= FeatureLevel.KAFKA ? instanceId : "",
-            level >= FeatureLevel.KAFKA_RANGES));
+
+    return propose(new CommitOffsets(group, memberId, generation, offsets, instanceId, true));
   }
 
   /** See {@link GroupCommand.CopyOffsets}. */
@@ -82,7 +73,7 @@ public final class ConsumerGroups {
     return propose(new GroupCommand.CopyOffsets(group, offsets));
   }
 
-  /** Stages offsets in a transaction. The caller must have checked the feature level. */
+  /** Stages offsets in a transaction. */
   public CompletableFuture<Outcome> stageOffsets(StageOffsets command) {
     return propose(command);
   }
@@ -95,7 +86,7 @@ public final class ConsumerGroups {
     return propose(new DeleteOffsets(group, partitions));
   }
 
-  /** Deletes offsets of a running classic group. The caller must have checked the feature level. */
+  /** Deletes offsets of a running classic group. */
   public CompletableFuture<Outcome> deleteUnreadOffsets(
       String group, long expectedVersion, List<PartitionId> partitions) {
     return propose(new GroupCommand.DeleteUnreadOffsets(group, expectedVersion, partitions));
@@ -151,15 +142,12 @@ public final class ConsumerGroups {
     return record == null ? null : record.asNative();
   }
 
-  /**
-   * Replaces the record that has the version before {@code next}. The caller must have checked the
-   * feature level.
-   */
+  /** Replaces the record that has the version before {@code next}. */
   public CompletableFuture<Outcome> updateClassicGroup(String group, ClassicRecord next) {
     return propose(new UpdateClassicGroup(group, next));
   }
 
-  /** See {@link GroupCommand.MigrateGroup}. The caller must have checked the feature level. */
+  /** See {@link GroupCommand.MigrateGroup}. */
   public CompletableFuture<Outcome> migrateGroup(String group, StoredGroup next) {
     return propose(new GroupCommand.MigrateGroup(group, next));
   }

@@ -2,7 +2,6 @@ package dev.funes.replication.node;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -35,7 +34,6 @@ public final class HeapBudget {
   /**
    * What only a node itself knows.
    *
-   * @param budgetBytes 0 if the node is too old to have a budget
    * @param localBytes its segments, connections and consumers
    */
   public record State(long budgetBytes, long localBytes) {}
@@ -81,9 +79,7 @@ public final class HeapBudget {
 
   /** Gives the shared heap what the objects leave. They take about two thirds of their estimate. */
   public void limitShared() {
-    if (views.get().featureLevel() >= FeatureLevel.SHARED_HEAP) {
-      shared.limit(Math.max(budgetBytes, HeapCaps.OF_PROCESS.objectBytes()) - usedBytes() * 2 / 3);
-    }
+    shared.limit(Math.max(budgetBytes, HeapCaps.OF_PROCESS.objectBytes()) - usedBytes() * 2 / 3);
   }
 
   /** The supplier must take no lock. */
@@ -127,7 +123,7 @@ public final class HeapBudget {
 
   /** Returns null if this node can take a connection or consumer of this size. */
   public @Nullable Shortage clientShortage(int bytes) {
-    if (!isEnforced() || clientBytes() + bytes <= budgetBytes / CLIENTS_DIVISOR) {
+    if (clientBytes() + bytes <= budgetBytes / CLIENTS_DIVISOR) {
       return null;
     }
     long needed = usedBytes() + bytes;
@@ -136,14 +132,12 @@ public final class HeapBudget {
 
   /** Returns null if every node can take the definitions. */
   public synchronized @Nullable Shortage shortage(HeapCost added) {
-    if (!isEnforced()) {
-      return null;
-    }
+
     HeapCost total = stored().plus(reserved, 1).plus(added, 1);
     Placement placement = views.get().placement();
     for (NodeEndpoint node : placement.nodes()) {
       State state = node.id().equals(self) ? own() : peers.get(node.id());
-      if (state != null && state.budgetBytes > 0) {
+      if (state != null) {
         long needed = total.bytesOn(node.id(), placement) + state.localBytes;
         if (needed > state.budgetBytes) {
           return new Shortage(node.id(), needed, state.budgetBytes);
@@ -175,10 +169,6 @@ public final class HeapBudget {
     if (released != null) {
       reserved = reserved.plus(released, -1);
     }
-  }
-
-  private boolean isEnforced() {
-    return views.get().featureLevel() >= FeatureLevel.HEAP_BUDGET;
   }
 
   private synchronized HeapCost stored() {

@@ -1,8 +1,6 @@
 package dev.funes.replication.remote;
 
 import dev.funes.cluster.CatalogEntry;
-import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -157,19 +155,18 @@ public final class TieredStorage implements AutoCloseable {
 
   private void round() {
     boolean isIdle = true;
-    if (metadata.view().featureLevel() >= FeatureLevel.GROWTH) {
-      for (PartitionAgenda.Visit visit :
-          agenda.due(groups.get(), metadata.view(), clock.expiryMillis())) {
-        TierPlan plan = plan(visit.partition(), clock.expiryMillis());
-        visit.count(plan == null ? 0 : plan.backlogBytes());
-        if (plan == null) {
-          visit.rest();
-        } else if (plan.hasWork()) {
-          isIdle = false;
-          carryOut(visit.group(), visit.partition());
-        } else {
-          visit.restWhile(millis -> plan.equals(plan(visit.partition(), millis)));
-        }
+
+    for (PartitionAgenda.Visit visit :
+        agenda.due(groups.get(), metadata.view(), clock.expiryMillis())) {
+      TierPlan plan = plan(visit.partition(), clock.expiryMillis());
+      visit.count(plan == null ? 0 : plan.backlogBytes());
+      if (plan == null) {
+        visit.rest();
+      } else if (plan.hasWork()) {
+        isIdle = false;
+        carryOut(visit.group(), visit.partition());
+      } else {
+        visit.restWhile(millis -> plan.equals(plan(visit.partition(), millis)));
       }
     }
     backlogBytes = agenda.total();
@@ -240,9 +237,7 @@ public final class TieredStorage implements AutoCloseable {
     try {
       ownership.claim(namespace); // Another owner would delete this cluster's objects.
       marks.requireNoConflict(namespace);
-      ClusterView view = metadata.view();
-      if (view.featureLevel() >= FeatureLevel.STORE_MARKS
-          && !marks.isShared(namespace, view.placement().replicas(group.id()))) {
+      if (!marks.isShared(namespace, metadata.view().placement().replicas(group.id()))) {
         return false;
       }
     } catch (IOException e) {

@@ -4,7 +4,6 @@ import static dev.funes.replication.node.ReplicaTrio.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -17,13 +16,11 @@ import dev.funes.replication.command.CompactionCommand.RewriteChunk;
 import dev.funes.replication.command.Outcome;
 import dev.funes.replication.data.DataGroup;
 import dev.funes.replication.disk.DiskReserve;
-import dev.funes.replication.metadata.PlacementOutcome;
 import dev.funes.replication.node.Replica;
 import dev.funes.replication.node.ReplicaTrio;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -43,21 +40,13 @@ class CompactorTest {
   private int sequence;
 
   @Test
-  void theLeaderCompactsOnceTheFeatureLevelAndTheDisksAllowIt(@TempDir Path directory)
-      throws IOException {
+  void theLeaderCompactsOnceTheDisksAllowIt(@TempDir Path directory) throws IOException {
     try (ReplicaTrio started = new ReplicaTrio(directory, ReplicaLimits.DEFAULTS)) {
       trio = started;
-      raiseLevel(FeatureLevel.COMPACTION - 1);
       createTopic();
+      reportDisks(SHORT);
       append("a=1", "b=" + "x".repeat(300_000), "a=2");
 
-      await()
-          .atMost(PATIENCE)
-          .during(Duration.ofMillis(1_200))
-          .until(() -> onAll(progress -> progress.due() && progress.cleanOffset() == 0));
-
-      reportDisks(SHORT);
-      raiseLevel(FeatureLevel.COMPACTION);
       await()
           .atMost(PATIENCE)
           .untilAsserted(() -> {
@@ -92,14 +81,6 @@ class CompactorTest {
               trio.replicas().values().stream()
                   .noneMatch(replica -> group(replica).groupState().isRewriting()));
     }
-  }
-
-  private void raiseLevel(int level) {
-    trio.onAny(replica ->
-        replica.metadata().setFeatureLevel(level, trio.ids()).join()
-                instanceof PlacementOutcome.Done done
-            ? done
-            : null);
   }
 
   private void createTopic() {

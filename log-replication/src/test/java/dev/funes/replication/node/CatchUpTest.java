@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -311,10 +310,7 @@ class CatchUpTest {
   }
 
   private static Topic createCompactedTopic(ReplicaTrio trio) {
-    trio.onAny(replica -> {
-      replica.metadata().setFeatureLevel(FeatureLevel.COMPACTION, trio.ids()).join();
-      return replica.view().featureLevel() == FeatureLevel.COMPACTION ? replica : null;
-    });
+
     Map<String, String> configs = Map.of("cleanup.policy", "compact");
     return trio.onAny(replica -> {
       replica.metadata().createTopic("prices", 1, TestCommands.SMALL, configs, false).join();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -25,9 +24,7 @@ class HeapBudgetTest {
               IntStream.rangeClosed(1, 3)
                   .mapToObj(id -> new NodeEndpoint(new NodeId(id), "node-" + id, 1, 2, ""))
                   .toList()));
-  private int level = FeatureLevel.HEAP_BUDGET;
-  private final HeapBudget budget =
-      new HeapBudget(SELF, () -> view.withFeatureLevel(level), () -> Catalog.EMPTY, 1L << 40);
+  private final HeapBudget budget = new HeapBudget(SELF, () -> view, () -> Catalog.EMPTY, 1L << 40);
 
   @Test
   void aReservationCountsOnceOnTheSmallestNodeUntilItIsReleased() {
@@ -38,17 +35,6 @@ class HeapBudgetTest {
     assertThat(budget.reserve("b", OBJECT)).isEqualTo(new HeapBudget.Shortage(PEER, 1_300, 1_000));
     budget.release("a");
     assertThat(budget.reserve("b", OBJECT)).isNull();
-  }
-
-  @Test
-  void neitherAnOlderNodeNorAnOlderLevelRejectsAnything() {
-    budget.updatePeer(PEER, new HeapBudget.State(0, 0));
-    assertThat(budget.shortage(OBJECT)).isNull();
-
-    budget.limitTo(1);
-    level--;
-    assertThat(budget.shortage(OBJECT)).isNull();
-    assertThat(budget.clientShortage(HeapBudget.CONNECTION_BYTES)).isNull();
   }
 
   @Test

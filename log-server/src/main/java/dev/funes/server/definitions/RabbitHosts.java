@@ -4,10 +4,8 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.host.VirtualHosts;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.VirtualHost;
 import dev.funes.server.config.ConfigSection;
@@ -15,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the virtual hosts of RabbitMQ's definitions, and notes the settings that it leaves out. */
@@ -33,12 +30,9 @@ final class RabbitHosts {
 
   /** Returns why the principal cannot store users and virtual hosts, or null if it can. */
   static @Nullable BrokerError obstacle(ClusterAccess cluster) {
-    if (!cluster.isAdministrator()) {
-      return BrokerErrors.of(ErrorCode.PERMISSION_DENIED, "it needs ALTER on the cluster");
-    }
-    return cluster.view().featureLevel() < FeatureLevel.RABBIT_ACCOUNTS
-        ? BrokerErrors.invalid("file", "it requires feature level " + FeatureLevel.RABBIT_ACCOUNTS)
-        : null;
+    return cluster.isAdministrator()
+        ? null
+        : BrokerErrors.of(ErrorCode.PERMISSION_DENIED, "it needs ALTER on the cluster");
   }
 
   void read(ConfigSection file, String defaultHost) {
@@ -64,21 +58,7 @@ final class RabbitHosts {
 
   void requireNoLimits(String host, @Nullable Object limits) {
     if (limits != null) {
-      checkLimits(cluster, plan, () -> cluster.rules().host(host, Map.of("limits", limits)));
-    }
-  }
-
-  /** Runs a conversion that rejects limits, and only warns of them if the node skips them. */
-  static void checkLimits(ClusterAccess cluster, Plan plan, Supplier<?> conversion) {
-    try {
-      var _ = conversion.get();
-    } catch (BrokerException e) {
-      if (!(e.lacksFeature()
-          && plan.isReviewed()
-          && cluster.broker().keeps(FormerBehavior.SKIP_IMPORTED_LIMITS))) {
-        throw e;
-      }
-      plan.warn("not carried over: " + e.error().message());
+      var _ = cluster.rules().host(host, Map.of("limits", limits));
     }
   }
 

@@ -83,11 +83,7 @@ final class RabbitUsers {
             source,
             () -> {
               Map<String, @Nullable Object> fields = FileValues.typed(source.mapping());
-              if (fields.containsKey("limits")) {
-                RabbitHosts.checkLimits(
-                    cluster, plan, () -> cluster.rules().account(section, fields));
-                fields.remove("limits");
-              }
+
               for (AccountUpdate update : cluster.rules().account(section, fields)) {
                 entries.add(
                     new AccountEntry(source, update, section.equals("users") && update.hasGrant()));
