@@ -17,10 +17,9 @@ for check in without-java dev compose manifests chart; do
 done
 define placement 'deploy/(helm|kubernetes)/(?!.*\.md )|system-tests/src/test/containers/' placement
 
-# Releases with a lower feature level, as LEVEL:COMMIT.
-for release in 12:a7f564c8 13:8dbc9b5a 14:fdaf2fc9e 17:27f6f9cce 18:c1a1ffc68; do
-  define "upgrade-from-${release%:*}" "$product|system-tests/src/test/compatibility/rolling-upgrade" upgrade "${release#*:}"
-done
+# The commit of the previous release, which has feature level 18.
+previous_release=c1a1ffc68
+define upgrade-from-18 "$product|system-tests/src/test/compatibility/rolling-upgrade" upgrade "$previous_release"
 
 define rabbitmq "$tests|listeners/(amqp|http)/" against-rabbitmq
 define mosquitto "$tests|listeners/mqtt/" against-mosquitto
@@ -51,8 +50,7 @@ done
 for scenario in wrong-clock blocked-port overlap; do
   define "$scenario" "$faults" faults both run "$scenario"
 done
-# From the last release, 1.1.0.
-define overlap-upgrade "$faults" faults-upgrade c1a1ffc68
+define overlap-upgrade "$faults" faults-upgrade "$previous_release"
 
 # The 99th percentile of the failover time needs 100 kills of one node.
 define_long many-kills "$faults" faults both run kill --faults 150

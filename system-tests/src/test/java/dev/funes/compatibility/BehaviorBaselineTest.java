@@ -10,55 +10,47 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * On the data of a release, commands and HTTP requests give the exit codes, statuses, JSON fields
+ * On the data of the previous release, commands and HTTP requests give the exit codes, statuses, JSON fields
  * and stored bytes that they gave with that release.
  */
 @Tag("slow")
 class BehaviorBaselineTest {
-  /** The feature levels of the recorded releases. */
-  static final List<Integer> LEVELS = List.of(9, 12, 14, 17, 18);
-
   private static final String UPGRADE = "funes cluster upgrade --yes";
 
   @TempDir Path directory;
 
   @BeforeAll
-  static void recordTheGivenReleases(@TempDir Path work) throws Exception {
-    for (int level : LEVELS) {
-      String release = System.getProperty("funes.baselines.release." + level);
-      if (release != null) {
-        Path launcher = Path.of(release, "bin/funes").toRealPath();
-        BehaviorRecorder.record(launcher, level, work.resolve("level-" + level));
-      }
+  static void recordTheGivenRelease(@TempDir Path work) throws Exception {
+    String release = System.getProperty("funes.baselines.release");
+    if (release != null) {
+      BehaviorRecorder.record(Path.of(release, "bin/funes").toRealPath(), work);
     }
   }
 
-  @ParameterizedTest
-  @FieldSource("LEVELS")
-  void installingTheBuildChangesNoResult(int level) throws Exception {
-    Baselines.unpack(BehaviorRecorder.archive(level), directory);
+  @BeforeEach
+  void unpackTheBaseline() throws Exception {
+    Baselines.unpack(BehaviorRecorder.ARCHIVE, directory);
+  }
 
+  @Test
+  void installingTheBuildChangesNoResult() throws Exception {
     assertRepeats(List.of(), USE_RESULTS);
   }
 
-  @ParameterizedTest
-  @FieldSource("LEVELS")
-  void raisingTheFeatureLevelChangesNoResult(int level) throws Exception {
-    Baselines.unpack(BehaviorRecorder.archive(level), directory);
-
+  @Test
+  void raisingTheFeatureLevelChangesNoResult() throws Exception {
     assertRepeats(List.of(UPGRADE), USE_RESULTS);
   }
 
   @Test
-  void restoringABackupOfTheFirstReleaseChangesNoResult() throws Exception {
-    unpackWithoutNode(LEVELS.getFirst());
+  void restoringABackupChangesNoResult() throws Exception {
+    setNodeAside();
     Path config = directory.resolve("cluster.yaml");
     Files.writeString(
         config, Files.readString(config).replace("raft-groups: 1\n", "security: off\n"));
@@ -70,14 +62,13 @@ class BehaviorBaselineTest {
   }
 
   @Test
-  void aNewClusterGivesTheResultsOfTheLatestRelease() throws Exception {
-    unpackWithoutNode(LEVELS.getLast());
+  void aNewClusterGivesTheResultsOfThePreviousRelease() throws Exception {
+    setNodeAside();
 
     assertRepeats(List.of(), SETUP_RESULTS, USE_RESULTS);
   }
 
-  private void unpackWithoutNode(int level) throws Exception {
-    Baselines.unpack(BehaviorRecorder.archive(level), directory);
+  private void setNodeAside() throws Exception {
     Files.move(directory.resolve("node-1"), directory.resolve("unused"));
   }
 

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * changes of the scripts do not affect it.
  */
 final class BehaviorRecorder {
+  /** The feature level of the previous release. */
+  static final int LEVEL = 18;
+
+  static final Path ARCHIVE = Baselines.DIRECTORY.resolve("behavior-level-" + LEVEL + ".tar.gz");
   static final String SETUP_RESULTS = "setup.jsonl";
   static final String USE_RESULTS = "use.jsonl";
 
@@ -25,11 +29,7 @@ final class BehaviorRecorder {
 
   private BehaviorRecorder() {}
 
-  static Path archive(int level) {
-    return Baselines.DIRECTORY.resolve("behavior-level-" + level + ".tar.gz");
-  }
-
-  static void record(Path launcher, int level, Path directory) throws Exception {
+  static void record(Path launcher, Path directory) throws Exception {
     Path setup = Files.createDirectories(directory.resolve("setup"));
     Files.createDirectory(setup.resolve("store"));
     List<String> kept = new ArrayList<>(List.of("node-1", "store", "exported.yaml", SETUP_RESULTS));
@@ -41,27 +41,27 @@ final class BehaviorRecorder {
     }
     Files.write(
         setup.resolve(SETUP_RESULTS),
-        results(new ScriptedNode(launcher, setup), "setup.txt", level));
+        results(new ScriptedNode(launcher, setup), "setup.txt"));
 
     Path use = Files.createDirectory(directory.resolve("use"));
     Path copy = directory.resolve("setup.tar.gz");
     Baselines.pack(copy, setup, kept);
     Baselines.unpack(copy, use);
     Files.write(
-        setup.resolve(USE_RESULTS), results(new ScriptedNode(launcher, use), "use.txt", level));
+        setup.resolve(USE_RESULTS), results(new ScriptedNode(launcher, use), "use.txt"));
     kept.add(USE_RESULTS);
-    Baselines.pack(archive(level), setup, kept);
+    Baselines.pack(ARCHIVE, setup, kept);
   }
 
-  private static List<String> results(ScriptedNode node, String script, int level)
+  private static List<String> results(ScriptedNode node, String script)
       throws IOException, InterruptedException {
     List<String> steps = new ArrayList<>();
-    ScriptStep.read(SCRIPTS.resolve(script), level).forEach(step -> steps.add(step.line()));
+    ScriptStep.read(SCRIPTS.resolve(script)).forEach(step -> steps.add(step.line()));
     steps.add("funes cluster status -f json");
     List<JsonNode> results = node.run(steps);
     assertThat(results.removeLast().at("/output/0/featureLevel").asInt())
         .as("the feature level of %s", node.launcher())
-        .isEqualTo(level);
+        .isEqualTo(LEVEL);
     assertThat(results)
         .filteredOn(result -> !ScriptStep.parse(result.path("step").asText()).mayFail())
         .filteredOn(result -> !ScriptedNode.succeeded(result))

@@ -13,25 +13,22 @@ import java.util.regex.Pattern;
  * One line of a behavior script. Single quotes keep a word with spaces together.
  *
  * <pre>{@code
- * [LEVEL:] [!] funes ARGUMENT... [< INPUT] [> FILE]
- * [LEVEL:] [!] METHOD PATH [JSON]
+ * [!] funes ARGUMENT... [< INPUT] [> FILE]
+ * [!] METHOD PATH [JSON]
  * }</pre>
  *
- * @param level releases below this feature level leave the step out
  * @param mayFail true with {@code !}. Any other step must succeed when it is recorded
  * @param input the text of standard input
  * @param outputFile empty unless standard output is saved
  */
 record ScriptStep(
-    String line, int level, boolean mayFail, List<String> words, String input, String outputFile) {
+    String line, boolean mayFail, List<String> words, String input, String outputFile) {
   private static final Pattern WORD = Pattern.compile("'([^']*)'|\\S+");
 
-  /** Returns the steps of a script for the release with this feature level. */
-  static List<ScriptStep> read(Path script, int level) throws IOException {
+  static List<ScriptStep> read(Path script) throws IOException {
     return Files.readAllLines(script).stream()
         .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(ScriptStep::parse)
-        .filter(step -> step.level() <= level)
         .toList();
   }
 
@@ -40,15 +37,13 @@ record ScriptStep(
     WORD.matcher(line)
         .results()
         .forEach(word -> words.add(Objects.requireNonNullElse(word.group(1), word.group())));
-    int level =
-        words.getFirst().endsWith(":") ? Integer.parseInt(words.removeFirst().replace(":", "")) : 0;
     boolean mayFail = words.getFirst().equals("!");
     if (mayFail) {
       words.removeFirst();
     }
     String input = removeRedirection(words, "<");
     String outputFile = removeRedirection(words, ">");
-    return new ScriptStep(line, level, mayFail, words, input, outputFile);
+    return new ScriptStep(line, mayFail, words, input, outputFile);
   }
 
   boolean isCommand() {

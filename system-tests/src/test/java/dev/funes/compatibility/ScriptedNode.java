@@ -58,12 +58,9 @@ record ScriptedNode(Path launcher, Path directory) {
   private String classPath() throws IOException {
     StringJoiner path = new StringJoiner(":");
     path.add(cliJar().toString()).add(Path.of("target/test-classes").toAbsolutePath().toString());
-    // The launcher adds these only for "funes sql", which releases below level 14 lack.
-    Path sql = launcher.resolveSibling("../lib/sql");
-    if (Files.isDirectory(sql)) {
-      try (Stream<Path> jars = Files.list(sql)) {
-        jars.forEach(jar -> path.add(jar.toString()));
-      }
+    // The launcher adds these only for "funes sql".
+    try (Stream<Path> jars = Files.list(launcher.resolveSibling("../lib/sql"))) {
+      jars.forEach(jar -> path.add(jar.toString()));
     }
     return path.toString();
   }
