@@ -357,7 +357,7 @@ tests:
           - exp_labels: {job: funes, instance: a, severity: warning}
             exp_annotations: {summary: "A transaction that a coordinates has been open for more than 2 minutes."}
 
-  # The timeouts are 15 minutes on a and an hour on b. Node c lacks the gauge of overdue time.
+  # The timeouts are 15 minutes on a and an hour on b.
   - name: FunesTransactionNotCompleting
     interval: 1m
     input_series:
@@ -365,7 +365,6 @@ tests:
       - {series: 'funes_transactions_overdue_seconds{job="funes", instance="a"}', values: 0x14 0+60x15}
       - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="b"}', values: 0+60x30}
       - {series: 'funes_transactions_overdue_seconds{job="funes", instance="b"}', values: 0x30}
-      - {series: 'funes_transactions_oldest_open_seconds{job="funes", instance="c"}', values: 2400+60x30}
     alert_rule_test:
       - {alertname: FunesTransactionNotCompleting, eval_time: 16m, exp_alerts: []}
       - alertname: FunesTransactionNotCompleting
@@ -373,13 +372,6 @@ tests:
         exp_alerts:
           - exp_labels: {job: funes, instance: a, severity: critical}
             exp_annotations: {summary: "A transaction that a coordinates is incomplete after its timeout."}
-      - alertname: FunesTransactionNotCompleting
-        eval_time: 25m
-        exp_alerts:
-          - exp_labels: {job: funes, instance: a, severity: critical}
-            exp_annotations: {summary: "A transaction that a coordinates is incomplete after its timeout."}
-          - exp_labels: {job: funes, instance: c, severity: critical}
-            exp_annotations: {summary: "A transaction that c coordinates is incomplete after its timeout."}
 
   - name: FunesCompactionFailing
     interval: 1m

@@ -171,11 +171,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A transaction that {{ $labels.instance }} coordinates has been open for more than 2 minutes."
-      # Nodes before 1.2.0 lack the first gauge. Their timeouts are at most an hour by default.
       - alert: FunesTransactionNotCompleting
-        expr: >-
-          funes_transactions_overdue_seconds > 60
-          or (funes_transactions_oldest_open_seconds > 61 * 60 unless funes_transactions_overdue_seconds)
+        expr: funes_transactions_overdue_seconds > 60
         for: 1m
         labels: {severity: critical}
         annotations:

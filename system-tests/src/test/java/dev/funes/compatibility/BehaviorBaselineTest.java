@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * On the data of the previous release, commands and HTTP requests give the exit codes, statuses, JSON fields
- * and stored bytes that they gave with that release.
+ * On the data of the previous release, commands and HTTP requests give the exit codes, statuses,
+ * JSON fields and stored bytes that they gave with that release.
  */
 @Tag("slow")
 class BehaviorBaselineTest {

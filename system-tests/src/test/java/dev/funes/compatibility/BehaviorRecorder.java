@@ -40,15 +40,13 @@ final class BehaviorRecorder {
       }
     }
     Files.write(
-        setup.resolve(SETUP_RESULTS),
-        results(new ScriptedNode(launcher, setup), "setup.txt"));
+        setup.resolve(SETUP_RESULTS), results(new ScriptedNode(launcher, setup), "setup.txt"));
 
     Path use = Files.createDirectory(directory.resolve("use"));
     Path copy = directory.resolve("setup.tar.gz");
     Baselines.pack(copy, setup, kept);
     Baselines.unpack(copy, use);
-    Files.write(
-        setup.resolve(USE_RESULTS), results(new ScriptedNode(launcher, use), "use.txt"));
+    Files.write(setup.resolve(USE_RESULTS), results(new ScriptedNode(launcher, use), "use.txt"));
     kept.add(USE_RESULTS);
     Baselines.pack(ARCHIVE, setup, kept);
   }

@@ -51,13 +51,12 @@ final class ConnectionsEndInTime implements Check {
         faults.stream()
             .filter(fault -> fault.name().equals(CUT_OFF) && leavesAMajority(fault, faults))
             .toList();
-    long upgradedNanos = upgradedNanos(faults);
     for (Connected connection : history.all(Connected.class)) {
       verdict.count("connections", 1);
       long endNanos = ends.getOrDefault(connection.id(), Op.NEVER);
       cuts.forEach(cut -> checkClosed(connection, endNanos, cut, verdict));
       Long willNanos = wills.get(connection.id());
-      if (willNanos != null && willNanos > upgradedNanos) {
+      if (willNanos != null) {
         verdict.count("wills", 1);
         if (endNanos > willNanos + TimeUnit.SECONDS.toNanos(NOTICED_SECONDS)) {
           verdict.red(
@@ -94,17 +93,5 @@ final class ConnectionsEndInTime implements Check {
             other.impact() == FaultImpact.MAJORITY
                 && other.invokedNanos() < cut.endedNanos()
                 && other.endedNanos() > cut.invokedNanos());
-  }
-
-  /** Nodes of release 1.1.0 publish such wills. Returns the time from which on none of them ran. */
-  private static long upgradedNanos(List<Op.Fault> faults) {
-    if (faults.stream().noneMatch(fault -> fault.name().equals("upgrade-node"))) {
-      return Long.MIN_VALUE;
-    }
-    return faults.stream()
-        .filter(fault -> fault.name().equals("raise-feature-level"))
-        .mapToLong(Op.Fault::invokedNanos)
-        .findFirst()
-        .orElse(Op.NEVER);
   }
 }

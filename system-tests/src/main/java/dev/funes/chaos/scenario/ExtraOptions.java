@@ -67,7 +67,7 @@ final class ExtraOptions {
   }
 
   /** True if the workload was chosen by its own option. */
-  boolean isGiven(OptionalWorkload extra) {
+  private boolean isGiven(OptionalWorkload extra) {
     return switch (extra) {
       case COMPACTION -> compaction;
       case TRANSACTIONS -> transactions;

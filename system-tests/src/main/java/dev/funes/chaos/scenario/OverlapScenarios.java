@@ -45,7 +45,6 @@ final class OverlapScenarios {
   private static final OverlapChoice PORT =
       new OverlapChoice(FaultCatalog.BLOCKED_PORTS, NETWORK, 1);
 
-  /** Release 1.1.0 withstands each of these. */
   private static final List<OverlapChoice> CRASHES_AND_PARTITIONS =
       List.of(
           OverlapChoice.of(FaultCatalog.KILL_ONE, PROCESS, 1),
@@ -105,19 +104,14 @@ final class OverlapScenarios {
         OverlapScenarios::configure);
   }
 
-  /**
-   * The old release trusts its clock and overlooks blocked ports, so those faults begin when the
-   * upgrade is complete. All checks have their usual limits throughout.
-   */
   static Scenario upgrade() {
-    Overlap mixedVersions = new Overlap(OVERLAP, CRASHES_AND_PARTITIONS);
-    Fault step = new UpgradeStep(mixedVersions);
+    Fault step = new UpgradeStep(ANY_FAULTS);
     List<Fault> faults =
         List.of(
             step,
-            mixedVersions,
+            ANY_FAULTS,
             step,
-            mixedVersions,
+            ANY_FAULTS,
             step,
             step,
             ANY_FAULTS,

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "  funes-chaos run power-loss --compaction --transactions",
       "  funes-chaos run partition --all-workloads --cpu-percent 60 --faults 20",
       "  funes-chaos run mixed --duration 1h",
-      "  funes-chaos run overlap-upgrade --from /opt/funes-1.1.0/bin/funes",
+      "  funes-chaos run overlap-upgrade --from /opt/funes-previous/bin/funes",
       "  funes-chaos run short --seed 1",
       "",
       "Exit codes: 0 all checks passed, 1 a check did not, 2 invalid usage, 3 the run itself failed,",
@@ -126,12 +126,6 @@ public final class RunCommand implements Callable<Integer> {
     Set<OptionalWorkload> extras = EnumSet.noneOf(OptionalWorkload.class);
     extras.addAll(Scenarios.workloadsOf(chosen));
     extras.addAll(workloads.chosen());
-    // The earlier release cannot deduplicate.
-    if (from != null
-        && extras.remove(OptionalWorkload.RESENDS)
-        && workloads.isGiven(OptionalWorkload.RESENDS)) {
-      throw new ParameterException(spec.commandLine(), "--from cannot be used with --resends");
-    }
     for (OptionalWorkload extra : extras) {
       if (secure && !extra.supportsSecurity()) {
         throw new ParameterException(
@@ -163,7 +157,7 @@ public final class RunCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(),
           from == null
-              ? scenario + " needs --from, the bin/funes of an earlier release"
+              ? scenario + " needs --from, the bin/funes of the previous release"
               : "--from cannot be used with " + scenario);
     }
     if (from != null && !Files.isExecutable(from)) {

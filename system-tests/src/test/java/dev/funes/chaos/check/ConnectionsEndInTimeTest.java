@@ -48,13 +48,7 @@ final class ConnectionsEndInTimeTest {
             "first was still connected to node 1",
             op -> op instanceof Disconnected each && each.id() == 1,
             new Disconnected(seconds(31), 1)),
-        adding("C30", "the will of second was published", EARLY_WILL),
-        adding(
-            "C30",
-            "the will of second was published",
-            EARLY_WILL,
-            fault("upgrade-node", FaultImpact.MINORITY, 1, 2),
-            fault("raise-feature-level", FaultImpact.NONE, 3, 4)));
+        adding("C30", "the will of second was published", EARLY_WILL));
   }
 
   @ParameterizedTest
@@ -77,11 +71,6 @@ final class ConnectionsEndInTimeTest {
   @Test
   void aNodeMayKeepItsClientsIfNoMajorityIsLeft() {
     assertThat(redWith(STAYS, fault("overlap", FaultImpact.MAJORITY, 12, 30))).isEmpty();
-  }
-
-  @Test
-  void theWillsBeforeTheEndOfAnUpgradeAreNotChecked() {
-    assertThat(redWith(EARLY_WILL, fault("upgrade-node", FaultImpact.MINORITY, 60, 70))).isEmpty();
   }
 
   private static List<String> redWith(Op... added) {

@@ -54,14 +54,11 @@ class RunCommandTest {
     assertThat(run("overlap-upgrade", "--from", "" + directory.resolve("none"))).isEqualTo(2);
     assertThat(run("overlap-upgrade", "--from", "/bin/true", "--funes", "/bin/true")).isEqualTo(2);
     assertThat(run("kill", "--from", "/bin/true")).isEqualTo(2);
-    assertThat(run("overlap-upgrade", "--from", "/bin/true", "--funes", "/bin/false", "--resends"))
-        .isEqualTo(2);
     assertThat(errors.toString())
         .contains(
             "overlap-upgrade needs --from",
             "is not an executable file",
             "is the distribution under test",
-            "--from cannot be used with --resends",
             "--from cannot be used with kill");
   }
 
