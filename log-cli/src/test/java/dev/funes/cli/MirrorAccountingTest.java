@@ -137,7 +137,7 @@ class MirrorAccountingTest {
 
     assertFailure(mirror.verify("kept"), "retention.ms");
     mirror.promote("kept").succeeded();
-    assertThat(admin.topicWithDetails("kept").configs()).containsEntry("retention.ms", "-1");
+    assertThat(admin.topic("kept").configs()).containsEntry("retention.ms", "-1");
   }
 
   @Test

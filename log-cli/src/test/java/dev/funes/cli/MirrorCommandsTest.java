@@ -96,8 +96,7 @@ class MirrorCommandsTest {
     assertThat(target.read("orders", 1)).containsExactly("end 0");
     assertThat(target.offset("orders", OffsetSpec.earliest())).isOne();
     assertThat(target.committed("billing", "orders")).isEqualTo(new OffsetAndMetadata(2, "note"));
-    assertThat(admin.topicWithDetails("orders").configs())
-        .containsEntry("retention.ms", "123456789");
+    assertThat(admin.topic("orders").configs()).containsEntry("retention.ms", "123456789");
     assertThatThrownBy(() -> target.produce("orders", 0, "no=1"))
         .hasCauseInstanceOf(PolicyViolationException.class)
         .hasMessageContaining("read-only");

@@ -60,7 +60,7 @@ record TieredTopic(String servers, String name) {
       await()
           .atMost(PATIENCE)
           .until(() ->
-              admin.describeTopicWithDetails(name).remoteRecords().values().stream()
+              admin.describeTopic(name).remoteRecords().values().stream()
                   .anyMatch(remote -> remote.localStartOffset() > offset));
     }
   }

@@ -326,8 +326,8 @@ class TopicRestoreTest {
   }
 
   private static Map<String, String> configs(String topic) {
-    return admin.listTopicsWithDetails().stream()
-        .filter(each -> each.info().name().equals(topic))
+    return admin.listTopics().stream()
+        .filter(each -> each.name().equals(topic))
         .findAny()
         .orElseThrow()
         .configs();

@@ -10,14 +10,6 @@ public abstract sealed class ClusterAdminMethods extends GroupAdminMethods permi
 
   /** Returns the cluster's nodes, Raft groups and health. */
   public ClusterDescription describeCluster() {
-    return describeClusterWithDetails().description();
-  }
-
-  /**
-   * Returns the same description as {@link #describeCluster}, with the feature levels and the
-   * addresses of the optional listeners.
-   */
-  public ClusterDetails describeClusterWithDetails() {
     return parts.cluster.describe();
   }
 

@@ -29,8 +29,8 @@ final class ClusterCalls {
     this.calls = calls;
   }
 
-  ClusterDetails describe() {
-    return FromProto.clusterDetails(calls.describeCluster());
+  ClusterDescription describe() {
+    return FromProto.cluster(calls.describeCluster());
   }
 
   void add(ClusterNode node) {

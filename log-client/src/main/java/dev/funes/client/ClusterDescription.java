@@ -1,6 +1,7 @@
 package dev.funes.client;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The nodes, Raft groups and health of a cluster.
@@ -17,6 +18,12 @@ import java.util.List;
  * @param balancing true while {@link Admin#balance} is in progress
  * @param movesLeft the number of Raft group moves still to complete, including one in progress and
  *     Raft groups whose voters are currently unknown
+ * @param featureLevel the cluster's feature level; see {@link Admin#upgradeCluster}
+ * @param uuid what distinguishes the cluster from others with the same name, such as a restored
+ *     copy. Empty until a new cluster has formed
+ * @param metadataListeners the ids of the nodes that replicate the metadata without voting on it.
+ *     Empty if the metadata Raft group has no leader
+ * @param removedNodes the ids of removed nodes, which cannot be used again
  */
 public record ClusterDescription(
     String clusterId,
@@ -28,7 +35,11 @@ public record ClusterDescription(
     List<ClusterMember> members,
     int replicationFactor,
     boolean balancing,
-    int movesLeft) {
+    int movesLeft,
+    int featureLevel,
+    Optional<String> uuid,
+    List<Integer> metadataListeners,
+    List<Integer> removedNodes) {
   /** Half a second of lag at 100 Raft entries per second. */
   private static final long CAUGHT_UP_ENTRIES_MAX = 50;
 
@@ -38,6 +49,8 @@ public record ClusterDescription(
     raftGroups = List.copyOf(raftGroups);
     problems = List.copyOf(problems);
     members = List.copyOf(members);
+    metadataListeners = List.copyOf(metadataListeners);
+    removedNodes = List.copyOf(removedNodes);
   }
 
   /**

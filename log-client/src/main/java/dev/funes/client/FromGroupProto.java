@@ -8,25 +8,16 @@ import dev.funes.proto.v1.GroupSummary;
 final class FromGroupProto {
   private FromGroupProto() {}
 
-  static ListedGroup listed(GroupSummary summary) {
-    return new ListedGroup(
-        info(summary), summary.hasClassic() ? classic(summary.getClassic()) : null);
-  }
-
-  static GroupDetails details(DescribeGroupResponse response) {
-    return new GroupDetails(
-        description(response), response.hasClassic() ? classic(response.getClassic()) : null);
-  }
-
-  private static GroupInfo info(GroupSummary summary) {
+  static GroupInfo info(GroupSummary summary) {
     return new GroupInfo(
         summary.getGroup(),
         state(summary.getState()),
         summary.getMemberCount(),
-        summary.getOffsetCount());
+        summary.getOffsetCount(),
+        summary.hasClassic() ? classic(summary.getClassic()) : null);
   }
 
-  private static GroupDescription description(DescribeGroupResponse response) {
+  static GroupDescription description(DescribeGroupResponse response) {
     return new GroupDescription(
         response.getGroup(),
         state(response.getState()),
@@ -35,7 +26,8 @@ final class FromGroupProto {
         response.hasCoordinator() ? FromProto.nodeAddress(response.getCoordinator()) : null,
         assignor(response.getAssignor()),
         response.getMembersList().stream().map(FromGroupProto::member).toList(),
-        response.getPartitionsList().stream().map(FromGroupProto::partition).toList());
+        response.getPartitionsList().stream().map(FromGroupProto::partition).toList(),
+        response.hasClassic() ? classic(response.getClassic()) : null);
   }
 
   private static ClassicProtocol classic(ClassicGroup classic) {

@@ -11,6 +11,7 @@ import dev.funes.proto.v1.Topic;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Converts protobuf messages to the client's types. */
@@ -34,22 +35,23 @@ final class FromProto {
     return new NodeAddress(address.getNodeId(), address.getHost(), address.getPort());
   }
 
-  static TopicDetails topic(Topic topic) {
-    TopicInfo info =
-        new TopicInfo(
-            topic.getName(),
-            topic.getTopicId(),
-            topic.getPartitionCount(),
-            settings(topic.getSettings()));
-    return new TopicDetails(
-        info,
+  static TopicInfo topic(Topic topic) {
+    String valueSubject =
+        topic.getValueSubject().isEmpty()
+            ? topic.getSchema().getSubject()
+            : topic.getValueSubject();
+    return new TopicInfo(
+        topic.getName(),
+        topic.getTopicId(),
+        topic.getPartitionCount(),
+        settings(topic.getSettings()),
         topic.getConfigsMap(),
         CleanupMessages.of(topic),
         SchemaMessages.of(topic),
         LocalRetention.of(topic),
         Deduplication.of(topic.getDeduplication()),
-        topic.getKeySubject(),
-        topic.getValueSubject());
+        topic.getKeySubject().isEmpty() ? null : topic.getKeySubject(),
+        valueSubject.isEmpty() ? null : valueSubject);
   }
 
   private static TopicSettings settings(dev.funes.proto.v1.TopicSettings settings) {
@@ -60,8 +62,8 @@ final class FromProto {
         settings.hasSegmentMillis() ? settings.getSegmentMillis() : null);
   }
 
-  static DescribedTopic description(DescribeTopicResponse response) {
-    return new DescribedTopic(
+  static TopicDescription description(DescribeTopicResponse response) {
+    return new TopicDescription(
         topic(response.getTopic()),
         response.getPartitionsList().stream().map(FromProto::partition).toList(),
         Deduplication.of(response.getDeduplication()),
@@ -97,39 +99,7 @@ final class FromProto {
         stored.getCommitTimeMillis());
   }
 
-  static ClusterDetails clusterDetails(DescribeClusterResponse response) {
-    return new ClusterDetails(
-        cluster(response),
-        response.getFeatureLevel(),
-        response.getNodesList().stream().map(FromProto::nodeDetails).toList(),
-        response.getRaftGroupsList().stream()
-            .filter(group -> group.getRaftGroup() == 0)
-            .flatMap(group -> group.getListenersList().stream())
-            .toList(),
-        response.getClusterUuid(),
-        response.getRetiredNodesList());
-  }
-
-  private static NodeDetails nodeDetails(Node node) {
-    return new NodeDetails(
-        node(node),
-        node.getSupportedFeatureLevel(),
-        node.getListenersMap(),
-        node.getTlsMode(),
-        node.hasCertificateExpiryMillis()
-            ? Instant.ofEpochMilli(node.getCertificateExpiryMillis())
-            : null,
-        node.getWarningsList(),
-        node.getCommit(),
-        node.getBrokenPathsList().stream()
-            .map(path ->
-                new BrokenPath(
-                    path.getToNodeId(), path.getPortName(), path.getPort(), path.getReason()))
-            .toList(),
-        node.getRejectsClients());
-  }
-
-  private static ClusterDescription cluster(DescribeClusterResponse response) {
+  static ClusterDescription cluster(DescribeClusterResponse response) {
     return new ClusterDescription(
         response.getClusterId(),
         response.getNodeId(),
@@ -140,7 +110,14 @@ final class FromProto {
         ClusterCalls.members(response),
         response.getReplicationFactor(),
         response.getBalancing(),
-        response.getMovesLeft());
+        response.getMovesLeft(),
+        response.getFeatureLevel(),
+        Optional.of(response.getClusterUuid()).filter(uuid -> !uuid.isEmpty()),
+        response.getRaftGroupsList().stream()
+            .filter(group -> group.getRaftGroup() == 0)
+            .flatMap(group -> group.getListenersList().stream())
+            .toList(),
+        response.getRetiredNodesList());
   }
 
   private static NodeDescription node(Node node) {
@@ -155,7 +132,21 @@ final class FromProto {
         node.getDataBytesFree(),
         node.getDiskReserveBytes(),
         node.getDiskShort(),
-        scrub(node.getScrub()));
+        scrub(node.getScrub()),
+        node.getCommit(),
+        node.getSupportedFeatureLevel(),
+        node.getListenersMap(),
+        node.getTlsMode(),
+        node.hasCertificateExpiryMillis()
+            ? Instant.ofEpochMilli(node.getCertificateExpiryMillis())
+            : null,
+        node.getBrokenPathsList().stream()
+            .map(path ->
+                new BrokenPath(
+                    path.getToNodeId(), path.getPortName(), path.getPort(), path.getReason()))
+            .toList(),
+        node.getRejectsClients(),
+        node.getWarningsList());
   }
 
   private static NodeScrub scrub(dev.funes.proto.v1.NodeScrub scrub) {

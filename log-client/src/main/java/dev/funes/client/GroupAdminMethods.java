@@ -137,13 +137,6 @@ public abstract sealed class GroupAdminMethods extends TopicAdminMethods
 
   /** Returns all consumer groups that have members, offsets or a history, sorted by name. */
   public List<GroupInfo> listGroups() {
-    return listGroupsWithDetails().stream().map(ListedGroup::info).toList();
-  }
-
-  /**
-   * Returns the same groups as {@link #listGroups}, with the protocol of each classic Kafka group.
-   */
-  public List<ListedGroup> listGroupsWithDetails() {
     return parts.groups.list();
   }
 
@@ -153,16 +146,6 @@ public abstract sealed class GroupAdminMethods extends TopicAdminMethods
    * @throws FunesException UNKNOWN_GROUP
    */
   public GroupDescription describeGroup(String group) {
-    return describeGroupWithDetails(group).description();
-  }
-
-  /**
-   * Returns the same description as {@link #describeGroup}, with the protocol of a classic Kafka
-   * group.
-   *
-   * @throws FunesException UNKNOWN_GROUP
-   */
-  public GroupDetails describeGroupWithDetails(String group) {
     return parts.groups.describe(group);
   }
 

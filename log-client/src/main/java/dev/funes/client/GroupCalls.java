@@ -12,17 +12,17 @@ import java.util.List;
 
 /** The {@link Admin} requests for consumer groups. Thread-safe; calls block. */
 record GroupCalls(UnaryCalls calls) {
-  List<ListedGroup> list() {
+  List<GroupInfo> list() {
     return calls
         .call(GroupServiceGrpc.getListGroupsMethod(), ListGroupsRequest.getDefaultInstance())
         .getGroupsList()
         .stream()
-        .map(FromGroupProto::listed)
+        .map(FromGroupProto::info)
         .toList();
   }
 
-  GroupDetails describe(String group) {
-    return FromGroupProto.details(
+  GroupDescription describe(String group) {
+    return FromGroupProto.description(
         calls.call(
             GroupServiceGrpc.getDescribeGroupMethod(),
             DescribeGroupRequest.newBuilder().setGroup(group).build()));

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the members, in the order in which they joined
  * @param partitions every partition that is subscribed to or has a committed offset, sorted by
  *     topic and partition
+ * @param classic the protocol of a classic Kafka group, or null for a native group
  */
 public record GroupDescription(
     String name,
@@ -24,7 +25,8 @@ public record GroupDescription(
     @Nullable NodeAddress coordinator,
     Assignor assignor,
     List<GroupMember> members,
-    List<GroupPartition> partitions) {
+    List<GroupPartition> partitions,
+    @Nullable ClassicProtocol classic) {
   /** Copies the lists. */
   public GroupDescription(
       String name,
@@ -34,7 +36,8 @@ public record GroupDescription(
       @Nullable NodeAddress coordinator,
       Assignor assignor,
       List<GroupMember> members,
-      List<GroupPartition> partitions) {
+      List<GroupPartition> partitions,
+      @Nullable ClassicProtocol classic) {
     this.name = name;
     this.state = state;
     this.generation = generation;
@@ -43,5 +46,6 @@ public record GroupDescription(
     this.assignor = assignor;
     this.members = List.copyOf(members);
     this.partitions = List.copyOf(partitions);
+    this.classic = classic;
   }
 }

@@ -38,7 +38,7 @@ final class PositionCalls {
   Cut cut(Collection<String> names, LogPosition position) {
     Map<TopicPartition, LogPosition> positions = new TreeMap<>();
     for (String topic : names) {
-      int count = topics.find(topic).topic().info().partitionCount();
+      int count = topics.find(topic).topic().partitionCount();
       for (int partition = 0; partition < count; partition++) {
         positions.put(new TopicPartition(topic, partition), position);
       }

@@ -22,12 +22,6 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException TOPIC_EXISTS, INVALID_ARGUMENT or LIMIT_EXCEEDED
    */
   public TopicInfo createTopic(String name, int partitionCount, TopicSettings settings) {
-    return createTopicWithDetails(name, partitionCount, settings).info();
-  }
-
-  /** Like {@link #createTopic}, and also returns the topic configs. */
-  public TopicDetails createTopicWithDetails(
-      String name, int partitionCount, TopicSettings settings) {
     return createTopic(name, partitionCount, settings, CleanupSettings.DEFAULTS);
   }
 
@@ -37,7 +31,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException as {@link #createTopic(String, int, TopicSettings)} does; also
    *     INVALID_ARGUMENT if {@code cleanup} has a value and the cluster is below feature level 3
    */
-  public TopicDetails createTopic(
+  public TopicInfo createTopic(
       String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
     return createTopic(name, partitionCount, settings, cleanup, TopicSchema.NONE);
   }
@@ -48,7 +42,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException as the other overloads do; also if the subject does not exist, or if the
    *     cluster is below feature level 4
    */
-  public TopicDetails createTopic(
+  public TopicInfo createTopic(
       String name,
       int partitionCount,
       TopicSettings settings,
@@ -64,7 +58,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    *     limit and the topic is compacted, the cluster has no object store, or it is below feature
    *     level 5
    */
-  public TopicDetails createTopic(
+  public TopicInfo createTopic(
       String name,
       int partitionCount,
       TopicSettings settings,
@@ -81,7 +75,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException as the other overloads do; also INVALID_ARGUMENT if {@code
    *     deduplication} has a value and the cluster is below feature level 18
    */
-  public TopicDetails createTopic(
+  public TopicInfo createTopic(
       String name,
       int partitionCount,
       TopicSettings settings,
@@ -95,25 +89,15 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
 
   /** Returns all topics, sorted by name. */
   public List<TopicInfo> listTopics() {
-    return listTopicsWithDetails().stream().map(TopicDetails::info).toList();
-  }
-
-  /** Like {@link #listTopics}, and also returns the topic configs. */
-  public List<TopicDetails> listTopicsWithDetails() {
     return parts.topics.list();
   }
 
   /**
-   * Returns a topic's id, partition count and settings.
+   * Returns a topic's id, partition count, settings and configs.
    *
    * @throws FunesException UNKNOWN_TOPIC
    */
   public TopicInfo topic(String name) {
-    return topicWithDetails(name).info();
-  }
-
-  /** Like {@link #topic}, and also returns the topic configs. */
-  public TopicDetails topicWithDetails(String name) {
     return parts.topics.find(name).topic();
   }
 
@@ -124,11 +108,6 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException UNKNOWN_TOPIC
    */
   public TopicDescription describeTopic(String name) {
-    return describeTopicWithDetails(name).description();
-  }
-
-  /** Like {@link #describeTopic}, and also returns the topic configs. */
-  public DescribedTopic describeTopicWithDetails(String name) {
     return parts.topics.describe(name);
   }
 
@@ -138,11 +117,6 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException UNKNOWN_TOPIC or INVALID_ARGUMENT
    */
   public TopicInfo alterTopic(String name, TopicSettings settings) {
-    return alterTopicWithDetails(name, settings).info();
-  }
-
-  /** Like {@link #alterTopic}, and also returns the topic configs. */
-  public TopicDetails alterTopicWithDetails(String name, TopicSettings settings) {
     return alterTopic(name, settings, CleanupSettings.DEFAULTS);
   }
 
@@ -153,12 +127,12 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid value, or if {@code
    *     cleanup} has a value and the cluster is below feature level 3
    */
-  public TopicDetails alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
+  public TopicInfo alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
     return alterTopic(name, settings, cleanup, TopicSchema.UNCHANGED);
   }
 
   /** Also sets, changes or removes the topic's schema. Stored records are not checked. */
-  public TopicDetails alterTopic(
+  public TopicInfo alterTopic(
       String name, TopicSettings settings, CleanupSettings cleanup, TopicSchema schema) {
     return alterTopic(name, settings, cleanup, schema, LocalRetention.DEFAULTS);
   }
@@ -170,7 +144,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException also INVALID_ARGUMENT if {@code local} has a limit and the topic is
    *     compacted, the cluster has no object store, or it is below feature level 5
    */
-  public TopicDetails alterTopic(
+  public TopicInfo alterTopic(
       String name,
       TopicSettings settings,
       CleanupSettings cleanup,
@@ -185,7 +159,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException also INVALID_ARGUMENT if {@code deduplication} has a value and the
    *     cluster is below feature level 18
    */
-  public TopicDetails alterTopic(
+  public TopicInfo alterTopic(
       String name,
       TopicSettings settings,
       CleanupSettings cleanup,
@@ -202,7 +176,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid name or value, or if the
    *     cluster is below feature level 1
    */
-  public TopicDetails alterTopicConfigs(
+  public TopicInfo alterTopicConfigs(
       String name, Map<String, String> set, Collection<String> delete) {
     return parts.topics.alterConfigs(name, set, delete);
   }
@@ -212,8 +186,8 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    *
    * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if the cluster is below feature level 18
    */
-  public TopicDetails protectTopic(String name) {
-    return alterTopicConfigs(name, Map.of(TopicDetails.PROTECT_CONFIG, "true"), List.of());
+  public TopicInfo protectTopic(String name) {
+    return alterTopicConfigs(name, Map.of(TopicInfo.PROTECT_CONFIG, "true"), List.of());
   }
 
   /**
@@ -222,8 +196,8 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * @throws FunesException UNKNOWN_TOPIC; PERMISSION_DENIED without {@link
    *     AccessRule.Operation#UNPROTECT}
    */
-  public TopicDetails unprotectTopic(String name) {
-    return alterTopicConfigs(name, Map.of(), List.of(TopicDetails.PROTECT_CONFIG));
+  public TopicInfo unprotectTopic(String name) {
+    return alterTopicConfigs(name, Map.of(), List.of(TopicInfo.PROTECT_CONFIG));
   }
 
   /**
@@ -235,7 +209,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    *     greater than the current one, if the topic is a mirror, or if the cluster is below feature
    *     level 1
    */
-  public TopicDetails addPartitions(String name, int partitionCount) {
+  public TopicInfo addPartitions(String name, int partitionCount) {
     return parts.topics.addPartitions(name, partitionCount, /* mirrorTopicId= */ 0);
   }
 

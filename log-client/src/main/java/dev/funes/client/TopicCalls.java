@@ -30,7 +30,7 @@ final class TopicCalls {
     this.calls = calls;
   }
 
-  TopicDetails create(
+  TopicInfo create(
       String name,
       int partitionCount,
       TopicSettings settings,
@@ -71,8 +71,8 @@ final class TopicCalls {
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // An earlier attempt, whose response was lost, probably created it.
-      TopicDetails existing = find(name).topic();
-      if (existing.info().partitionCount() == partitionCount
+      TopicInfo existing = find(name).topic();
+      if (existing.partitionCount() == partitionCount
           && request.getSchema().getSubject().equals(existing.schema().subject())
           && (cleanup.policy() == null || cleanup.policy() == existing.cleanup().policy())) {
         return existing;
@@ -81,7 +81,7 @@ final class TopicCalls {
     throw result.exception();
   }
 
-  List<TopicDetails> list() {
+  List<TopicInfo> list() {
     return calls
         .call(TopicServiceGrpc.getListTopicsMethod(), ListTopicsRequest.getDefaultInstance())
         .getTopicsList()
@@ -90,23 +90,23 @@ final class TopicCalls {
         .toList();
   }
 
-  DescribedTopic describe(String name) {
+  TopicDescription describe(String name) {
     return describe(name, false);
   }
 
   /** Returns a topic and its placement from one node's state. Offsets and sizes may be missing. */
-  DescribedTopic find(String name) {
+  TopicDescription find(String name) {
     return describe(name, true);
   }
 
-  private DescribedTopic describe(String name, boolean local) {
+  private TopicDescription describe(String name, boolean local) {
     return FromProto.description(
         calls.call(
             TopicServiceGrpc.getDescribeTopicMethod(),
             DescribeTopicRequest.newBuilder().setName(name).setLocal(local).build()));
   }
 
-  TopicDetails alter(
+  TopicInfo alter(
       String name,
       TopicSettings settings,
       CleanupSettings cleanup,
@@ -140,7 +140,7 @@ final class TopicCalls {
   }
 
   /** The request may have reached another node than the one that {@link NodeFeatures} asked. */
-  private static TopicDetails changed(
+  private static TopicInfo changed(
       Topic topic,
       boolean sentCleanup,
       String sentSubject,
@@ -173,7 +173,7 @@ final class TopicCalls {
     return FromProto.topic(topic);
   }
 
-  TopicDetails alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
+  TopicInfo alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
     return FromProto.topic(
         calls
             .call(TopicServiceGrpc.getAlterTopicConfigsMethod(), configChanges(name, set, delete))
@@ -188,7 +188,7 @@ final class TopicCalls {
     return request.build();
   }
 
-  TopicDetails addPartitions(String name, int partitionCount, long mirrorTopicId) {
+  TopicInfo addPartitions(String name, int partitionCount, long mirrorTopicId) {
     UnaryCalls.Result<AlterTopicResponse> result =
         calls.execute(
             TopicServiceGrpc.getAddPartitionsMethod(),
@@ -203,8 +203,8 @@ final class TopicCalls {
     }
     if (result.failedWith(ErrorCode.INVALID_ARGUMENT) && result.maybeRepeated()) {
       // An earlier attempt, whose response was lost, may have added them.
-      TopicDetails existing = find(name).topic();
-      if (existing.info().partitionCount() == partitionCount) {
+      TopicInfo existing = find(name).topic();
+      if (existing.partitionCount() == partitionCount) {
         return existing;
       }
     }

@@ -21,13 +21,13 @@ final class TopicLookup {
 
   /** One metadata request, which throws FunesException on failure. */
   interface MetadataCall {
-    DescribedTopic execute(String topic, Duration timeout);
+    TopicDescription execute(String topic, Duration timeout);
   }
 
   private final MetadataCall call;
   private final Duration timeout;
   private final Predicate<FunesException> isRetriable;
-  private final ConcurrentHashMap<String, CompletableFuture<DescribedTopic>> inFlight =
+  private final ConcurrentHashMap<String, CompletableFuture<TopicDescription>> inFlight =
       new ConcurrentHashMap<>();
 
   /**
@@ -43,7 +43,7 @@ final class TopicLookup {
   static TopicLookup over(NodeConnections connections, ClientConfig config) {
     return new TopicLookup(
         (topic, timeout) -> {
-          DescribedTopic found = new TopicCalls(new UnaryCalls(connections, timeout)).find(topic);
+          TopicDescription found = new TopicCalls(new UnaryCalls(connections, timeout)).find(topic);
           discoverNodes(found, connections);
           return found;
         },
@@ -52,9 +52,9 @@ final class TopicLookup {
   }
 
   /** Adds the replicas to the known nodes, because one of them takes over if the leader fails. */
-  private static void discoverNodes(DescribedTopic topic, NodeConnections connections) {
+  private static void discoverNodes(TopicDescription topic, NodeConnections connections) {
     Set<ServerAddress> replicas = new LinkedHashSet<>();
-    for (PartitionDescription partition : topic.description().partitions()) {
+    for (PartitionDescription partition : topic.partitions()) {
       partition.replicas().forEach(replica -> replicas.add(replica.server()));
     }
     replicas.forEach(connections::learn);
@@ -71,7 +71,7 @@ final class TopicLookup {
    * @param retryTimeout how long to retry a lookup after transient failures
    * @throws FunesException UNKNOWN_TOPIC, or the last failure
    */
-  DescribedTopic find(String topic, Duration retryTimeout) {
+  TopicDescription find(String topic, Duration retryTimeout) {
     long started = System.nanoTime();
     long leftMillis = retryTimeout.toMillis();
     // With this little time left, another attempt would only time out.
@@ -91,14 +91,14 @@ final class TopicLookup {
     }
   }
 
-  private DescribedTopic lookUpShared(String topic, Duration waitMax) {
-    CompletableFuture<DescribedTopic> own = new CompletableFuture<>();
-    CompletableFuture<DescribedTopic> existing = inFlight.putIfAbsent(topic, own);
+  private TopicDescription lookUpShared(String topic, Duration waitMax) {
+    CompletableFuture<TopicDescription> own = new CompletableFuture<>();
+    CompletableFuture<TopicDescription> existing = inFlight.putIfAbsent(topic, own);
     if (existing != null) {
       return await(topic, existing, waitMax);
     }
     try {
-      DescribedTopic found = call.execute(topic, waitMax);
+      TopicDescription found = call.execute(topic, waitMax);
       own.complete(found);
       return found;
     } catch (RuntimeException | Error e) {
@@ -109,8 +109,8 @@ final class TopicLookup {
     }
   }
 
-  private static DescribedTopic await(
-      String topic, CompletableFuture<DescribedTopic> result, Duration waitMax) {
+  private static TopicDescription await(
+      String topic, CompletableFuture<TopicDescription> result, Duration waitMax) {
     try {
       return result.get(waitMax.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {

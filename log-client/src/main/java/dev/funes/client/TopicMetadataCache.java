@@ -36,15 +36,15 @@ final class TopicMetadataCache {
     private volatile long stickySinceNanos = System.nanoTime();
     private final AtomicLong stickyBytes = new AtomicLong();
 
-    private Route(DescribedTopic found) {
-      this.topicId = found.topic().info().topicId();
-      this.sticky = ThreadLocalRandom.current().nextInt(found.topic().info().partitionCount());
+    private Route(TopicDescription found) {
+      this.topicId = found.topic().topicId();
+      this.sticky = ThreadLocalRandom.current().nextInt(found.topic().partitionCount());
       update(found);
     }
 
     /** Takes the new partitions and the limit. Leaders learned from responses are kept. */
-    private synchronized void update(DescribedTopic found) {
-      for (PartitionDescription partition : found.description().partitions()) {
+    private synchronized void update(TopicDescription found) {
+      for (PartitionDescription partition : found.partitions()) {
         if (partition.leader() != null && partition.partition() >= partitionCount) {
           leaders.putIfAbsent(partition.partition(), partition.leader().server());
         }
@@ -52,7 +52,7 @@ final class TopicMetadataCache {
       String limit = found.topic().configs().get("max.message.bytes");
       batchBytesMax = limit == null ? Integer.MAX_VALUE : Integer.parseInt(limit);
       deduplication = found.deduplication();
-      partitionCount = Math.max(partitionCount, found.topic().info().partitionCount());
+      partitionCount = Math.max(partitionCount, found.topic().partitionCount());
     }
 
     int partitionCount() {
@@ -125,14 +125,14 @@ final class TopicMetadataCache {
 
   /** Looks a topic up again and blocks for it. Throws FunesException. */
   Route refresh(String name, Duration timeout) {
-    DescribedTopic found = lookup.find(name, timeout);
+    TopicDescription found = lookup.find(name, timeout);
     return routes.compute(
         name,
         (unused, known) -> {
-          if (known == null || known.topicId < found.topic().info().topicId()) {
+          if (known == null || known.topicId < found.topic().topicId()) {
             return new Route(found);
           }
-          if (known.topicId == found.topic().info().topicId()) {
+          if (known.topicId == found.topic().topicId()) {
             known.update(found);
           }
           return known;

@@ -3,6 +3,7 @@ package dev.funes.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,11 @@ class ClusterDescriptionTest {
         List.of(),
         3,
         false,
-        0);
+        0,
+        0,
+        Optional.empty(),
+        List.of(),
+        List.of());
   }
 
   @Test

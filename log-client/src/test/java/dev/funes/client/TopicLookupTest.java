@@ -21,17 +21,20 @@ class TopicLookupTest {
 
   private final AtomicInteger requests = new AtomicInteger();
 
-  private static DescribedTopic topic(String name) {
-    return new DescribedTopic(
-        new TopicDetails(
-            new TopicInfo(name, 1, 1, TopicSettings.DEFAULTS),
+  private static TopicDescription topic(String name) {
+    return new TopicDescription(
+        new TopicInfo(
+            name,
+            1,
+            1,
+            TopicSettings.DEFAULTS,
             Map.of(),
             CleanupSettings.DEFAULTS,
             TopicSchema.NONE,
             LocalRetention.OFF,
             Deduplication.DEFAULTS,
-            "",
-            ""),
+            null,
+            null),
         List.of(),
         Deduplication.DEFAULTS,
         Map.of(),
@@ -43,8 +46,8 @@ class TopicLookupTest {
         call, Duration.ofSeconds(5), failure -> CallFailure.isTransient(failure.code()));
   }
 
-  private CompletableFuture<DescribedTopic> start(TopicLookup lookup, String topic) {
-    CompletableFuture<DescribedTopic> found = new CompletableFuture<>();
+  private CompletableFuture<TopicDescription> start(TopicLookup lookup, String topic) {
+    CompletableFuture<TopicDescription> found = new CompletableFuture<>();
     Thread.startVirtualThread(() -> {
       try {
         found.complete(lookup.find(topic, LONG));
@@ -65,7 +68,7 @@ class TopicLookupTest {
           return topic(name);
         });
 
-    assertThat(lookup.find("orders", LONG).description()).isEqualTo(topic("orders").description());
+    assertThat(lookup.find("orders", LONG)).isEqualTo(topic("orders"));
     assertThat(requests).hasValue(4);
   }
 
@@ -114,14 +117,14 @@ class TopicLookupTest {
           return topic(name);
         });
 
-    CompletableFuture<DescribedTopic> first = start(lookup, "slow");
+    CompletableFuture<TopicDescription> first = start(lookup, "slow");
     await().until(() -> requests.get() == 1);
-    CompletableFuture<DescribedTopic> second = start(lookup, "slow");
-    assertThat(lookup.find("quick", LONG).description()).isEqualTo(topic("quick").description());
+    CompletableFuture<TopicDescription> second = start(lookup, "slow");
+    assertThat(lookup.find("quick", LONG)).isEqualTo(topic("quick"));
     assertThat(first).isNotDone();
     respond.countDown();
 
-    assertThat(first.get().description()).isEqualTo(topic("slow").description());
-    assertThat(second.get().description()).isEqualTo(topic("slow").description());
+    assertThat(first.get()).isEqualTo(topic("slow"));
+    assertThat(second.get()).isEqualTo(topic("slow"));
   }
 }

@@ -7,7 +7,7 @@ import dev.funes.client.FunesException;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,13 +24,12 @@ public record MirrorTarget(ClientConfig config, Admin admin) {
 
   private static final int LOOKUPS_MAX = 5_000;
 
-  Map<String, TopicDetails> topics() {
-    return admin.listTopicsWithDetails().stream()
-        .collect(Collectors.toMap(each -> each.info().name(), each -> each));
+  Map<String, TopicInfo> topics() {
+    return admin.listTopics().stream().collect(Collectors.toMap(each -> each.name(), each -> each));
   }
 
   Stream<TopicPartition> compactedPartitions(String topic) {
-    return admin.describeTopicWithDetails(topic).compactedPartitions().stream()
+    return admin.describeTopic(topic).compactedPartitions().stream()
         .map(each -> new TopicPartition(topic, each));
   }
 

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorInfo;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +35,11 @@ record PartitionState(
   /** Reads the target first, so that a copy beyond the source's end always means a truncation. */
   static List<PartitionState> readAll(
       KafkaSource source, MirrorTarget target, List<MirrorInfo> mirrors) {
-    Map<String, TopicDetails> copies = target.topics();
+    Map<String, TopicInfo> copies = target.topics();
     Map<TopicPartition, MirrorInfo> partitions = new TreeMap<>();
     for (MirrorInfo mirror : mirrors) {
-      TopicDetails copy = copies.get(mirror.topic());
-      for (int i = 0; copy != null && i < copy.info().partitionCount(); i++) {
+      TopicInfo copy = copies.get(mirror.topic());
+      for (int i = 0; copy != null && i < copy.partitionCount(); i++) {
         partitions.put(new TopicPartition(mirror.topic(), i), mirror);
       }
     }

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.MirrorInfo;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +61,7 @@ final class TopicCopier {
 
   /** Copies added partitions and changed configs. Leaves out the mirrors for which that fails. */
   List<MirrorInfo> follow(List<MirrorInfo> mirrors, Map<String, KafkaSource.Topic> originals) {
-    Map<String, TopicDetails> copies = target.topics();
+    Map<String, TopicInfo> copies = target.topics();
     var configs =
         source
             .admin()
@@ -73,15 +73,15 @@ final class TopicCopier {
     List<MirrorInfo> ready = new ArrayList<>();
     for (MirrorInfo mirror : mirrors) {
       KafkaSource.Topic original = originals.get(mirror.topic());
-      TopicDetails copy = copies.get(mirror.topic());
-      if (copy == null || copy.info().topicId() != mirror.topicId()) {
+      TopicInfo copy = copies.get(mirror.topic());
+      if (copy == null || copy.topicId() != mirror.topicId()) {
         continue;
       }
       attempt(
           mirror.topic(),
           () -> {
             if (original != null && original.id().equals(mirror.sourceId())) {
-              if (original.partitionCount() > copy.info().partitionCount()) {
+              if (original.partitionCount() > copy.partitionCount()) {
                 target.admin().mirrors().addPartitions(mirror, original.partitionCount());
               }
               configure(
@@ -113,7 +113,7 @@ final class TopicCopier {
    * out the topics that either side lacks.
    */
   Map<String, String> differences(List<MirrorInfo> mirrors) {
-    Map<String, TopicDetails> copies = target.topics();
+    Map<String, TopicInfo> copies = target.topics();
     Set<String> originals = source.topicNames();
     Map<String, String> differences = new TreeMap<>();
     source
@@ -121,7 +121,7 @@ final class TopicCopier {
         .describeConfigs(mirrors.stream().map(TopicCopier::resource).toList())
         .values()
         .forEach((topic, configs) -> {
-          TopicDetails copy = copies.get(topic.name());
+          TopicInfo copy = copies.get(topic.name());
           if (copy != null && originals.contains(topic.name())) {
             String difference =
                 CopiedConfigs.difference(
@@ -134,8 +134,8 @@ final class TopicCopier {
     return differences;
   }
 
-  private void configure(TopicDetails copy, Map<String, String> wanted) {
-    long id = copy.info().topicId();
+  private void configure(TopicInfo copy, Map<String, String> wanted) {
+    long id = copy.topicId();
     if (new Attempt(wanted, copy.configs()).equals(attempts.get(id))) {
       return;
     }
@@ -149,9 +149,8 @@ final class TopicCopier {
   }
 
   /** Makes one change, because a new cleanup policy with the old retention could delete records. */
-  private Map<String, String> alter(
-      TopicDetails copy, Map<String, String> set, List<String> remove) {
-    String topic = copy.info().name();
+  private Map<String, String> alter(TopicInfo copy, Map<String, String> set, List<String> remove) {
+    String topic = copy.name();
     while (!set.isEmpty() || !remove.isEmpty()) {
       try {
         return target.admin().alterTopicConfigs(topic, set, remove).configs();

@@ -5,7 +5,7 @@ import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorAdmin;
 import dev.funes.client.MirrorInfo;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,12 +18,12 @@ public final class TopicFork {
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final MirrorTarget cluster;
-  private final TopicDetails original;
+  private final TopicInfo original;
   private final String name;
   private final CopyCounter progress;
   private long reportedNanos = System.nanoTime();
 
-  public TopicFork(MirrorTarget cluster, TopicDetails original, String name, CopyCounter progress) {
+  public TopicFork(MirrorTarget cluster, TopicInfo original, String name, CopyCounter progress) {
     this.cluster = cluster;
     this.original = original;
     this.name = name;
@@ -44,8 +44,8 @@ public final class TopicFork {
             .mirrors()
             .create(
                 name,
-                "topic " + original.info().name(),
-                "fork/" + original.info().topicId(),
+                "topic " + original.name(),
+                "fork/" + original.topicId(),
                 List.copyOf(starts.offsets().values()));
     protect.run();
     if (!original.configs().isEmpty()) {
@@ -75,10 +75,10 @@ public final class TopicFork {
           cluster.startAt(mirror, partition.partition(), end, from);
           copy(new PartitionCopy(mirror, inCopy(partition), from), to);
         });
-    if (admin.topic(original.info().name()).topicId() != original.info().topicId()) {
+    if (admin.topic(original.name()).topicId() != original.topicId()) {
       throw new MirrorException(
           "topic %s was re-created meanwhile; delete the unfinished fork %s"
-              .formatted(original.info().name(), name));
+              .formatted(original.name(), name));
     }
     return mirror;
   }
@@ -86,7 +86,7 @@ public final class TopicFork {
   private void copy(PartitionCopy copy, long to) {
     MirrorAdmin mirrors = cluster.admin().mirrors();
     mirrors.read(
-        original.info(),
+        original,
         copy.partition().partition(),
         copy.end(),
         to,

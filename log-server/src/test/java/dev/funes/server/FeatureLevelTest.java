@@ -111,8 +111,7 @@ class FeatureLevelTest {
   void aNewClusterRaisesItsLevelAndRejectsOldNodes() throws Exception {
     try (DevCluster cluster = start(1, 0);
         Admin admin = admin()) {
-      assertThat(admin.describeClusterWithDetails().featureLevel())
-          .isEqualTo(FeatureLevel.SUPPORTED);
+      assertThat(admin.describeCluster().featureLevel()).isEqualTo(FeatureLevel.SUPPORTED);
       assertThat(gateError(cluster, 1, FeatureLevel.SUPPORTED)).isNull();
       assertThat(admin.upgradeCluster(false)).isEqualTo(new ClusterUpgrade(19, 19));
 
@@ -206,7 +205,7 @@ class FeatureLevelTest {
   void aClusterWithAnOldDirectoryIsRaisedOnlyOnRequestAndWithEveryNode() throws Exception {
     try (DevCluster cluster = start(3, 3);
         Admin admin = admin()) {
-      assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
+      assertThat(admin.describeCluster().featureLevel()).isZero();
       assertThat(gateError(cluster, 1, FeatureLevel.BASE))
           .returns(ErrorCode.INVALID_ARGUMENT, BrokerError::code)
           .extracting(BrokerError::message)
@@ -230,7 +229,7 @@ class FeatureLevelTest {
       cluster.start(3);
       awaitAllNodes(admin);
       assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(0, 19));
-      assertThat(admin.describeClusterWithDetails().featureLevel()).isZero();
+      assertThat(admin.describeCluster().featureLevel()).isZero();
       assertThat(identityFile(1)).content().contains("\"format\" : 3");
 
       assertThat(admin.upgradeCluster(false).featureLevel()).isEqualTo(19);
@@ -256,7 +255,7 @@ class FeatureLevelTest {
 
       admin.upgradeCluster(false);
 
-      assertThat(admin.addPartitions("orders", 2).info().partitionCount()).isEqualTo(2);
+      assertThat(admin.addPartitions("orders", 2).partitionCount()).isEqualTo(2);
       assertThat(admin.alterTopicConfigs("orders", compact, List.of("retention.bytes")).configs())
           .isEqualTo(Map.of("cleanup.policy", "compact", "retention.ms", "1000"));
     }

@@ -48,11 +48,10 @@ final class Changes {
   void readTopics() {
     clients
         .admin()
-        .listTopicsWithDetails()
+        .listTopics()
         .forEach(topic ->
             model.topics.put(
-                topic.info().name(),
-                TopicRules.of(topic, run.mirroring.isMirror(topic.info().name()))));
+                topic.name(), TopicRules.of(topic, run.mirroring.isMirror(topic.name()))));
     model.queues.values().forEach(queue -> queue.alter(model.topics.get(queue.kind.topic())));
     run.subscribers.applyRetention();
   }

@@ -1,6 +1,6 @@
 package dev.funes.model;
 
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,12 +15,12 @@ record TopicRules(
     boolean isMirror) {
   static final long SHORT_RETENTION_MILLIS = 1000;
 
-  static TopicRules of(TopicDetails topic, boolean isMirror) {
+  static TopicRules of(TopicInfo topic, boolean isMirror) {
     return new TopicRules(
-        topic.info().partitionCount(),
+        topic.partitionCount(),
         topic.cleanup().policy().compacts(),
         topic.configs().containsKey("max.message.bytes"),
-        Objects.equals(topic.info().settings().retentionMillis(), SHORT_RETENTION_MILLIS),
+        Objects.equals(topic.settings().retentionMillis(), SHORT_RETENTION_MILLIS),
         topic.configs().getOrDefault("schema.subject", ""),
         isMirror);
   }

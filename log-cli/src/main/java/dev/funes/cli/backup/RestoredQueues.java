@@ -75,7 +75,7 @@ final class RestoredQueues {
   private void requireFeatureLevel() {
     int level;
     try {
-      level = admin.describeClusterWithDetails().featureLevel();
+      level = admin.describeCluster().featureLevel();
     } catch (FunesException e) {
       if (e.code() != ErrorCode.PERMISSION_DENIED) {
         throw e;

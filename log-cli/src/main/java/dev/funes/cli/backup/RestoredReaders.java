@@ -1,7 +1,7 @@
 package dev.funes.cli.backup;
 
 import dev.funes.client.Admin;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.cluster.TopicConfig;
 import java.io.IOException;
 import java.util.List;
@@ -65,10 +65,10 @@ final class RestoredReaders {
   }
 
   /** A topic that has outlived its queue has lost that queue's window, and with it the ids. */
-  void writeIds(TopicInBackup source, TopicDetails topic) {
+  void writeIds(TopicInBackup source, TopicInfo topic) {
     if (queues.missing().stream().anyMatch(QueueInBackup::deduplicates)
         && topic.configs().getOrDefault(TopicConfig.DEDUPLICATE_MS.key(), "0").equals("0")) {
-      var ids = new RestoredIds(admin.mirrors(), topic.info(), source.partitions());
+      var ids = new RestoredIds(admin.mirrors(), topic, source.partitions());
       ids.loadPartitionCounts();
       IntStream.range(0, source.partitions().size()).forEach(ids::load);
     }

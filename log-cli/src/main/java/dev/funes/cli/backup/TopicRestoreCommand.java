@@ -234,7 +234,7 @@ public final class TopicRestoreCommand implements Callable<Integer> {
             .formatted(target(), title(source)));
     if (approve(readers.plan(), readers)) {
       readers.begin(live.topicId());
-      readers.writeIds(source, admin.topicWithDetails(target()));
+      readers.writeIds(source, admin.topic(target()));
       readers.writeStates();
       readers.finish(this::print);
       readers.requireComplete();
@@ -251,10 +251,7 @@ public final class TopicRestoreCommand implements Callable<Integer> {
               .formatted(target(), Terminal.printable(unfinished.get())));
     }
     if (live.topicId() != source.topic().topicId()
-        || !admin
-            .describeClusterWithDetails()
-            .uuid()
-            .equals(Optional.of(source.backup().clusterUuid()))) {
+        || !admin.describeCluster().uuid().equals(Optional.of(source.backup().clusterUuid()))) {
       throw new CommandFailure(
           ExitCode.CONFLICT,
           "topic %s exists, but is not the one in the backup, and a restore overwrites nothing; choose another name with --as"

@@ -7,12 +7,10 @@ import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.CopyDescription;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.NodeDescription;
-import dev.funes.client.NodeDetails;
 import dev.funes.client.NodeDuty;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
@@ -59,7 +57,7 @@ final class ClusterDescribeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ClusterDetails cluster = health.describe();
+    ClusterDescription cluster = health.describe();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON ->
@@ -68,7 +66,7 @@ final class ClusterDescribeCommand implements Callable<Integer> {
               json -> {
                 ClusterJson.writeStatus(cluster, json);
                 ClusterJson.writeNodes(cluster, json);
-                ClusterJson.writeMembers(cluster.description(), json);
+                ClusterJson.writeMembers(cluster, json);
                 ClusterJson.writeRaftGroups(cluster, json);
               });
       case TABLE -> {
@@ -78,19 +76,19 @@ final class ClusterDescribeCommand implements Callable<Integer> {
         out.println();
         raftGroups(cluster).print(out);
         printListeners(cluster, out);
-        String obstacle = MoveObstacles.of(cluster.description());
+        String obstacle = MoveObstacles.of(cluster);
         if (obstacle != null) {
           out.println();
           out.println(obstacle);
         }
       }
     }
-    return health.exitCode(cluster.description());
+    return health.exitCode(cluster);
   }
 
-  private static TextTable nodes(ClusterDetails cluster) {
+  private static TextTable nodes(ClusterDescription cluster) {
     ListenerColumns listeners =
-        new ListenerColumns(cluster.nodes().stream().map(NodeDetails::listeners).toList());
+        new ListenerColumns(cluster.nodes().stream().map(NodeDescription::listeners).toList());
     boolean secure = cluster.nodes().stream().anyMatch(node -> node.certificateExpiry() != null);
     List<String> headers =
         new ArrayList<>(
@@ -108,12 +106,10 @@ final class ClusterDescribeCommand implements Callable<Integer> {
       headers.addAll(List.of("TLS", "CERT EXPIRES"));
     }
     TextTable table = listeners.table(headers.toArray(String[]::new));
-    for (NodeDetails details : cluster.nodes()) {
-      NodeDescription node = details.description();
+    for (NodeDescription node : cluster.nodes()) {
       NodeAddress address = node.address();
       List<Object> cells =
-          new ArrayList<>(
-              List.of(address.nodeId(), address.server(), state(cluster.description(), node)));
+          new ArrayList<>(List.of(address.nodeId(), address.server(), state(cluster, node)));
       if (node.reachable()) {
         cells.addAll(
             List.of(
@@ -124,16 +120,16 @@ final class ClusterDescribeCommand implements Callable<Integer> {
                 SizeFormat.print(node.dataFreeBytes()),
                 damaged(node.scrub())));
         if (secure) {
-          cells.addAll(security(details));
+          cells.addAll(security(node));
         }
       }
       cells.addAll(Collections.nCopies(headers.size() - cells.size(), "-"));
-      listeners.row(table, details.listeners(), cells.toArray());
+      listeners.row(table, node.listeners(), cells.toArray());
     }
     return table;
   }
 
-  private static List<String> security(NodeDetails node) {
+  private static List<String> security(NodeDescription node) {
     Instant expiry = node.certificateExpiry();
     return expiry == null
         ? List.of("off", "-")
@@ -159,14 +155,12 @@ final class ClusterDescribeCommand implements Callable<Integer> {
   }
 
   /** Listeners are not in the table, where a hundred of them would widen every row. */
-  private static void printListeners(ClusterDetails cluster, PrintWriter out) {
+  private static void printListeners(ClusterDescription cluster, PrintWriter out) {
     if (!cluster.metadataListeners().isEmpty()) {
       out.println();
       out.println(
           "metadata listeners: "
-              + lags(
-                  cluster.description().raftGroups().getFirst(),
-                  cluster.metadataListeners()::contains));
+              + lags(cluster.raftGroups().getFirst(), cluster.metadataListeners()::contains));
     }
   }
 
@@ -177,11 +171,11 @@ final class ClusterDescribeCommand implements Callable<Integer> {
         .collect(Collectors.joining(" "));
   }
 
-  private static TextTable raftGroups(ClusterDetails cluster) {
+  private static TextTable raftGroups(ClusterDescription cluster) {
     TextTable table =
         new TextTable(
             "RAFT GROUP", "LEADER", "TERM", "PARTITIONS", "NODES", "VOTERS", "LAG", "STATE");
-    for (RaftGroupDescription group : cluster.description().raftGroups()) {
+    for (RaftGroupDescription group : cluster.raftGroups()) {
       NodeAddress leader = group.leader();
       table.row(
           group.raftGroup() == 0 ? "metadata" : Integer.toString(group.raftGroup()),

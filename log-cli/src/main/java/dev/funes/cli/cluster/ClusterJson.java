@@ -4,12 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.client.BrokenPath;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.CopyDescription;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.NodeDescription;
-import dev.funes.client.NodeDetails;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
 import dev.funes.client.RaftReplicaDescription;
@@ -26,8 +24,7 @@ final class ClusterJson {
   private ClusterJson() {}
 
   /** Writes the fields that status and describe share. */
-  static void writeStatus(ClusterDetails details, JsonGenerator json) throws IOException {
-    ClusterDescription cluster = details.description();
+  static void writeStatus(ClusterDescription cluster, JsonGenerator json) throws IOException {
     json.writeStringField("cluster", cluster.clusterId());
     json.writeBooleanField("healthy", cluster.healthy());
     json.writeBooleanField("caughtUp", cluster.isCaughtUp());
@@ -37,21 +34,21 @@ final class ClusterJson {
     json.writeNumberField("replicationFactor", cluster.replicationFactor());
     json.writeBooleanField("balancing", cluster.balancing());
     json.writeNumberField("movesLeft", cluster.movesLeft());
-    json.writeNumberField("featureLevel", details.featureLevel());
-    json.writeStringField("clusterUuid", details.uuid().orElse(null));
+    json.writeNumberField("featureLevel", cluster.featureLevel());
+    json.writeStringField("clusterUuid", cluster.uuid().orElse(null));
     json.writeArrayFieldStart("problems");
     for (String problem : cluster.problems()) {
       json.writeString(problem);
     }
     json.writeEndArray();
     json.writeArrayFieldStart("warnings");
-    for (String warning : warnings(details)) {
+    for (String warning : warnings(cluster)) {
       json.writeString(warning);
     }
     json.writeEndArray();
   }
 
-  static List<String> warnings(ClusterDetails cluster) {
+  static List<String> warnings(ClusterDescription cluster) {
     return cluster.nodes().stream().flatMap(node -> node.warnings().stream()).toList();
   }
 
@@ -59,17 +56,16 @@ final class ClusterJson {
     return cluster.nodes().stream().filter(NodeDescription::reachable).count();
   }
 
-  static void writeNodes(ClusterDetails cluster, JsonGenerator json) throws IOException {
+  static void writeNodes(ClusterDescription cluster, JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("nodeList");
-    for (NodeDetails details : cluster.nodes()) {
-      NodeDescription node = details.description();
+    for (NodeDescription node : cluster.nodes()) {
       json.writeStartObject();
       json.writeNumberField("node", node.address().nodeId());
       json.writeStringField("address", node.address().server().toString());
       json.writeBooleanField("reachable", node.reachable());
       json.writeStringField("version", node.version());
-      json.writeStringField("commit", details.commit());
-      json.writeNumberField("supportedFeatureLevel", details.supportedFeatureLevel());
+      json.writeStringField("commit", node.commit());
+      json.writeNumberField("supportedFeatureLevel", node.supportedFeatureLevel());
       json.writeNumberField("uptimeMillis", node.uptimeMillis());
       json.writeNumberField("heapUsedBytes", node.heapUsedBytes());
       json.writeNumberField("heapMaxBytes", node.heapMaxBytes());
@@ -77,15 +73,15 @@ final class ClusterJson {
       json.writeNumberField("dataFreeBytes", node.dataFreeBytes());
       json.writeNumberField("diskReserveBytes", node.diskReserveBytes());
       json.writeBooleanField("diskShort", node.diskShort());
-      json.writeStringField("tlsMode", details.tlsMode());
-      Instant expiry = details.certificateExpiry();
+      json.writeStringField("tlsMode", node.tlsMode());
+      Instant expiry = node.certificateExpiry();
       JsonOut.number(
           "certificateExpiryMillis", expiry == null ? null : expiry.toEpochMilli(), json);
-      json.writeBooleanField("rejectsClients", details.rejectsClients());
-      writeBrokenPaths(details.brokenPaths(), json);
+      json.writeBooleanField("rejectsClients", node.rejectsClients());
+      writeBrokenPaths(node.brokenPaths(), json);
       writeScrub(node.scrub(), json);
       json.writeObjectFieldStart("listeners");
-      for (Map.Entry<String, String> listener : new TreeMap<>(details.listeners()).entrySet()) {
+      for (Map.Entry<String, String> listener : new TreeMap<>(node.listeners()).entrySet()) {
         json.writeStringField(listener.getKey(), listener.getValue());
       }
       json.writeEndObject();
@@ -150,8 +146,7 @@ final class ClusterJson {
     json.writeEndArray();
   }
 
-  static void writeRaftGroups(ClusterDetails details, JsonGenerator json) throws IOException {
-    ClusterDescription cluster = details.description();
+  static void writeRaftGroups(ClusterDescription cluster, JsonGenerator json) throws IOException {
     json.writeArrayFieldStart("raftGroupList");
     for (RaftGroupDescription group : cluster.raftGroups()) {
       json.writeStartObject();
@@ -161,7 +156,7 @@ final class ClusterJson {
       json.writeNumberField("partitions", group.partitionCount());
       writeIds("wished", group.placement().wished(), json);
       writeIds("voters", group.placement().voters(), json);
-      writeIds("listeners", group.raftGroup() == 0 ? details.metadataListeners() : List.of(), json);
+      writeIds("listeners", group.raftGroup() == 0 ? cluster.metadataListeners() : List.of(), json);
       json.writeStringField("state", group.placement().state());
       json.writeArrayFieldStart("replicas");
       for (RaftReplicaDescription replica : group.replicas()) {

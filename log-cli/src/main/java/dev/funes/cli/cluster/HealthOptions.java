@@ -7,7 +7,6 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.WaitReason;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import java.io.PrintWriter;
@@ -44,17 +43,17 @@ final class HealthOptions {
   private List<String> pending = List.of();
 
   /** Returns the latest response. With {@code --wait-healthy}, polls until success or timeout. */
-  ClusterDetails describe() throws InterruptedException {
+  ClusterDescription describe() throws InterruptedException {
     if (!waitHealthy) {
       try (Admin admin = connection.admin()) {
-        return admin.describeClusterWithDetails();
+        return admin.describeCluster();
       }
     }
     Duration timeout = connection.timeout(DEFAULT_WAIT);
     Duration pollTimeout =
         Duration.ofSeconds(Math.clamp(timeout.toSeconds(), POLL_SECONDS_MIN, POLL_SECONDS_MAX));
     long deadlineNanos = System.nanoTime() + timeout.toNanos();
-    ClusterDetails last = null;
+    ClusterDescription last = null;
     FunesException failure = null;
     CatchUpCheck catchUp = new CatchUpCheck();
     try (Admin admin =
@@ -63,8 +62,8 @@ final class HealthOptions {
         WaitReason wait = connection.waiting().begin(HEALTH)) {
       do {
         try {
-          last = admin.describeClusterWithDetails();
-          ClusterDescription cluster = last.description();
+          ClusterDescription cluster = admin.describeCluster();
+          last = cluster;
           pending = catchUp.pending(cluster);
           if (cluster.isCaughtUp() && pending.isEmpty()) {
             return last;
@@ -101,8 +100,8 @@ final class HealthOptions {
     return failure;
   }
 
-  private static ClusterDetails lastResponse(
-      @Nullable ClusterDetails last, @Nullable FunesException failure) {
+  private static ClusterDescription lastResponse(
+      @Nullable ClusterDescription last, @Nullable FunesException failure) {
     if (last != null) {
       return last;
     }

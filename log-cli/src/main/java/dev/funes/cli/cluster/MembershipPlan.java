@@ -3,7 +3,6 @@ package dev.funes.cli.cluster;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.NodeDuty;
@@ -23,11 +22,10 @@ import java.util.TreeMap;
 record MembershipPlan(
     Map<Integer, ClusterNode> replacements, List<Integer> removals, List<ClusterNode> additions) {
   /** Throws {@link CommandFailure} if the list would leave out a replica, or reuses an id. */
-  static MembershipPlan of(ClusterDetails details, List<ClusterNode> listed) {
-    ClusterDescription cluster = details.description();
+  static MembershipPlan of(ClusterDescription cluster, List<ClusterNode> listed) {
     Map<Integer, ClusterNode> byId = new LinkedHashMap<>();
     for (ClusterNode node : listed) {
-      if (details.removedNodes().contains(node.nodeId())) {
+      if (cluster.removedNodes().contains(node.nodeId())) {
         throw conflict(
             "node %d was removed, and its id cannot be reused; give it a new id"
                 .formatted(node.nodeId()));

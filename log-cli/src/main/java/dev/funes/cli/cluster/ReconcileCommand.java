@@ -6,7 +6,6 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.NodeAddress;
@@ -60,12 +59,9 @@ final class ReconcileCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     Placement listed = read();
     try (Admin admin = change.admin()) {
-      ClusterDetails cluster = describe(admin);
-      requireSame("cluster", listed.clusterId(), cluster.description().clusterId());
-      requireSame(
-          "replication-factor",
-          listed.replicationFactor(),
-          cluster.description().replicationFactor());
+      ClusterDescription cluster = describe(admin);
+      requireSame("cluster", listed.clusterId(), cluster.clusterId());
+      requireSame("replication-factor", listed.replicationFactor(), cluster.replicationFactor());
       MembershipPlan plan =
           MembershipPlan.of(
               cluster,
@@ -78,16 +74,16 @@ final class ReconcileCommand implements Callable<Integer> {
                           node.raftPort(),
                           node.zone()))
                   .toList());
-      print(plan, !dryRun && (plan.lines().isEmpty() || apply(plan, admin, cluster.description())));
+      print(plan, !dryRun && (plan.lines().isEmpty() || apply(plan, admin, cluster)));
     }
     return ExitCode.OK;
   }
 
   /** A node that has not joined yet describes its own file, and one that lags an earlier state. */
-  private ClusterDetails describe(Admin admin) {
-    ClusterDetails details = admin.describeClusterWithDetails();
-    int node = details.description().nodeId();
-    RaftGroupDescription metadata = details.description().raftGroups().getFirst();
+  private ClusterDescription describe(Admin admin) {
+    ClusterDescription cluster = admin.describeCluster();
+    int node = cluster.nodeId();
+    RaftGroupDescription metadata = cluster.raftGroups().getFirst();
     NodeAddress leader = metadata.leader();
     if (leader == null && !NodePlacementSummary.hasReplica(metadata, node)) {
       throw new CommandFailure(
@@ -99,10 +95,10 @@ final class ReconcileCommand implements Callable<Integer> {
             .anyMatch(
                 each -> each.address().nodeId() == node && Objects.equals(each.lagEntries(), 0L));
     if (leader == null || isCurrent) {
-      return details;
+      return cluster;
     }
     try (Admin ofLeader = change.adminOf(leader)) {
-      return ofLeader.describeClusterWithDetails();
+      return ofLeader.describeCluster();
     }
   }
 

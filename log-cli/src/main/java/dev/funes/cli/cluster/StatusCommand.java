@@ -3,8 +3,7 @@ package dev.funes.cli.cluster;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
-import dev.funes.client.NodeDetails;
+import dev.funes.client.NodeDescription;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,7 +29,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    ClusterDetails cluster = health.describe();
+    ClusterDescription cluster = health.describe();
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON ->
@@ -45,12 +44,11 @@ final class StatusCommand implements Callable<Integer> {
         printBuilds(cluster, out);
       }
     }
-    return health.exitCode(cluster.description());
+    return health.exitCode(cluster);
   }
 
   /** One line of summary, and a line for each problem and warning. */
-  static void print(ClusterDetails details, PrintWriter out) {
-    ClusterDescription cluster = details.description();
+  static void print(ClusterDescription cluster, PrintWriter out) {
     long leaders = cluster.raftGroups().stream().filter(group -> group.leader() != null).count();
     out.println(
         "%s: cluster %s, %d of %d nodes reachable, %d of %d raft groups have a leader, feature level %d"
@@ -61,20 +59,20 @@ final class StatusCommand implements Callable<Integer> {
                 cluster.nodes().size(),
                 leaders,
                 cluster.raftGroups().size(),
-                details.featureLevel()));
+                cluster.featureLevel()));
     cluster.problems().forEach(problem -> out.println("  " + problem));
-    ClusterJson.warnings(details).forEach(warning -> out.println("  warning: " + warning));
+    ClusterJson.warnings(cluster).forEach(warning -> out.println("  warning: " + warning));
     out.flush();
   }
 
-  private static void printBuilds(ClusterDetails cluster, PrintWriter out) {
-    for (NodeDetails node : cluster.nodes()) {
-      if (node.description().reachable()) {
+  private static void printBuilds(ClusterDescription cluster, PrintWriter out) {
+    for (NodeDescription node : cluster.nodes()) {
+      if (node.reachable()) {
         out.println(
             "node %d: version %s, commit %s, supports feature level %d"
                 .formatted(
-                    node.description().address().nodeId(),
-                    node.description().version(),
+                    node.address().nodeId(),
+                    node.version(),
                     node.commit().isEmpty() ? "unknown" : node.commit(),
                     node.supportedFeatureLevel()));
       }

@@ -10,10 +10,9 @@ import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.OutputFormat;
 import dev.funes.cli.common.TextTable;
 import dev.funes.client.Admin;
-import dev.funes.client.ClusterDetails;
+import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.NodeDescription;
-import dev.funes.client.NodeDetails;
 import dev.funes.client.Semantics;
 import dev.funes.client.SemanticsInfo;
 import java.io.IOException;
@@ -60,7 +59,7 @@ final class UpgradeCommand implements Callable<Integer> {
     }
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = connection.admin()) {
-      ClusterDetails cluster = admin.describeClusterWithDetails();
+      ClusterDescription cluster = admin.describeCluster();
       List<SemanticsInfo> older =
           admin.schemas().listSemantics().stream()
               .filter(each -> each.undecided() || each.semantics() == Semantics.LEGACY)
@@ -97,15 +96,13 @@ final class UpgradeCommand implements Callable<Integer> {
   }
 
   /** An old node that gets the call would find nothing to raise, or not know the call at all. */
-  private static void requireUpgradedNodes(ClusterDetails cluster) {
+  private static void requireUpgradedNodes(ClusterDescription cluster) {
     int newest =
         cluster.nodes().stream().mapToInt(node -> node.supportedFeatureLevel()).max().orElse(0);
     List<Integer> old =
         cluster.nodes().stream()
-            .filter(node ->
-                node.description().reachable()
-                    && node.supportedFeatureLevel() < Math.max(1, newest))
-            .map(node -> node.description().address().nodeId())
+            .filter(node -> node.reachable() && node.supportedFeatureLevel() < Math.max(1, newest))
+            .map(node -> node.address().nodeId())
             .toList();
     if (!old.isEmpty()) {
       throw new CommandFailure(
@@ -115,13 +112,13 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private void confirm(ClusterDetails cluster, ClusterUpgrade upgrade) throws IOException {
+  private void confirm(ClusterDescription cluster, ClusterUpgrade upgrade) throws IOException {
     String consequence =
         "This raises cluster '%s' to feature level %d. Its nodes cannot be downgraded afterwards."
-            .formatted(cluster.description().clusterId(), upgrade.featureLevel());
+            .formatted(cluster.clusterId(), upgrade.featureLevel());
     if (!yes
         && !ConfirmationPrompt.ask(
-            spec, "raising the feature level", cluster.description().clusterId(), consequence)) {
+            spec, "raising the feature level", cluster.clusterId(), consequence)) {
       throw new CommandFailure(ExitCode.FAILED, "the name does not match; nothing was changed");
     }
   }
@@ -136,21 +133,23 @@ final class UpgradeCommand implements Callable<Integer> {
         : "the cluster is already at feature level " + upgrade.featureLevel();
   }
 
-  private static TextTable nodes(ClusterDetails cluster) {
+  private static TextTable nodes(ClusterDescription cluster) {
     TextTable table = new TextTable("NODE", "ADDRESS", "VERSION", "SUPPORTED LEVEL");
-    for (NodeDetails details : cluster.nodes()) {
-      NodeDescription node = details.description();
+    for (NodeDescription node : cluster.nodes()) {
       table.row(
           node.address().nodeId(),
           node.address().server(),
           node.reachable() ? node.version() : "unreachable",
-          node.reachable() ? details.supportedFeatureLevel() : "-");
+          node.reachable() ? node.supportedFeatureLevel() : "-");
     }
     return table;
   }
 
   private void write(
-      ClusterDetails cluster, ClusterUpgrade upgrade, List<SemanticsInfo> older, JsonGenerator json)
+      ClusterDescription cluster,
+      ClusterUpgrade upgrade,
+      List<SemanticsInfo> older,
+      JsonGenerator json)
       throws IOException {
     json.writeBooleanField("done", !dryRun);
     json.writeNumberField("previousFeatureLevel", upgrade.previousFeatureLevel());

@@ -84,7 +84,7 @@ public final class FilterOptions {
   }
 
   private static Optional<byte[]> normalized(Admin admin, String topic, byte[] key) {
-    if (admin.topicWithDetails(topic).keySubject() == null) {
+    if (admin.topic(topic).keySubject() == null) {
       return Optional.empty();
     }
     try {

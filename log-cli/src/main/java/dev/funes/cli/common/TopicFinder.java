@@ -3,7 +3,6 @@ package dev.funes.cli.common;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
-import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import java.util.List;
 
@@ -15,13 +14,8 @@ public final class TopicFinder {
    * Returns the topic, or throws a {@link CommandFailure} with a suggestion if it does not exist.
    */
   public static TopicInfo find(Admin admin, String topic) {
-    return findDetails(admin, topic).info();
-  }
-
-  /** Like {@link #find}, and also returns the configs and the schema. */
-  public static TopicDetails findDetails(Admin admin, String topic) {
     try {
-      return admin.topicWithDetails(topic);
+      return admin.topic(topic);
     } catch (FunesException e) {
       throw explain(admin, topic, e);
     }

@@ -9,7 +9,6 @@ import dev.funes.cli.common.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.FunesException;
 import dev.funes.client.GroupDescription;
-import dev.funes.client.GroupDetails;
 import dev.funes.client.GroupPartition;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -52,15 +51,15 @@ final class GroupDescribeCommand implements Callable<Integer> {
     }
   }
 
-  private GroupDetails describe(Admin admin) {
+  private GroupDescription describe(Admin admin) {
     try {
-      return admin.describeGroupWithDetails(group);
+      return admin.describeGroup(group);
     } catch (FunesException e) {
       throw GroupFinder.explain(admin, group, e);
     }
   }
 
-  private void show(GroupDetails details) {
+  private void show(GroupDescription described) {
     switch (format.value()) {
       case JSON ->
           JsonOut.print(
@@ -69,12 +68,12 @@ final class GroupDescribeCommand implements Callable<Integer> {
                 if (watch.isOn()) {
                   json.writeNumberField("timeMillis", System.currentTimeMillis());
                 }
-                GroupJson.write(details, json);
+                GroupJson.write(described, json);
               });
       case TABLE -> {
-        GroupTables.print(details, spec.commandLine().getOut());
+        GroupTables.print(described, spec.commandLine().getOut());
         if (!watch.isOn()) {
-          Hints.say(spec, hint(details.description()));
+          Hints.say(spec, hint(described));
         }
       }
     }

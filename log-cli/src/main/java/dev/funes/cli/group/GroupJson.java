@@ -5,12 +5,10 @@ import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.LagFormat;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
-import dev.funes.client.GroupDetails;
 import dev.funes.client.GroupInfo;
 import dev.funes.client.GroupMember;
 import dev.funes.client.GroupPartition;
 import dev.funes.client.GroupState;
-import dev.funes.client.ListedGroup;
 import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +25,9 @@ final class GroupJson {
     return classic == null ? "native" : "classic";
   }
 
-  static String assignor(GroupDetails group) {
+  static String assignor(GroupDescription group) {
     ClassicProtocol classic = group.classic();
-    return classic == null
-        ? group.description().assignor().name().toLowerCase(Locale.ROOT)
-        : classic.name();
+    return classic == null ? group.assignor().name().toLowerCase(Locale.ROOT) : classic.name();
   }
 
   private static void writeKind(@Nullable ClassicProtocol classic, JsonGenerator json)
@@ -42,23 +38,21 @@ final class GroupJson {
     }
   }
 
-  static void writeInfo(ListedGroup listed, JsonGenerator json) throws IOException {
-    GroupInfo group = listed.info();
+  static void writeInfo(GroupInfo group, JsonGenerator json) throws IOException {
     json.writeStringField("group", group.name());
     json.writeStringField("state", state(group.state()));
     json.writeNumberField("members", group.memberCount());
     json.writeNumberField("offsets", group.offsetCount());
-    writeKind(listed.classic(), json);
+    writeKind(group.classic(), json);
   }
 
-  static void write(GroupDetails details, JsonGenerator json) throws IOException {
-    GroupDescription group = details.description();
+  static void write(GroupDescription group, JsonGenerator json) throws IOException {
     json.writeStringField("group", group.name());
     json.writeStringField("state", state(group.state()));
     json.writeNumberField("generation", group.generation());
     json.writeBooleanField("paused", group.paused());
-    json.writeStringField("assignor", assignor(details));
-    writeKind(details.classic(), json);
+    json.writeStringField("assignor", assignor(group));
+    writeKind(group.classic(), json);
     if (group.coordinator() == null) {
       json.writeNullField("coordinator");
     } else {

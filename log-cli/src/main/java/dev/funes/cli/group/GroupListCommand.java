@@ -8,7 +8,6 @@ import dev.funes.cli.common.TextTable;
 import dev.funes.cli.common.WatchOptions;
 import dev.funes.client.Admin;
 import dev.funes.client.GroupInfo;
-import dev.funes.client.ListedGroup;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,24 +39,23 @@ final class GroupListCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     try (Admin admin = connection.admin()) {
-      return watch.run(spec, format, () -> show(admin.listGroupsWithDetails()));
+      return watch.run(spec, format, () -> show(admin.listGroups()));
     }
   }
 
-  private void show(List<ListedGroup> groups) {
+  private void show(List<GroupInfo> groups) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON -> printJson(groups, out);
       case TABLE -> {
         TextTable table = new TextTable("GROUP", "STATE", "MEMBERS", "OFFSETS", "KIND");
-        for (ListedGroup listed : groups) {
-          GroupInfo group = listed.info();
+        for (GroupInfo group : groups) {
           table.row(
               group.name(),
               GroupJson.state(group.state()),
               group.memberCount(),
               group.offsetCount(),
-              GroupJson.kind(listed.classic()));
+              GroupJson.kind(group.classic()));
         }
         table.print(out);
         if (!watch.isOn()) {
@@ -65,13 +63,13 @@ final class GroupListCommand implements Callable<Integer> {
               spec,
               groups.isEmpty()
                   ? "funes consume TOPIC -g GROUP"
-                  : "funes group describe " + Hints.quoted(groups.getFirst().info().name()));
+                  : "funes group describe " + Hints.quoted(groups.getFirst().name()));
         }
       }
     }
   }
 
-  private void printJson(List<ListedGroup> groups, PrintWriter out) {
+  private void printJson(List<GroupInfo> groups, PrintWriter out) {
     if (!watch.isOn()) {
       groups.forEach(group -> JsonOut.print(out, json -> GroupJson.writeInfo(group, json)));
       return;
@@ -81,7 +79,7 @@ final class GroupListCommand implements Callable<Integer> {
         json -> {
           json.writeNumberField("timeMillis", System.currentTimeMillis());
           json.writeArrayFieldStart("groups");
-          for (ListedGroup group : groups) {
+          for (GroupInfo group : groups) {
             json.writeStartObject();
             GroupJson.writeInfo(group, json);
             json.writeEndObject();

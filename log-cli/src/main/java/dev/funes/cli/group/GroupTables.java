@@ -6,7 +6,6 @@ import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.ClassicProtocol;
 import dev.funes.client.GroupDescription;
-import dev.funes.client.GroupDetails;
 import dev.funes.client.GroupMember;
 import dev.funes.client.GroupPartition;
 import java.io.PrintWriter;
@@ -20,12 +19,11 @@ final class GroupTables {
 
   private GroupTables() {}
 
-  static void print(GroupDetails details, PrintWriter out) {
-    GroupDescription group = details.description();
-    printSummary(details, out);
+  static void print(GroupDescription group, PrintWriter out) {
+    printSummary(group, out);
     if (!group.members().isEmpty()) {
       out.println();
-      printMembers(details, out);
+      printMembers(group, out);
     }
     if (!group.partitions().isEmpty()) {
       out.println();
@@ -35,9 +33,8 @@ final class GroupTables {
     out.flush();
   }
 
-  private static void printSummary(GroupDetails details, PrintWriter out) {
-    GroupDescription group = details.description();
-    ClassicProtocol classic = details.classic();
+  private static void printSummary(GroupDescription group, PrintWriter out) {
+    ClassicProtocol classic = group.classic();
     out.println(
         "group %s: %s, %d member%s, generation %d, assignor %s, coordinator %s%s"
             .formatted(
@@ -46,7 +43,7 @@ final class GroupTables {
                 group.members().size(),
                 group.members().size() == 1 ? "" : "s",
                 group.generation(),
-                orDash(GroupJson.assignor(details)),
+                orDash(GroupJson.assignor(group)),
                 group.coordinator() == null ? "unknown" : group.coordinator(),
                 classic == null ? "" : "; classic Kafka group of type " + orDash(classic.type())));
     GroupLag lag = GroupLag.of(group.partitions());
@@ -61,8 +58,7 @@ final class GroupTables {
     }
   }
 
-  private static void printMembers(GroupDetails details, PrintWriter out) {
-    GroupDescription group = details.description();
+  private static void printMembers(GroupDescription group, PrintWriter out) {
     Map<String, Integer> held = new HashMap<>();
     group.partitions().forEach(partition -> held.merge(partition.memberId(), 1, Integer::sum));
     TextTable table =
@@ -76,7 +72,7 @@ final class GroupTables {
           orDash(member.host()),
           orDash(member.zone()),
           TimeFormat.printTimestamp(member.joinedMillis() / SECOND_MILLIS * SECOND_MILLIS),
-          details.classic() != null ? "-" : member.connected() ? "open" : "BROKEN",
+          group.classic() != null ? "-" : member.connected() ? "open" : "BROKEN",
           held.getOrDefault(member.id(), 0));
     }
     table.print(out);

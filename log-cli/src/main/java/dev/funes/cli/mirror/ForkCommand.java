@@ -16,7 +16,7 @@ import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.ProposedChange;
 import dev.funes.client.QueueSummary;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.TopicFork;
 import java.time.Clock;
@@ -71,7 +71,7 @@ public final class ForkCommand implements Callable<Integer> {
     readers.validate();
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
     try (Admin admin = connection.admin()) {
-      TopicDetails original = TopicFinder.findDetails(admin, source);
+      TopicInfo original = TopicFinder.find(admin, source);
       // Read first, so that records which arrive in between do not look held back.
       Cut written = position instanceof PositionArgument.End ? writtenEnd() : null;
       Cut end = cut(admin, position);

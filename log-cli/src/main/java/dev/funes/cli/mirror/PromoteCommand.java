@@ -157,11 +157,7 @@ final class PromoteCommand implements Callable<Integer> {
      * On an older node, records age from their copy, but may take more space than in the source.
      */
     private void requireNoSizeLimit(String topic) {
-      if (!admin
-          .topicWithDetails(topic)
-          .configs()
-          .getOrDefault("retention.bytes", "-1")
-          .startsWith("-")) {
+      if (!admin.topic(topic).configs().getOrDefault("retention.bytes", "-1").startsWith("-")) {
         throw new CommandFailure(
             ExitCode.USAGE,
             "no topic was promoted, because this node cannot tell what retention.bytes would delete from topic "

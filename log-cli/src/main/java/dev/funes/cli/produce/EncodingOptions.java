@@ -7,7 +7,7 @@ import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.SchemaMode;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.record.SchemaHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,12 +41,8 @@ final class EncodingOptions {
 
   /** Returns a source of values that the topic accepts. The caller closes both sources. */
   RecordSource apply(
-      RecordSource source,
-      InputOptions input,
-      List<String> values,
-      TopicDetails topic,
-      Admin admin) {
-    String name = topic.info().name();
+      RecordSource source, InputOptions input, List<String> values, TopicInfo topic, Admin admin) {
+    String name = topic.name();
     SchemaMode mode = topic.schema().mode();
     String valueSubject =
         unchanged || (mode == null && input.isRaw()) ? null : topic.valueSubject();

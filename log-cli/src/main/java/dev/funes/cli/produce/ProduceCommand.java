@@ -14,7 +14,6 @@ import dev.funes.cli.format.RecordSource;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
-import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.record.Compression;
@@ -158,8 +157,7 @@ public final class ProduceCommand implements Callable<Integer> {
     Compression codec = Compression.ofName(compression);
     try (RecordSource read = input.open(values, streams.in());
         Admin admin = connection.admin()) {
-      TopicDetails details = TopicFinder.findDetails(admin, topic);
-      TopicInfo info = details.info();
+      TopicInfo info = TopicFinder.find(admin, topic);
       if (partition != null) {
         TopicFinder.requirePartition(topic, info.partitionCount(), partition);
       }
@@ -178,7 +176,7 @@ public final class ProduceCommand implements Callable<Integer> {
               .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
               .build();
       ProduceReport report = new ProduceReport(topic, input.file(), spec.commandLine().getErr());
-      try (RecordSource source = encoding.apply(read, input, values, details, admin)) {
+      try (RecordSource source = encoding.apply(read, input, values, info, admin)) {
         return write(config, source, template, report);
       }
     }
@@ -310,8 +308,7 @@ public final class ProduceCommand implements Callable<Integer> {
     if (idempotencyKey == null && !reportsBatch) {
       return;
     }
-    boolean isOff =
-        Objects.equals(admin.describeTopicWithDetails(topic).deduplication().millis(), 0L);
+    boolean isOff = Objects.equals(admin.describeTopic(topic).deduplication().millis(), 0L);
     if (reportsBatch && !isOff) {
       throw new ParameterException(
           spec.commandLine(),

@@ -10,7 +10,7 @@ import dev.funes.client.FunesException;
 import dev.funes.client.LogPosition;
 import dev.funes.client.PartitionDescription;
 import dev.funes.client.ReplayRange;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.record.Compression;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Compares how the target of {@code --into} stores records with how their sources do. */
-record CopyStorage(Admin admin, TopicDetails target) {
+record CopyStorage(Admin admin, TopicInfo target) {
   /** What the added headers of a record take after compression, roughly. */
   private static final int HEADER_BYTES = 16;
 
@@ -67,10 +67,10 @@ record CopyStorage(Admin admin, TopicDetails target) {
    *     target's retention size
    */
   void check(ReplayRange range, boolean mayOverflow, PrintWriter err) {
-    String name = target.info().name();
+    String name = target.name();
     List<String> sources = topics(range);
     for (String each : sources) {
-      TopicDetails source = admin.topicWithDetails(each);
+      TopicInfo source = admin.topic(each);
       if (policy(target).compacts() && !policy(source).compacts()) {
         err.println(
             "note: unlike %s, %s keeps only the last record of each key".formatted(each, name));
@@ -89,7 +89,7 @@ record CopyStorage(Admin admin, TopicDetails target) {
         admin.describeTopic(name).partitions().stream()
             .mapToLong(each -> orZero(each.sizeBytes()))
             .sum();
-    if (added > 0 && (present + added) / target.info().partitionCount() > limit) {
+    if (added > 0 && (present + added) / target.partitionCount() > limit) {
       String problem =
           "the copy may take %s beyond its retention.bytes of %d, which deletes its oldest records"
               .formatted(name, limit);
@@ -122,12 +122,12 @@ record CopyStorage(Admin admin, TopicDetails target) {
         : 0;
   }
 
-  private static long limit(TopicDetails topic, Function<TopicSettings, @Nullable Long> setting) {
-    Long value = setting.apply(topic.info().settings());
+  private static long limit(TopicInfo topic, Function<TopicSettings, @Nullable Long> setting) {
+    Long value = setting.apply(topic.settings());
     return value == null || value < 0 || !policy(topic).hasRetention() ? Long.MAX_VALUE : value;
   }
 
-  private static CleanupPolicy policy(TopicDetails topic) {
+  private static CleanupPolicy policy(TopicInfo topic) {
     return Objects.requireNonNullElse(topic.cleanup().policy(), CleanupPolicy.DELETE);
   }
 

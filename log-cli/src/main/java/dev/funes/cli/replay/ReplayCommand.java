@@ -312,7 +312,7 @@ public final class ReplayCommand implements Callable<Integer> {
       ReplaySpeed pace,
       @Nullable StopExpression stop)
       throws IOException {
-    var storage = new CopyStorage(admin, TopicFinder.findDetails(admin, into));
+    var storage = new CopyStorage(admin, TopicFinder.find(admin, into));
     topics.stream().distinct().forEach(each -> denials.requireKept(admin, each, into));
     String name =
         id == null

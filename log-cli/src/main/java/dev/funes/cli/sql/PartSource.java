@@ -2,7 +2,7 @@ package dev.funes.cli.sql;
 
 import dev.funes.client.SchemaAdmin;
 import dev.funes.client.SchemaMode;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.record.SchemaHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -20,11 +20,11 @@ record PartSource(
     RecordSchemas schemas,
     JsonColumn column) {
   static PartSource of(
-      SchemaHeader which, TopicDetails topic, SchemaAdmin registry, ParsedQuery query) {
+      SchemaHeader which, TopicInfo topic, SchemaAdmin registry, ParsedQuery query) {
     String subject = which == SchemaHeader.KEY ? topic.keySubject() : topic.valueSubject();
     SubjectTypes types = SubjectTypes.read(registry, subject);
     boolean isPlain = which == SchemaHeader.VALUE && topic.schema().mode() == SchemaMode.PLAIN;
-    var column = new JsonColumn(topic.info().name(), which, query);
+    var column = new JsonColumn(topic.name(), which, query);
     if (types.isJson()) {
       types.versions().forEach(type -> column.declare(type, _ -> true));
     }

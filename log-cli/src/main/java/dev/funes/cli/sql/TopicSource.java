@@ -9,7 +9,7 @@ import dev.funes.client.LogPosition;
 import dev.funes.client.Replay;
 import dev.funes.client.ReplayRange;
 import dev.funes.client.SchemaAdmin;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.record.SchemaHeader;
 import java.util.List;
 import java.util.TreeMap;
@@ -40,7 +40,7 @@ record TopicSource(
       ParsedQuery query,
       Admin admin,
       Function<ReplayRange, Replay> replays) {
-    TopicDetails details = TopicFinder.findDetails(admin, topic);
+    TopicInfo info = TopicFinder.find(admin, topic);
     return new TopicSource(
         topic,
         new ReplayRange(
@@ -49,8 +49,8 @@ record TopicSource(
             ReplayRange.Order.BY_PARTITION,
             all.filter()),
         query,
-        PartSource.of(SchemaHeader.KEY, details, admin.schemas(), query),
-        PartSource.of(SchemaHeader.VALUE, details, admin.schemas(), query),
+        PartSource.of(SchemaHeader.KEY, info, admin.schemas(), query),
+        PartSource.of(SchemaHeader.VALUE, info, admin.schemas(), query),
         admin.schemas(),
         () -> {
           Cut end = admin.cut(List.of(topic), new LogPosition.End());

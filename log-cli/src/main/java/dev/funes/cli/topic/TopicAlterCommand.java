@@ -15,7 +15,7 @@ import dev.funes.client.Deduplication;
 import dev.funes.client.FunesException;
 import dev.funes.client.LocalRetention;
 import dev.funes.client.ProposedChange;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
@@ -138,14 +138,14 @@ final class TopicAlterCommand implements Callable<Integer> {
           spec.commandLine(), "--dry-run does not apply to --partitions, which deletes nothing");
     }
     try (Admin admin = connection.admin()) {
-      TopicDetails topic = alter(admin, changes, cleanup);
+      TopicInfo topic = alter(admin, changes, cleanup);
       if (topic == null) {
         return ExitCode.OK;
       }
       PrintWriter out = spec.commandLine().getOut();
       switch (format.value()) {
         case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
-        case TABLE -> out.println(topic.info().name() + ": " + summary(topic));
+        case TABLE -> out.println(topic.name() + ": " + summary(topic));
       }
       out.flush();
       explain(topic, changes);
@@ -154,7 +154,7 @@ final class TopicAlterCommand implements Callable<Integer> {
   }
 
   /** Points out effects that the user may not expect. */
-  private void explain(TopicDetails topic, TopicSettings changes) {
+  private void explain(TopicInfo topic, TopicSettings changes) {
     PrintWriter err = spec.commandLine().getErr();
     if (partitions != null) {
       err.println(
@@ -186,15 +186,12 @@ final class TopicAlterCommand implements Callable<Integer> {
     return !configs.isEmpty() || !deletedConfigs.isEmpty();
   }
 
-  private String summary(TopicDetails topic) {
-    return partitions == null
-        ? TopicSummary.of(topic)
-        : topic.info().partitionCount() + " partitions";
+  private String summary(TopicInfo topic) {
+    return partitions == null ? TopicSummary.of(topic) : topic.partitionCount() + " partitions";
   }
 
   /** Returns null after a dry run. */
-  private @Nullable TopicDetails alter(
-      Admin admin, TopicSettings changes, CleanupSettings cleanup) {
+  private @Nullable TopicInfo alter(Admin admin, TopicSettings changes, CleanupSettings cleanup) {
     try {
       if (partitions != null) {
         return admin.addPartitions(name, partitions);
@@ -209,7 +206,7 @@ final class TopicAlterCommand implements Callable<Integer> {
       }
       if (noCompact) {
         // Otherwise the default retention would delete the latest records of old keys at once.
-        boolean hadRetention = TopicSummary.hasRetention(admin.topicWithDetails(name));
+        boolean hadRetention = TopicSummary.hasRetention(admin.topic(name));
         return alterSettings(
             admin,
             hadRetention ? changes : TopicSettingOptions.withoutOtherLimits(changes),
@@ -221,7 +218,7 @@ final class TopicAlterCommand implements Callable<Integer> {
     }
   }
 
-  private @Nullable TopicDetails alterSettings(
+  private @Nullable TopicInfo alterSettings(
       Admin admin, TopicSettings changes, CleanupSettings cleanup) {
     LocalRetention local = localRetention.given();
     return allows(admin, ProposedChange.alterTopic(name, changes, cleanup, local))

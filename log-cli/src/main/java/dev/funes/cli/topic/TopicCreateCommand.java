@@ -12,7 +12,7 @@ import dev.funes.client.Deduplication;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.LocalRetention;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import java.io.PrintWriter;
@@ -91,7 +91,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     LocalRetention local = localRetention.given();
     Deduplication once = deduplication.given();
     try (Admin admin = connection.admin()) {
-      TopicDetails topic;
+      TopicInfo topic;
       String done = "created";
       try {
         topic =
@@ -101,7 +101,7 @@ final class TopicCreateCommand implements Callable<Integer> {
         if (!ifNotExists || e.code() != ErrorCode.TOPIC_EXISTS) {
           throw e;
         }
-        topic = admin.topicWithDetails(name);
+        topic = admin.topic(name);
         done = "found existing";
       }
       print(protect ? admin.protectTopic(name) : topic, done);
@@ -131,7 +131,7 @@ final class TopicCreateCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private void print(TopicDetails topic, String done) {
+  private void print(TopicInfo topic, String done) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format.value()) {
       case JSON -> JsonOut.print(out, json -> TopicJson.write(topic, json));
@@ -141,9 +141,9 @@ final class TopicCreateCommand implements Callable<Integer> {
                   .formatted(
                       done,
                       TopicSummary.isCompacted(topic) ? "compacted " : "",
-                      topic.info().name(),
-                      topic.info().partitionCount(),
-                      topic.info().partitionCount() == 1 ? "" : "s",
+                      topic.name(),
+                      topic.partitionCount(),
+                      topic.partitionCount() == 1 ? "" : "s",
                       TopicSummary.schema(topic)));
     }
     out.flush();

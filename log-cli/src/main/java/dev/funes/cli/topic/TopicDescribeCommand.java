@@ -9,11 +9,11 @@ import dev.funes.cli.common.TextTable;
 import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.SizeFormat;
 import dev.funes.client.Admin;
-import dev.funes.client.DescribedTopic;
 import dev.funes.client.FunesException;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.PartitionDescription;
 import dev.funes.client.RemoteRecords;
+import dev.funes.client.TopicDescription;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    DescribedTopic topic;
+    TopicDescription topic;
     try (Admin admin = connection.admin()) {
       topic = describe(admin);
     }
@@ -60,21 +60,19 @@ final class TopicDescribeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private DescribedTopic describe(Admin admin) {
+  private TopicDescription describe(Admin admin) {
     try {
-      return admin.describeTopicWithDetails(name);
+      return admin.describeTopic(name);
     } catch (FunesException e) {
       throw TopicFinder.explain(admin, name, e);
     }
   }
 
-  private static void printTable(DescribedTopic topic, PrintWriter out) {
+  private static void printTable(TopicDescription topic, PrintWriter out) {
     out.println(
         "%s: id %d, %s"
             .formatted(
-                topic.topic().info().name(),
-                topic.topic().info().topicId(),
-                TopicSummary.of(topic.topic())));
+                topic.topic().name(), topic.topic().topicId(), TopicSummary.of(topic.topic())));
     boolean isTiered =
         topic.topic().localRetention().hasLimit() || !topic.remoteRecords().isEmpty();
     List<String> headings =
@@ -84,7 +82,7 @@ final class TopicDescribeCommand implements Callable<Integer> {
       headings.addAll(List.of("LOCAL START", "REMOTE SIZE"));
     }
     TextTable table = new TextTable(headings.toArray(String[]::new));
-    for (PartitionDescription partition : topic.description().partitions()) {
+    for (PartitionDescription partition : topic.partitions()) {
       NodeAddress leader = partition.leader();
       Long size = partition.sizeBytes();
       List<Object> cells =
@@ -109,12 +107,13 @@ final class TopicDescribeCommand implements Callable<Integer> {
     table.print(out);
   }
 
-  private static @Nullable Long localStart(DescribedTopic topic, PartitionDescription partition) {
+  private static @Nullable Long localStart(TopicDescription topic, PartitionDescription partition) {
     RemoteRecords remote = topic.remoteRecords().get(partition.partition());
     return remote == null ? partition.logStartOffset() : Long.valueOf(remote.localStartOffset());
   }
 
-  private static @Nullable Long remoteBytes(DescribedTopic topic, PartitionDescription partition) {
+  private static @Nullable Long remoteBytes(
+      TopicDescription topic, PartitionDescription partition) {
     RemoteRecords remote = topic.remoteRecords().get(partition.partition());
     if (partition.sizeBytes() == null) {
       return null;
@@ -126,10 +125,10 @@ final class TopicDescribeCommand implements Callable<Integer> {
     return value == null ? "-" : value;
   }
 
-  private static void writeJson(DescribedTopic topic, JsonGenerator json) throws IOException {
+  private static void writeJson(TopicDescription topic, JsonGenerator json) throws IOException {
     TopicJson.write(topic.topic(), json);
     json.writeArrayFieldStart("partitionList");
-    for (PartitionDescription partition : topic.description().partitions()) {
+    for (PartitionDescription partition : topic.partitions()) {
       json.writeStartObject();
       json.writeNumberField("partition", partition.partition());
       NodeAddress leader = partition.leader();

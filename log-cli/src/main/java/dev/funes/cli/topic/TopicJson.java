@@ -5,7 +5,6 @@ import dev.funes.cli.common.EnumChoices;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.SchemaMode;
-import dev.funes.client.TopicDetails;
 import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSettings;
 import java.io.IOException;
@@ -14,8 +13,7 @@ import java.io.IOException;
 final class TopicJson {
   private TopicJson() {}
 
-  static void write(TopicDetails details, JsonGenerator json) throws IOException {
-    TopicInfo topic = details.info();
+  static void write(TopicInfo topic, JsonGenerator json) throws IOException {
     json.writeStringField("name", topic.name());
     json.writeNumberField("id", topic.topicId());
     json.writeNumberField("partitions", topic.partitionCount());
@@ -24,21 +22,21 @@ final class TopicJson {
     JsonOut.number("retentionBytes", settings.retentionBytes(), json);
     JsonOut.number("segmentBytes", settings.segmentBytes(), json);
     JsonOut.number("segmentMillis", settings.segmentMillis(), json);
-    write(details.cleanup(), json);
-    JsonOut.number("localRetentionMillis", details.localRetention().millis(), json);
-    JsonOut.number("localRetentionBytes", details.localRetention().bytes(), json);
-    JsonOut.number("deduplicateMillis", details.deduplication().millis(), json);
-    json.writeObjectField("deduplicateMessageId", details.deduplication().messageId());
-    json.writeBooleanField("protect", details.protect());
-    SchemaMode mode = details.schema().mode();
+    write(topic.cleanup(), json);
+    JsonOut.number("localRetentionMillis", topic.localRetention().millis(), json);
+    JsonOut.number("localRetentionBytes", topic.localRetention().bytes(), json);
+    JsonOut.number("deduplicateMillis", topic.deduplication().millis(), json);
+    json.writeObjectField("deduplicateMessageId", topic.deduplication().messageId());
+    json.writeBooleanField("protect", topic.protect());
+    SchemaMode mode = topic.schema().mode();
     if (mode != null) {
       json.writeObjectFieldStart("schema");
-      json.writeStringField("subject", details.schema().subject());
+      json.writeStringField("subject", topic.schema().subject());
       json.writeStringField("mode", EnumChoices.word(mode));
       json.writeEndObject();
     }
     json.writeObjectFieldStart("configs");
-    for (var config : details.configs().entrySet()) {
+    for (var config : topic.configs().entrySet()) {
       json.writeStringField(config.getKey(), config.getValue());
     }
     json.writeEndObject();

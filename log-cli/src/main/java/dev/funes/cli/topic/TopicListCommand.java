@@ -9,7 +9,7 @@ import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.TextTable;
 import dev.funes.client.Admin;
 import dev.funes.client.QueueInfo;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import java.io.PrintWriter;
 import java.util.HashSet;
 import java.util.List;
@@ -41,9 +41,9 @@ final class TopicListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<TopicDetails> topics;
+    List<TopicInfo> topics;
     try (Admin admin = connection.admin()) {
-      topics = admin.listTopicsWithDetails();
+      topics = admin.listTopics();
       if (hideStorage) {
         topics = withoutStorage(admin, topics);
       }
@@ -54,8 +54,8 @@ final class TopicListCommand implements Callable<Integer> {
           topics.forEach(topic -> JsonOut.print(out, json -> TopicJson.write(topic, json)));
       case TABLE -> {
         TextTable table = new TextTable("TOPIC", "PARTITIONS", "SETTINGS");
-        topics.forEach(topic ->
-            table.row(topic.info().name(), topic.info().partitionCount(), TopicSummary.of(topic)));
+        topics.forEach(
+            topic -> table.row(topic.name(), topic.partitionCount(), TopicSummary.of(topic)));
         table.print(out);
       }
     }
@@ -65,7 +65,7 @@ final class TopicListCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static List<TopicDetails> withoutStorage(Admin admin, List<TopicDetails> topics) {
+  private static List<TopicInfo> withoutStorage(Admin admin, List<TopicInfo> topics) {
     Set<String> storage = new HashSet<>();
     admin.exchanges().list().forEach(exchange -> storage.add(exchange.topic()));
     admin.queues().listDefinitions().stream()
@@ -73,8 +73,7 @@ final class TopicListCommand implements Callable<Integer> {
         .forEach(queue -> storage.add(queue.topic()));
     return topics.stream()
         .filter(topic ->
-            !storage.contains(topic.info().name())
-                && !topic.info().name().startsWith(InternalNames.TOPIC_PREFIX))
+            !storage.contains(topic.name()) && !topic.name().startsWith(InternalNames.TOPIC_PREFIX))
         .toList();
   }
 }

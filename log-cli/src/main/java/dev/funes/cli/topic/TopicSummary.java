@@ -7,7 +7,7 @@ import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.LocalRetention;
 import dev.funes.client.SchemaMode;
-import dev.funes.client.TopicDetails;
+import dev.funes.client.TopicInfo;
 import dev.funes.client.TopicSettings;
 import java.util.Map;
 import java.util.Set;
@@ -40,8 +40,8 @@ final class TopicSummary {
   private TopicSummary() {}
 
   /** Shows the retention that applies, which is none if the cleanup policy turns it off. */
-  static String of(TopicDetails topic) {
-    TopicSettings settings = topic.info().settings();
+  static String of(TopicInfo topic) {
+    TopicSettings settings = topic.settings();
     StringBuilder line = new StringBuilder(isCompacted(topic) ? "compacted, " : "");
     line.append(
         TopicSettingOptions.describe(
@@ -74,7 +74,7 @@ final class TopicSummary {
   }
 
   /** Returns a clause that starts with a comma, or nothing for a topic without a schema. */
-  static String schema(TopicDetails topic) {
+  static String schema(TopicInfo topic) {
     SchemaMode mode = topic.schema().mode();
     return mode == null
         ? ""
@@ -82,12 +82,12 @@ final class TopicSummary {
             ", schema %s (%s)".formatted(topic.schema().subject(), EnumChoices.word(mode)));
   }
 
-  static boolean isCompacted(TopicDetails topic) {
+  static boolean isCompacted(TopicInfo topic) {
     CleanupPolicy policy = topic.cleanup().policy();
     return policy != null && policy.compacts();
   }
 
-  static boolean hasRetention(TopicDetails topic) {
+  static boolean hasRetention(TopicInfo topic) {
     CleanupPolicy policy = topic.cleanup().policy();
     return policy == null || policy.hasRetention();
   }

@@ -6,13 +6,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.client.ClusterDescription;
-import dev.funes.client.ClusterDetails;
 import dev.funes.client.ClusterMember;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.CopyDescription;
 import dev.funes.client.NodeAddress;
 import dev.funes.client.NodeDescription;
-import dev.funes.client.NodeDetails;
 import dev.funes.client.NodeDuty;
 import dev.funes.client.NodeScrub;
 import dev.funes.client.RaftGroupDescription;
@@ -25,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,10 @@ class ClusterJsonTest {
         new ClusterDescription(
             "c",
             1,
-            List.of(new NodeDescription(NODE, true, "0.1.0", 1, 2, 3, 4, 5, 6, false, scrub)),
+            List.of(
+                new NodeDescription(
+                    NODE, true, "0.1.0", 1, 2, 3, 4, 5, 6, false, scrub, "", 0, Map.of(), "", null,
+                    List.of(), false, List.of())),
             List.of(
                 new RaftGroupDescription(
                     1,
@@ -56,18 +58,19 @@ class ClusterJsonTest {
                     new ClusterNode(1, "h", 7070, 7080, "z"), NodeDuty.REPLACED, 2, "id")),
             3,
             false,
-            0);
-    ClusterDetails details =
-        new ClusterDetails(
-            cluster, 0, List.of(new NodeDetails(cluster.nodes().getFirst(), 0, Map.of())));
+            0,
+            0,
+            Optional.empty(),
+            List.of(),
+            List.of());
     StringWriter text = new StringWriter();
     JsonOut.print(
         new PrintWriter(text),
         json -> {
-          ClusterJson.writeStatus(details, json);
-          ClusterJson.writeNodes(details, json);
+          ClusterJson.writeStatus(cluster, json);
+          ClusterJson.writeNodes(cluster, json);
           ClusterJson.writeMembers(cluster, json);
-          ClusterJson.writeRaftGroups(details, json);
+          ClusterJson.writeRaftGroups(cluster, json);
         });
     return new ObjectMapper().readTree(text.toString());
   }

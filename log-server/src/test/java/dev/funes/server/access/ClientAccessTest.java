@@ -260,9 +260,9 @@ final class ClientAccessTest {
     admin.alterTopicConfigs("orders", Map.of("max.message.bytes", "65536"), Set.of());
     clients.grant("curious", "DESCRIBE topic orders");
     try (Admin curious = Admin.open(clients.config("curious"))) {
-      assertThat(curious.topicWithDetails("orders").configs()).isEmpty();
+      assertThat(curious.topic("orders").configs()).isEmpty();
       clients.grant("curious", "DESCRIBE_CONFIGS topic orders");
-      assertThat(curious.topicWithDetails("orders").configs()).containsKey("max.message.bytes");
+      assertThat(curious.topic("orders").configs()).containsKey("max.message.bytes");
     }
   }
 

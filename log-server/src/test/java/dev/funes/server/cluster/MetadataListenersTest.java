@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
-import dev.funes.client.ClusterDetails;
+import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterNode;
 import dev.funes.client.RaftGroupPlacement;
 import dev.funes.client.TopicSettings;
@@ -77,8 +77,8 @@ class MetadataListenersTest {
   private static void awaitRoles(Admin admin, List<Integer> voters, List<Integer> listeners) {
     patiently()
         .untilAsserted(() -> {
-          ClusterDetails details = admin.describeClusterWithDetails();
-          assertThat(details.description().raftGroups().getFirst().placement())
+          ClusterDescription details = admin.describeCluster();
+          assertThat(details.raftGroups().getFirst().placement())
               .isEqualTo(new RaftGroupPlacement(voters, voters, ""));
           assertThat(details.metadataListeners()).isEqualTo(listeners);
         });

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterNode;
-import dev.funes.client.NodeDetails;
+import dev.funes.client.NodeDescription;
 import dev.funes.client.TopicSettings;
 import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.DescribeClusterRequest;
@@ -87,8 +87,8 @@ class CertificateRenewalTest {
     await()
         .atMost(WAIT)
         .untilAsserted(() ->
-            assertThat(admin.describeClusterWithDetails().nodes())
-                .extracting(NodeDetails::certificateExpiry)
+            assertThat(admin.describeCluster().nodes())
+                .extracting(NodeDescription::certificateExpiry)
                 .containsExactly(expiry, expiry));
   }
 

@@ -10,7 +10,7 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
-import dev.funes.client.NodeDetails;
+import dev.funes.client.NodeDescription;
 import dev.funes.client.TopicSettings;
 import dev.funes.server.TestClients;
 import java.io.IOException;
@@ -73,10 +73,10 @@ class TlsMigrationTest {
       await() // A node that responds late is described without its details.
           .atMost(WAIT)
           .untilAsserted(() -> {
-            var described = admin.describeClusterWithDetails().nodes();
-            assertThat(described).extracting(NodeDetails::tlsMode).containsOnly(mode);
+            var described = admin.describeCluster().nodes();
+            assertThat(described).extracting(NodeDescription::tlsMode).containsOnly(mode);
             assertThat(described)
-                .flatExtracting(NodeDetails::warnings)
+                .flatExtracting(NodeDescription::warnings)
                 .hasSize(mode.equals("required") ? 0 : NODES);
           });
     }

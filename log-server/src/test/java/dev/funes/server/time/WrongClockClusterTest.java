@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.funes.client.CommittedOffset;
-import dev.funes.client.NodeDetails;
+import dev.funes.client.NodeDescription;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QueueConsumer;
@@ -54,8 +54,8 @@ class WrongClockClusterTest {
     assertThat(cluster.gauge(1, "clock.offset.seconds"))
         .isCloseTo((double) TWO_YEARS.toSeconds(), within(2.0));
     cluster.makeLeader(1);
-    assertThat(cluster.admin.describeClusterWithDetails().nodes())
-        .flatMap(NodeDetails::warnings)
+    assertThat(cluster.admin.describeCluster().nodes())
+        .flatMap(NodeDescription::warnings)
         .containsExactly(
             "the clock of node 1 is 730 days ahead; the node uses cluster time instead");
     awaitRetention();

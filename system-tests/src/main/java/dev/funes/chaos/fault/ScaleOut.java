@@ -5,7 +5,7 @@ import dev.funes.chaos.cluster.ChaosNode;
 import dev.funes.chaos.cluster.MembershipChanges;
 import dev.funes.chaos.history.FaultImpact;
 import dev.funes.client.Admin;
-import dev.funes.client.ClusterDetails;
+import dev.funes.client.ClusterDescription;
 import dev.funes.client.RaftGroupDescription;
 import java.io.IOException;
 import java.util.List;
@@ -66,11 +66,11 @@ public record ScaleOut(String name, int nodeCount) implements Fault {
   }
 
   private String describeGrown(ChaosCluster cluster) throws IOException {
-    ClusterDetails details;
+    ClusterDescription details;
     try (Admin admin = cluster.patientAdmin()) {
-      details = admin.describeClusterWithDetails();
+      details = admin.describeCluster();
     }
-    List<RaftGroupDescription> groups = details.description().raftGroups();
+    List<RaftGroupDescription> groups = details.raftGroups();
     List<Integer> voters = groups.getFirst().placement().voters();
     long leaders =
         groups.stream()

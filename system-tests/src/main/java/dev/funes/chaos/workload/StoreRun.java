@@ -22,8 +22,7 @@ record StoreRun(WorkloadContext shared, EventLog<StoreOp> log, Admin admin) {
 
   /** The first offset of a tiered partition that is on the nodes. */
   long localStartOffset(int partition) {
-    RemoteRecords remote =
-        admin.describeTopicWithDetails(StoreOp.TIERED_TOPIC).remoteRecords().get(partition);
+    RemoteRecords remote = admin.describeTopic(StoreOp.TIERED_TOPIC).remoteRecords().get(partition);
     return remote == null ? 0 : remote.localStartOffset();
   }
 }

@@ -12,6 +12,8 @@ import dev.funes.client.RaftGroupPlacement;
 import dev.funes.client.RaftReplicaDescription;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
@@ -111,11 +113,44 @@ class RebuildDeadlineTest {
   private static ClusterDescription cluster(
       List<Integer> voters, long repairedBatches, RaftReplicaDescription... replicas) {
     var scrub = new NodeScrub(true, 0, 0, 0, 0, 1_000, repairedBatches, 0, 1, "");
-    var node = new NodeDescription(address(2), true, "", 0, 0, 0, 0, 0, 0, false, scrub);
+    var node =
+        new NodeDescription(
+            address(2),
+            true,
+            "",
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            false,
+            scrub,
+            "",
+            0,
+            Map.of(),
+            "",
+            null,
+            List.of(),
+            false,
+            List.of());
     var placement = new RaftGroupPlacement(voters, voters, "");
     var group = new RaftGroupDescription(1, address(1), 1, List.of(replicas), 1, placement);
     return new ClusterDescription(
-        "test", 1, List.of(node), List.of(group), false, List.of(), List.of(), 3, false, 0);
+        "test",
+        1,
+        List.of(node),
+        List.of(group),
+        false,
+        List.of(),
+        List.of(),
+        3,
+        false,
+        0,
+        0,
+        Optional.empty(),
+        List.of(),
+        List.of());
   }
 
   private static RaftReplicaDescription replica(int node, long appliedIndex, long lagEntries) {

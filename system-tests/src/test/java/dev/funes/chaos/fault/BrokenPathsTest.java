@@ -13,7 +13,7 @@ import dev.funes.chaos.cluster.ClusterOptions.Feature;
 import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.Finding;
-import dev.funes.client.NodeDetails;
+import dev.funes.client.NodeDescription;
 import dev.funes.client.TopicSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -131,8 +131,8 @@ class BrokenPathsTest {
         var _ = nodes.drop(routes(_ -> true), "tcp dport 7081 tcp flags & (syn | ack) == syn")) {
       eventually()
           .untilAsserted(() ->
-              assertThat(nodes.admin.describeClusterWithDetails().nodes())
-                  .flatMap(NodeDetails::brokenPaths)
+              assertThat(nodes.admin.describeCluster().nodes())
+                  .flatMap(NodeDescription::brokenPaths)
                   .hasSize(6)
                   .allMatch(path -> path.portName().equals("entries-port") && path.port() == 7081));
       eventually().during(UNCHANGED).until(() -> client.isOpen() && nodes.terms().equals(terms));

@@ -158,8 +158,7 @@ final class ClassicConsumerTest {
 
       GroupDescription group = BROKER.funes().describeGroup("described");
       ClassicProtocol protocol = new ClassicProtocol("consumer", "range");
-      assertThat(BROKER.funes().describeGroupWithDetails("described").classic())
-          .isEqualTo(protocol);
+      assertThat(group.classic()).isEqualTo(protocol);
       assertThat(group.members())
           .extracting(m -> m.clientId(), m -> m.topics())
           .containsExactly(tuple("shipper", List.of(TOPIC)));
@@ -167,9 +166,8 @@ final class ClassicConsumerTest {
           .allMatch(each -> each.memberId().equals(member.id()))
           .extracting(GroupPartition::lagRecords)
           .containsExactly(null, 1L, null, null);
-      assertThat(BROKER.funes().listGroupsWithDetails())
-          .extracting(listed -> listed.info(), listed -> listed.classic())
-          .contains(tuple(new GroupInfo("described", GroupState.STABLE, 1, 1), protocol));
+      assertThat(BROKER.funes().listGroups())
+          .contains(new GroupInfo("described", GroupState.STABLE, 1, 1, protocol));
 
       ConsumerGroupDescription described =
           kafkaAdmin.describeConsumerGroups(List.of("described")).all().get().get("described");
@@ -225,7 +223,7 @@ final class ClassicConsumerTest {
     BROKER.funes().undoReset(group, false);
 
     assertThat(offsets(group)).containsExactly(2L, 2L, 2L, 2L);
-    assertThat(BROKER.funes().describeGroupWithDetails(group).classic())
+    assertThat(BROKER.funes().describeGroup(group).classic())
         .isEqualTo(new ClassicProtocol("consumer", ""));
     BROKER.funes().deleteGroup(group);
     assertThat(BROKER.funes().listGroups()).extracting(GroupInfo::name).doesNotContain(group);
@@ -243,7 +241,7 @@ final class ClassicConsumerTest {
     try (Consumer member = nativeMember("kinds");
         PollingMember rejected = member("kinds", Map.of())) {
       pollUntil(() -> assertThat(member.poll(Duration.ofMillis(100))).isNotEmpty());
-      assertThat(BROKER.funes().describeGroupWithDetails("kinds").classic()).isNull();
+      assertThat(BROKER.funes().describeGroup("kinds").classic()).isNull();
       assertThatThrownBy(() -> rejected.consumer.poll(PollingMember.TIMEOUT))
           .isInstanceOf(InconsistentGroupProtocolException.class);
     }

@@ -143,7 +143,7 @@ class ConfigEffectsTest {
       AlterConfigsResponseData response = socket.call(request, 0, new AlterConfigsResponseData());
 
       assertThat(response.responses().getFirst().errorCode()).isZero();
-      assertThat(admin.describeTopicWithDetails("replaced").topic().configs())
+      assertThat(admin.describeTopic("replaced").topic().configs())
           .isEqualTo(Map.of("segment.ms", "2000"));
     }
   }
