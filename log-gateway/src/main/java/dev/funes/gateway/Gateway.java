@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface Gateway {
   /**
-   * Opens the state of one authenticated connection. Every valid virtual host exists. Below feature
-   * level 4, it fails with UNSUPPORTED, and without {@link HostAdmission} with ACCESS_DENIED.
+   * Opens the state of one authenticated connection. Every valid virtual host exists. Without
+   * {@link HostAdmission}, it fails with ACCESS_DENIED.
    */
   default CompletableFuture<GatewayClient> connect(RequestContext context, String virtualHost) {
     return connect(context, virtualHost, "");

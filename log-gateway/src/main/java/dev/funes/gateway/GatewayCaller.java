@@ -9,7 +9,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.host.HostAccess;
 import dev.funes.broker.host.HostIntent;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayException.Kind;
 import dev.funes.proto.v1.Author;
 import dev.funes.security.Grantee;
@@ -72,7 +71,6 @@ public record GatewayCaller(
   public Author author() {
     Author author = broker.authorizer().author(context);
     return author.getPrincipal().isEmpty()
-            || broker.view().featureLevel() < FeatureLevel.MQTT_TOPICS
         ? author
         : author.toBuilder().setClientId(clientId).build();
   }

@@ -113,10 +113,7 @@ public interface GatewayClient extends MessageOperations {
   /** Takes one message, which the caller must settle. Empty if none is ready. */
   CompletableFuture<Optional<GetResult>> get(String queue);
 
-  /**
-   * Returns a commit, which the caller must run at once. Below feature level 16, it fails with
-   * UNSUPPORTED.
-   */
+  /** Returns a commit, which the caller must run at once. */
   AtomicCommit newCommit();
 
   /**

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.ErrorCode;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.security.Acl;
@@ -25,8 +24,7 @@ public final class HostAdmission {
   /** Fails with ACCESS_DENIED. The audit log names the virtual host by its default exchange. */
   public static CompletableFuture<Void> require(GatewayCaller caller) {
     RequestContext context = caller.context();
-    if (!GatewayCaller.RABBIT_PROTOCOLS.contains(context.connection().listener())
-        || caller.broker().keeps(FormerBehavior.CONNECT_WITHOUT_PERMISSION)) {
+    if (!GatewayCaller.RABBIT_PROTOCOLS.contains(context.connection().listener())) {
       return completedFuture(null); // Each request is authorized anyway.
     }
     Predicate<Acl> fromHere =

@@ -3,8 +3,6 @@ package dev.funes.gateway;
 import static dev.funes.cluster.QueueTimeLimits.DELAY_MILLIS_MAX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.record.Header;
 import dev.funes.record.MessageHeaders;
 import java.time.Duration;
@@ -51,20 +49,6 @@ public final class MessageTimes {
     }
     return new Message(
         message.exchange(), message.routingKey(), message.key(), message.value(), headers);
-  }
-
-  /** Throws INVALID if the queues of a cluster at this level would end the delay early. */
-  public static void requireSupportedDelay(Message message, int featureLevel, long now) {
-    long max = QueueTimeLimits.delayMillisMax(featureLevel);
-    if (max < DELAY_MILLIS_MAX
-        && millisLeft(MessageHeaders.value(message.headers(), MessageHeaders.DELIVER_AT), now)
-                .orElse(0)
-            > max) {
-      throw new GatewayException(
-          GatewayException.Kind.INVALID,
-          "an x-delay above %d milliseconds requires feature level %d"
-              .formatted(max, FeatureLevel.QUEUE_POLICIES));
-    }
   }
 
   /** Returns the milliseconds until a time in a record header; empty if it is no number. */

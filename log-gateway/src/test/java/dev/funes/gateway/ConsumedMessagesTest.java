@@ -65,7 +65,7 @@ class ConsumedMessagesTest {
             (why, cause) -> {
               throw new AssertionError(why, cause);
             });
-    eventually().until(() -> node.replica().view().featureLevel() >= FeatureLevel.PROTOCOLS);
+    eventually().until(() -> node.replica().view().featureLevel() == FeatureLevel.SUPPORTED);
     client = new TestClient(NodeContexts.of(node), Principal.ANONYMOUS, "/");
   }
 
@@ -223,8 +223,6 @@ class ConsumedMessagesTest {
             Optional.empty(),
             Optional.empty(),
             ArgumentTable.EMPTY);
-    eventually()
-        .until(() -> node.replica().view().featureLevel() >= FeatureLevel.SCHEDULED_MESSAGES);
     client.api.declareExchange(later).join();
     client.queues("due");
     client.api.bind(TestClient.toQueue("later", "due", "")).join();

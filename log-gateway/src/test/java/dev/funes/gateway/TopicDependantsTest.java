@@ -357,7 +357,7 @@ class TopicDependantsTest {
         .toList();
   }
 
-  /** Makes the changes that earlier releases accepted. */
+  /** Makes changes without the checks of their dependants. */
   private static MetadataGroup unchecked() {
     return CLUSTER.node(1).replica().metadata();
   }

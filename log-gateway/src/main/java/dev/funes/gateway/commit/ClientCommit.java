@@ -1,7 +1,6 @@
 package dev.funes.gateway.commit;
 
 import dev.funes.broker.BrokerErrors;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.AtomicCommit;
 import dev.funes.gateway.Disposition;
@@ -82,13 +81,7 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
     if (!(state.get() instanceof Preparing(var prepared, _))) {
       throw new IllegalStateException("a commit can run only once");
     }
-    var _ =
-        Futures.call(
-                () -> {
-                  requireFeatureLevel();
-                  return work.apply(this);
-                })
-            .whenComplete(Futures.into(prepared));
+    var _ = Futures.call(() -> work.apply(this)).whenComplete(Futures.into(prepared));
     return prepared
         .thenCompose(_ -> commit())
         .thenCompose(_ -> settlements.committed().thenRun(node.committed::increment))
@@ -154,15 +147,6 @@ public final class ClientCommit implements AtomicCommit, MessageOperations {
   public CompletableFuture<Void> settle(List<ReceivedMessage> messages, Disposition disposition) {
     settlements.add(messages, disposition);
     return CompletableFuture.completedFuture(null);
-  }
-
-  private void requireFeatureLevel() {
-    if (node.context.broker().view().featureLevel() < FeatureLevel.QUEUE_TRANSACTIONS) {
-      throw new GatewayException(
-          GatewayException.Kind.UNSUPPORTED,
-          "%s needs feature level %d; run 'funes cluster upgrade'"
-              .formatted(OPTION, FeatureLevel.QUEUE_TRANSACTIONS));
-    }
   }
 
   private CompletableFuture<Void> commit() {

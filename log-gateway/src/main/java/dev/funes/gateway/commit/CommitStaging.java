@@ -5,7 +5,6 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.cluster.CatalogChange;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
@@ -77,9 +76,6 @@ final class CommitStaging {
   }
 
   private CompletableFuture<Optional<Staged>> create(long targetId) {
-    if (broker.view().featureLevel() < FeatureLevel.STAGED_COMMITS) {
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
     return BrokerCalls.retryIdempotent(() -> broker.log().allocateProducerId(node.own))
         .thenCompose(grant -> create(new StagingTopic(targetId, grant.producerId())))
         .exceptionallyCompose(

@@ -10,7 +10,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BindingRules;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BrokerCalls;
@@ -217,9 +216,6 @@ public final class ClientBindings {
 
   private StoredBinding stored(BindingSpec spec, Destination destination) {
     Binding.Builder binding = binding(spec, destination.type()).setResource(destination.resource());
-    if (caller.broker().view().featureLevel() < FeatureLevel.DECLARED_ARGUMENTS) {
-      binding.clearTypedArguments();
-    }
     HostIntent.Kind kind =
         destination.type() == DestinationType.EXCLUSIVE_QUEUE
             ? HostIntent.Kind.BIND_TRANSIENT_QUEUE

@@ -9,7 +9,6 @@ import dev.funes.broker.protection.ChangeLog;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ExchangeSpec;
@@ -144,16 +143,6 @@ public final class ClientExchanges {
     requireNotReserved(wanted.getName());
     Resource topic = Resource.topic(wanted.getTopic());
     CompletableFuture<Void> allowed = requireCreate(wanted.getName());
-    if (wanted.getType() == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH) {
-      allowed =
-          allowed.thenCompose(_ ->
-              BrokerCalls.retryIdempotent(() ->
-                  caller
-                      .broker()
-                      .catalog()
-                      .requireFeatureLevel(
-                          FeatureLevel.HASH_EXCHANGES, "an x-consistent-hash exchange")));
-    }
     if (wanted.hasAlternateExchange()) { // It acts as a binding.
       allowed =
           allowed
@@ -185,9 +174,6 @@ public final class ClientExchanges {
 
   Exchange exchange(ExchangeSpec spec) {
     Exchange exchange = exchange(caller.virtualHost(), spec);
-    if (caller.broker().view().featureLevel() < FeatureLevel.DECLARED_ARGUMENTS) {
-      exchange = exchange.toBuilder().clearOtherArguments().build();
-    }
     return exchange.hasAlternateExchange()
         ? exchange.toBuilder()
             .setAlternateAuthor(

@@ -185,7 +185,6 @@ public final class ClientSubscribers implements SubscriberApi {
         })
         .exceptionallyCompose(failure ->
             GatewayException.from(failure).kind() == Kind.NOT_FOUND
-                    && subscribers.allowsMissingQueues()
                 ? caller.requireWriteToQueue(name, caller.queueResource(name)).thenApply(_ -> 0L)
                 : CompletableFuture.failedFuture(failure));
   }

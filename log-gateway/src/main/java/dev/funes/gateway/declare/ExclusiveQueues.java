@@ -9,7 +9,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BrokerCalls;
@@ -185,9 +184,6 @@ public final class ExclusiveQueues {
   private CompletableFuture<Boolean> register(
       TransientQueue transientQueue, QueueSpec spec, String resource) {
     ArgumentTable arguments = spec.arguments().table();
-    boolean storesArguments =
-        !arguments.isEmpty()
-            && caller.broker().view().featureLevel() >= FeatureLevel.DECLARED_ARGUMENTS;
     StoredTap entry =
         StoredTap.newBuilder()
             .setVirtualHost(caller.virtualHost())
@@ -196,7 +192,7 @@ public final class ExclusiveQueues {
             .setNodeId(owner.node())
             .setIncarnation(owner.incarnation())
             .setTapId(transientQueue.address().id())
-            .setArguments(storesArguments ? arguments.toString() : "")
+            .setArguments(arguments.isEmpty() ? "" : arguments.toString())
             .build();
     TransientQueueHandle queue =
         add(

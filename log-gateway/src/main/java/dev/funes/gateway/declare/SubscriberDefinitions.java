@@ -11,7 +11,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.AllowedUrls;
 import dev.funes.gateway.GatewayException;
@@ -31,7 +30,6 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -87,11 +85,6 @@ public final class SubscriberDefinitions {
         : definitions.change(CatalogChange.NONE.delete(entry.key(), entry.version()));
   }
 
-  /** True if a subscriber may name a queue that does not exist. */
-  boolean allowsMissingQueues() {
-    return broker.view().featureLevel() >= FeatureLevel.DETACHED_SUBSCRIBERS;
-  }
-
   /** True if the subscriber's queue exists, and its author may forward to it. */
   private boolean isServed(StoredBinding stored) {
     return authors.allows(stored) && (stored.getSubscriber().hasUrl() || queueOf(stored) != null);
@@ -111,14 +104,7 @@ public final class SubscriberDefinitions {
             .setDestinationType(DestinationType.QUEUE)
             .setDestination(wanted.getQueue())
             .setResource(ResourceNames.queue(exchange.getVirtualHost(), wanted.getQueue()));
-    if (allowsMissingQueues()) {
-      return add(
-          stored(exchange, binding, wanted.toBuilder().setQueueId(queueId), author), List.of());
-    }
-    CatalogEntry to = routes.catalog().get(queueId);
-    return to == null
-        ? definitions.conflict()
-        : add(stored(exchange, binding, wanted.toBuilder(), author), List.of(to));
+    return add(stored(exchange, binding, wanted.toBuilder().setQueueId(queueId), author));
   }
 
   CompletableFuture<Subscriber> addUrl(Exchange exchange, Subscriber wanted, Author author) {
@@ -136,7 +122,7 @@ public final class SubscriberDefinitions {
             .setPending(true)
             .setToken(HexFormat.of().formatHex(token))
             .setRequestedMillis(clock.millis());
-    return add(stored(exchange, binding, pending, author), List.of());
+    return add(stored(exchange, binding, pending, author));
   }
 
   CompletableFuture<Void> replace(SubscriberBinding current, Subscriber changed) {
@@ -191,7 +177,7 @@ public final class SubscriberDefinitions {
         "the bytes of all attributes and tags", bytes, GatewayLimits.ATTRIBUTES_BYTES_MAX);
   }
 
-  private CompletableFuture<Subscriber> add(StoredBinding binding, List<CatalogEntry> destination) {
+  private CompletableFuture<Subscriber> add(StoredBinding binding) {
     String topic = binding.getSourceTopic();
     CatalogKey key = ExchangeEntries.key(binding);
     CatalogEntry existing = routes.catalog().get(key);
@@ -225,14 +211,10 @@ public final class SubscriberDefinitions {
           Subscriber::hasUrl,
           GatewayLimits.EXCHANGE_URLS_MAX);
     }
-    List<CatalogKey> parents = new ArrayList<>(List.of(CatalogKind.EXCHANGE.key(topic)));
-    CatalogChange change = CatalogChange.NONE;
-    for (CatalogEntry queue : destination) { // A later queue with this name is not authorized.
-      change = change.require(queue.key(), queue.version());
-      parents.add(queue.key());
-    }
+    List<CatalogKey> parents = List.of(CatalogKind.EXCHANGE.key(topic));
     return definitions
-        .change(change.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, parents))
+        .change(
+            CatalogChange.NONE.put(key, CatalogChange.ABSENT, binding.toByteArray(), 0, parents))
         .thenApply(_ -> binding.getSubscriber());
   }
 

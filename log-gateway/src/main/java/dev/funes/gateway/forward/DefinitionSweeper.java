@@ -54,7 +54,7 @@ final class DefinitionSweeper implements ForwardingWorkers.Task {
         await(node.removals().deleteIfAbandoned(topic));
       }
     }
-    unused.sweep(absences.sweeps());
+    unused.sweep();
   }
 
   private void changed(@Nullable Queue before, @Nullable Queue after) {

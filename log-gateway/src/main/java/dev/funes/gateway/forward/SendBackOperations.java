@@ -6,7 +6,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.SendBackApi;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.DescribeQueueResponse;
@@ -69,11 +68,6 @@ public final class SendBackOperations implements SendBackApi {
   }
 
   private SendBackRequest.Builder checked(SendBackRequest request, DescribeQueueResponse queue) {
-    require(
-        broker.view().featureLevel() >= FeatureLevel.TRANSFER_LEASES,
-        "queue",
-        "sending dead letters back requires feature level %d; run 'funes cluster upgrade'"
-            .formatted(FeatureLevel.TRANSFER_LEASES));
     require(
         request.getPositionsCount() <= POSITIONS_MAX,
         "positions",

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.funes.broker.Policies;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.DueTimes;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.DeclaredQueue;
@@ -86,21 +85,13 @@ final class UnusedQueues {
     return watched.isEmpty();
   }
 
-  /**
-   * @param forCluster true if this node sweeps what has no owner. That includes all unused queues
-   *     while a leader may run a release that does not sweep its own
-   */
-  void sweep(boolean forCluster) throws InterruptedException {
-    boolean byLeaders = node.broker().view().featureLevel() >= FeatureLevel.SWEEPS_BY_LEADERS;
-    if (!byLeaders && !forCluster) {
-      return;
-    }
+  void sweep() throws InterruptedException {
     List<CompletableFuture<Void>> checks = new ArrayList<>();
     for (DeclaredQueue queue : due()) {
-      if (byLeaders && !needsCheckHere(queue)) {
-        postpone(queue.queue(), pauseMillis(queue));
-      } else {
+      if (needsCheckHere(queue)) {
         checks.add(Futures.ended(check(queue.queue()))); // The next sweep repeats a failed check.
+      } else {
+        postpone(queue.queue(), pauseMillis(queue));
       }
       if (checks.size() == CHECKS_IN_FLIGHT_MAX) {
         await(Futures.all(checks));

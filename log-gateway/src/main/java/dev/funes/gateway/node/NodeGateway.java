@@ -10,7 +10,6 @@ import dev.funes.broker.SendBackApi;
 import dev.funes.cluster.NodeId;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.AllowedUrls;
-import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.GatewayCaller;
@@ -127,9 +126,7 @@ final class NodeGateway implements Gateway, SendBackApi, NodeService.Running {
       }
       GatewayLimits.requireName("a virtual host", virtualHost);
       var caller = new GatewayCaller(broker, context, virtualHost, clientId);
-      return BrokerCalls.retryIdempotent(broker.catalog()::requireFeatureLevel)
-          .thenCompose(_ -> HostAdmission.require(caller))
-          .thenApply(_ -> client(caller));
+      return HostAdmission.require(caller).thenApply(_ -> client(caller));
     });
   }
 

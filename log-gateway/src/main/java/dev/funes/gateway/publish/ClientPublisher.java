@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.broker.quota.LargeRequests;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
@@ -13,7 +12,6 @@ import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.Message;
-import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.PublishResult;
 import dev.funes.gateway.ReplyAddress;
 import dev.funes.gateway.TopicSession;
@@ -359,14 +357,6 @@ public final class ClientPublisher {
 
   private MessageDispatcher.Dispatched dispatch(
       Message message, PublishRecord record, RouteTargets targets, AcceptanceRule acceptance) {
-    int level = caller.broker().view().featureLevel();
-    MessageTimes.requireSupportedDelay(message, level, record.timestampMillis());
-    if (level < FeatureLevel.QUEUE_POLICIES && !targets.transientQueues().isEmpty()) {
-      requireNoDelay(
-          message,
-          "a direct reply address or an exclusive queue without arguments below feature level "
-              + FeatureLevel.QUEUE_POLICIES);
-    }
     String topic = message.exchange().isEmpty() ? null : caller.exchangeTopic(message.exchange());
     targets.requireWithinLimit(caller.broker().queueLookup());
     return charge(
@@ -375,7 +365,7 @@ public final class ClientPublisher {
 
   private CompletableFuture<MessageDispatcher.Dispatched> reply(
       ReplyAddress to, Message message, PublishRecord record) {
-    requireNoDelay(message, "the reply address of a native requester");
+    requireNoDelay(message);
     // A requester creates its reply topic just before its first request.
     return caller
         .require(Operation.WRITE, Resource.topic(to.topic()))
@@ -407,11 +397,12 @@ public final class ClientPublisher {
     return dispatched;
   }
 
-  private static void requireNoDelay(Message message, String target) {
+  private static void requireNoDelay(Message message) {
     if (message.headers().stream()
         .anyMatch(header -> header.name().equals(MessageHeaders.DELIVER_AT))) {
       throw new GatewayException(
-          GatewayException.Kind.INVALID, "a message with x-delay must not be routed to " + target);
+          GatewayException.Kind.INVALID,
+          "a message with x-delay must not be routed to the reply address of a native requester");
     }
   }
 

@@ -334,7 +334,6 @@ public final class MessageDispatcher implements AutoCloseable {
   /** Sessions read in order and cannot wait for a record, so the router appends it when due. */
   private MessageCopy forSessions(Topic topic, PublishRecord record, long bytes) {
     return MessageTimes.deliverAtMillis(record.headers()) > record.timestampMillis()
-            && router.canSchedule()
         ? scheduled(topic, record)
         : new MessageCopy(topic, record, bytes);
   }

@@ -2,7 +2,6 @@ package dev.funes.gateway.publish;
 
 import dev.funes.broker.SharedAppendLimits;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import java.util.ArrayList;
@@ -43,7 +42,7 @@ final class SharedLanes {
   /** Returns for each copy of a message whether it should go into a shared request. */
   static boolean[] select(ClusterView view, List<MessageCopy> copies, int[] partitions) {
     boolean[] shared = new boolean[copies.size()];
-    if (copies.size() < COPIES_MIN || view.featureLevel() < FeatureLevel.SHARED_RECORDS) {
+    if (copies.size() < COPIES_MIN) {
       return shared;
     }
     var same = new IdentityHashMap<PublishRecord, Map<RaftGroupId, List<Integer>>>(2);

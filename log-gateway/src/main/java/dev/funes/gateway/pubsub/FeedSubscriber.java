@@ -346,8 +346,7 @@ public final class FeedSubscriber {
 
   private synchronized void activate(List<TopicSubscription> added, long endOffset) {
     int before = outbox.subscriptions.size();
-    boolean hasRetained = node.storesRows(caller.virtualHost());
-    added.forEach(each -> outbox.subscribe(each, endOffset, hasRetained));
+    added.forEach(each -> outbox.subscribe(each, endOffset));
     node.meters.subscriptions.addAndGet(closed ? 0 : outbox.subscriptions.size() - before);
   }
 

@@ -3,7 +3,6 @@ package dev.funes.gateway.pubsub;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
@@ -55,10 +54,7 @@ public final class MessageSaver implements ForwardingWorkers.Task {
   /** See {@link RowApi#beforeRetention}. */
   public long retentionLimit(PartitionId partition, long wanted) {
     Topic topic = node.broker.view().topic(partition.topicId());
-    if (topic == null
-        || partition.partition() != 0
-        || !ResourceNames.isSubscribed(topic.name())
-        || node.broker.view().featureLevel() < FeatureLevel.SAVED_MESSAGES) {
+    if (topic == null || partition.partition() != 0 || !ResourceNames.isSubscribed(topic.name())) {
       return wanted;
     }
     long saved = savedOffsets.getOrDefault(topic.topicId(), 0L);

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +30,6 @@ public final class RetainedMessages {
 
   /** Clients cannot add retained messages beyond this size, of all virtual hosts together. */
   static final long BYTES_MAX = 1L << 30;
-
-  /**
-   * A message of this size fits into one change of rows. A larger one needs {@link RetainedParts}.
-   */
-  static final int MESSAGE_BYTES_MAX = (2 << 20) - (64 << 10);
 
   static final ByteString POSITION_KEY = ByteString.copyFromUtf8("p");
 
@@ -52,7 +46,7 @@ public final class RetainedMessages {
   record Found(List<TopicRecord> records, @Nullable ByteString next) {}
 
   final RetainedRows rows;
-  final BooleanSupplier storesParts;
+
   private final RetainedParts parts;
   private final SharedCall<RetainedPosition> position = new SharedCall<>(this::readPosition);
   private final RetainedProgress progress;
@@ -60,16 +54,11 @@ public final class RetainedMessages {
   private volatile long knownBytes;
   private volatile long askedNanos = System.nanoTime() - SIZE_AGE_NANOS_MAX;
 
-  RetainedMessages(
-      RetainedRows rows,
-      RetainedParts parts,
-      Supplier<@Nullable TopicLog> log,
-      BooleanSupplier storesParts) {
+  RetainedMessages(RetainedRows rows, RetainedParts parts, Supplier<@Nullable TopicLog> log) {
     this.progress = new RetainedProgress(position::call, log);
     this.backlog = new RetainedBacklog(progress::awaitEnd);
     this.rows = rows;
     this.parts = parts;
-    this.storesParts = storesParts;
   }
 
   static ByteString key(String routingKey) {
@@ -97,10 +86,7 @@ public final class RetainedMessages {
     if (TopicRecord.isEmpty(message)) {
       return DONE;
     }
-    if (!storesParts.getAsBoolean()) {
-      GatewayLimits.require(
-          "the bytes of a retained message", TopicRecord.contentBytes(message), MESSAGE_BYTES_MAX);
-    }
+
     if (System.nanoTime() - askedNanos >= SIZE_AGE_NANOS_MAX) {
       askedNanos = System.nanoTime();
       var _ = position.call();

@@ -33,7 +33,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   private static final long SHARD_BYTES_MAX = RetainedMessages.BYTES_MAX + (256 << 20);
 
   private static final int CHANGE_BYTES_MAX = 256 << 10;
-  private static final int ROWS_BYTES_MAX = RetainedMessages.MESSAGE_BYTES_MAX + (48 << 10);
+  private static final int ROWS_BYTES_MAX = (2 << 20) - (16 << 10);
 
   /** Limits the reads for a topic that has few records and no retained ones. */
   private static final long PAUSE_MILLIS = 100;
@@ -171,7 +171,7 @@ final class RetainedWriter implements ForwardingWorkers.Task {
   /** Returns false if the message does not fit. Readers see it only after its last part. */
   private boolean storeInParts(TopicRecord record, long next) throws InterruptedException {
     TableRow whole = row(record);
-    if (rows.bytes(whole) <= ROWS_BYTES_MAX || !messages.storesParts.getAsBoolean()) {
+    if (rows.bytes(whole) <= ROWS_BYTES_MAX) {
       return false;
     }
     inParts.put(record.offset(), record.message().routingKey());

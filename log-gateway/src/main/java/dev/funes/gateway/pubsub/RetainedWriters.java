@@ -1,7 +1,6 @@
 package dev.funes.gateway.pubsub;
 
 import dev.funes.broker.RowApi;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.forward.ForwardingWorkers;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,9 +25,7 @@ public final class RetainedWriters implements ForwardingWorkers.Task {
   public void run() {
     boolean hasEnded = running.values().removeIf(Future::isDone);
     RowApi rows = node.broker.rows();
-    boolean leads =
-        node.broker.view().featureLevel() >= FeatureLevel.PROTOCOLS
-            && rows.leads(RetainedRows.SHARD);
+    boolean leads = rows.leads(RetainedRows.SHARD);
     if (leads) {
       node.virtualHosts().forEach(this::start);
       if (hasEnded || !wasLeading) {
@@ -39,10 +36,8 @@ public final class RetainedWriters implements ForwardingWorkers.Task {
   }
 
   private void start(String virtualHost) {
-    if (node.storesRows(virtualHost)) {
-      running.computeIfAbsent(
-          virtualHost,
-          _ -> workers.start("store retained messages", node.retainedWriter(virtualHost)));
-    }
+    running.computeIfAbsent(
+        virtualHost,
+        _ -> workers.start("store retained messages", node.retainedWriter(virtualHost)));
   }
 }

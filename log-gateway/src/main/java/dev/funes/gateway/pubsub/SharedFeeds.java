@@ -13,7 +13,6 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.TopicSession;
@@ -98,22 +97,12 @@ public final class SharedFeeds implements AutoCloseable {
     return known != null
         ? known
         : new RetainedMessages(
-            new RetainedRows(broker.rows(), virtualHost),
-            parts,
-            // Without rows there is no writer, so publishers must not wait for one.
-            () -> storesRows(virtualHost) ? log(virtualHost) : null,
-            () -> broker.view().featureLevel() >= FeatureLevel.MQTT_TOPICS);
+            new RetainedRows(broker.rows(), virtualHost), parts, () -> log(virtualHost));
   }
 
   /** The virtual hosts in which the exchange has been used. */
   public Set<String> virtualHosts() {
     return Collections.unmodifiableSet(retained.keySet());
-  }
-
-  /** False if the feature level allows no sessions or retained messages in the virtual host. */
-  public boolean storesRows(String virtualHost) {
-    return virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)
-        || broker.view().featureLevel() >= FeatureLevel.SESSION_HOSTS;
   }
 
   /** Returns the task that stores retained messages, which the caller runs again when it ends. */

@@ -76,7 +76,7 @@ final class SubscriberOutbox {
         .addAllRetainedScans(scans.values());
   }
 
-  void subscribe(TopicSubscription added, long endOffset, boolean hasRetained) {
+  void subscribe(TopicSubscription added, long endOffset) {
     boolean scansRetained =
         switch (added.retained()) {
           case ALWAYS -> true;
@@ -84,7 +84,7 @@ final class SubscriberOutbox {
           case NEVER -> false;
         };
     subscriptions.put(added, endOffset);
-    if (scansRetained && hasRetained) {
+    if (scansRetained) {
       removeScan(added.pattern());
       scans.put(
           added.pattern(),

@@ -1,7 +1,6 @@
 package dev.funes.gateway.pubsub;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.Policies;
 
 /** How long policies let a message wait for the subscriptions of one MQTT client, by their QoS. */
@@ -11,7 +10,7 @@ record SubscriptionTtl(long qos0Millis, long qos1Millis) {
   static SubscriptionTtl of(Broker broker, String virtualHost, String clientId) {
     Policies policies = broker.queueLookup().policies();
     String queue = "mqtt-subscription-" + clientId;
-    return clientId.isEmpty() || broker.keeps(FormerBehavior.IGNORE_MQTT_TTL_POLICIES)
+    return clientId.isEmpty()
         ? NONE
         : new SubscriptionTtl(
             policies.subscriptionTtlMillis(virtualHost, queue + "qos0").orElse(Long.MAX_VALUE),

@@ -10,7 +10,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.transientqueue.PartitionFollower;
@@ -67,12 +66,7 @@ record TopicLog(
       SavedFilters filters,
       Counter skipped,
       boolean isPersistent) {
-    if (broker.view().featureLevel() < FeatureLevel.SAVED_MESSAGES) {
-      return readOr(
-          offset,
-          selection,
-          start -> completedFuture(counted(new FeedPage(offset, start, List.of()), skipped)));
-    }
+
     var saved = new SavedMessages(broker.rows(), topic.topicId());
     return readOr(
         offset,

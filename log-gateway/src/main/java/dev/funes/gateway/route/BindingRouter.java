@@ -2,7 +2,6 @@ package dev.funes.gateway.route;
 
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
@@ -134,16 +133,10 @@ public final class BindingRouter {
     return targets;
   }
 
-  /** True if the cluster can hold messages in the topics of exchanges until they are due. */
-  public boolean canSchedule() {
-    return authors.broker().view().featureLevel() >= FeatureLevel.SCHEDULED_MESSAGES;
-  }
-
   private boolean delays(Exchange exchange, Message message) {
     return exchange.getDelayed()
         && !exchange.getOrdered()
-        && ScheduledMessages.isDelayed(message.headers())
-        && canSchedule();
+        && ScheduledMessages.isDelayed(message.headers());
   }
 
   private void followAlternate(

@@ -186,9 +186,6 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
       String bindingKey,
       String label,
       Function<Boolean, CompletableFuture<Void>> open) {
-    if (!node.shares.isEnabled()) {
-      return whileOpen(() -> open.apply(false));
-    }
     String resource = caller.queueResource(queue);
     return caller
         .naming(queue)

@@ -7,7 +7,6 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.Capacity;
 import dev.funes.broker.SessionKeys;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
@@ -152,16 +151,7 @@ public final class NodeTopicSessions implements AutoCloseable {
       TopicSink sink,
       BooleanSupplier abandoned) {
     GatewayLimits.requireName("the name of a session", spec.name());
-    boolean needsRows = !spec.name().isEmpty() || spec.will().isPresent();
-    if ((needsRows || spec.dialect() == SessionSpec.Dialect.MQTT)
-        && !feeds.storesRows(caller.virtualHost())) {
-      throw new GatewayException(
-          GatewayException.Kind.UNSUPPORTED,
-          "a session outside the virtual host '/' needs feature level "
-              + FeatureLevel.SESSION_HOSTS
-              + "; see 'funes cluster upgrade'");
-    }
-    if (!needsRows) {
+    if (spec.name().isEmpty() && spec.will().isEmpty()) {
       return completedFuture(create(caller, publisher, spec, sink));
     }
 

@@ -3,7 +3,6 @@ package dev.funes.gateway.session;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.SessionKeys;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.HostAdmission;
@@ -24,9 +23,7 @@ record SessionOwnership(GatewayCaller caller) {
     return StoredSession.newBuilder()
         .setPrincipal(principal.name())
         .addAllTokenGroups(caller.author().getTokenGroupsList())
-        .setHasPassword(
-            principal.kind() == Principal.Kind.PASSWORD
-                && caller.broker().view().featureLevel() >= FeatureLevel.SESSION_HOSTS);
+        .setHasPassword(principal.kind() == Principal.Kind.PASSWORD);
   }
 
   /** Fails with ACCESS_DENIED if the session belongs to another user. */

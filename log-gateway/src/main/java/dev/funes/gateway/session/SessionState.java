@@ -3,7 +3,6 @@ package dev.funes.gateway.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.broker.SessionKeys;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.GatewayLimits;
 import dev.funes.gateway.SessionSpec;
@@ -88,9 +87,7 @@ final class SessionState {
         subscriptionsChanged.getAndSet(false)
             ? StoredSubscriptions.newBuilder().addAllNotes(notes)
             : null;
-    if (subscriptions != null
-        && !caller.context().principal().isUnrestricted()
-        && caller.broker().view().featureLevel() >= FeatureLevel.SAVED_MESSAGES) {
+    if (subscriptions != null && !caller.context().principal().isUnrestricted()) {
       subscriptions.setReader(caller.author());
     }
     StoredProgress progress =

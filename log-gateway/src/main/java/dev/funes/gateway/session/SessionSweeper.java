@@ -5,7 +5,6 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.forward.NodeAbsences;
@@ -93,8 +92,7 @@ final class SessionSweeper {
    * and ends the connections that lost their sessions while this node did not respond.
    */
   void checkOwn() throws InterruptedException {
-    if (broker.view().featureLevel() < FeatureLevel.PROTOCOLS
-        || (hasChecked && !(hasHadSessions && ++ticks % CHECK_TICKS == 0))) {
+    if (hasChecked && !(hasHadSessions && ++ticks % CHECK_TICKS == 0)) {
       return;
     }
     Map<String, ConnectedTopicSession> unlisted = new HashMap<>(held);

@@ -7,7 +7,6 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.TopicSession;
@@ -42,11 +41,10 @@ record ShareAuthors(ForwardContext node, ShareMembers members) {
     }
   }
 
-  /** Returns the member with its author, if the cluster checks and can store that. */
+  /** Returns the member with its author, if the cluster checks permissions. */
   static StoredShareMember identified(
       StoredShareMember member, GatewayCaller caller, String queue, String bindingKey) {
-    if (caller.broker().nodeSecurity().isEmpty()
-        || caller.broker().view().featureLevel() < FeatureLevel.SHARE_AUTHORS) {
+    if (caller.broker().nodeSecurity().isEmpty()) {
       return member;
     }
     StoredBinding binding =

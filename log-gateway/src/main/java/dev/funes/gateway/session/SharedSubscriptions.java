@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
 import dev.funes.broker.SessionKeys;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
@@ -52,10 +51,6 @@ final class SharedSubscriptions {
     this.authors = new ShareAuthors(node, members);
   }
 
-  boolean isEnabled() {
-    return node.broker().view().featureLevel() >= FeatureLevel.MQTT_TOPICS;
-  }
-
   /** Afterwards, this node's catalog does not have the queue of an ended subscription. */
   CompletableFuture<Void> join(String queue, StoredShareMember member) {
     return BrokerCalls.retryIdempotent(() ->
@@ -76,7 +71,7 @@ final class SharedSubscriptions {
 
   /** Ends the subscriptions whose last sessions have ended. Call it every second. */
   void sweep() throws InterruptedException {
-    if (++ticks % SWEEP_TICKS != 0 || !isEnabled()) {
+    if (++ticks % SWEEP_TICKS != 0) {
       return;
     }
     for (int shard = 0; shard < rows.api().shardCount(); shard++) {

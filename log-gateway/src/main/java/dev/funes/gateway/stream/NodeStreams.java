@@ -1,6 +1,5 @@
 package dev.funes.gateway.stream;
 
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.LastAttempts;
 import dev.funes.broker.ListenerContext;
 import dev.funes.broker.RequestContext;
@@ -30,7 +29,7 @@ public final class NodeStreams implements AutoCloseable {
   final Counter delivered;
   final Counter skipped;
   final Counter abandoned;
-  final LastAttempts attempts;
+  final LastAttempts attempts = new LastAttempts(QueueArguments.JMS_DELIVERIES_MAX);
 
   private final AtomicLong lastId = new AtomicLong();
   private final Set<StreamSubscription> subscriptions = ConcurrentHashMap.newKeySet();
@@ -54,10 +53,6 @@ public final class NodeStreams implements AutoCloseable {
         Counter.builder("gateway.stream.abandoned")
             .description("Messages that a stream consumer passed over after too many rollbacks")
             .register(registry);
-    this.attempts =
-        node.broker().keeps(FormerBehavior.UNLIMITED_JMS_REDELIVERIES)
-            ? LastAttempts.NONE
-            : new LastAttempts(QueueArguments.JMS_DELIVERIES_MAX);
     Gauge.builder("gateway.stream.consumers", subscriptions, Set::size)
         .description("Consumers that read a stream, or a queue or topic from an offset")
         .register(registry);

@@ -9,7 +9,6 @@ import dev.funes.broker.FetchRange;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.CatalogChange;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.gateway.BrokerCalls;
@@ -154,10 +153,9 @@ final class InboxReader implements PartitionFollower.Reader {
     if (known != null && known.topicId() != topicId) {
       return CompletableFuture.completedFuture(false);
     }
-    NodeId leader = broker.view().featureLevel() < FeatureLevel.LOCAL_QUEUES ? null : self;
     return broker
         .catalog()
-        .change(CatalogChange.NONE.createTopic(topic, 1, SETTINGS, leader))
+        .change(CatalogChange.NONE.createTopic(topic, 1, SETTINGS, self))
         .handle((_, failure) -> {
           BrokerError error = failure == null ? null : BrokerErrors.from(failure);
           if (error != null && error.code() != ErrorCode.TOPIC_EXISTS) {

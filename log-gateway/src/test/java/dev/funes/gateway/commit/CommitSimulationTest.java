@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.TransactionalProducer;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Placement;
 import dev.funes.gateway.GatewayException;
@@ -71,10 +70,7 @@ final class CommitSimulationTest {
   }
 
   private List<String> run(long seed, Path files) throws IOException {
-
-    // Half of the runs use only the calls that older nodes understand.
-    int level = seed % 2 == 0 ? FeatureLevel.QUEUE_TRANSACTIONS : FeatureLevel.SUPPORTED;
-    try (var started = new SimulatedCluster(seed, files, level)) {
+    try (var started = new SimulatedCluster(seed, files)) {
       cluster = started;
       clients = new SimulatedClients(cluster);
       cluster.startFaults();

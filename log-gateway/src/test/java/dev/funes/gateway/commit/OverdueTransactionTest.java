@@ -2,7 +2,6 @@ package dev.funes.gateway.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
@@ -18,7 +17,7 @@ final class OverdueTransactionTest {
   @Test
   void countsFromTheTimeoutUntilEveryParticipantHasTheDecision(@TempDir Path directory)
       throws IOException {
-    try (var cluster = new SimulatedCluster(1, directory, FeatureLevel.SUPPORTED)) {
+    try (var cluster = new SimulatedCluster(1, directory)) {
       RaftGroupId home = cluster.view.placement().raftGroupOfTransactionalId("app");
       SimulatedNode node = cluster.node(new NodeId(home.value()));
       PartitionId elsewhere =

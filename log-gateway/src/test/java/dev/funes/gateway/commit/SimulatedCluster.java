@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -64,7 +65,7 @@ final class SimulatedCluster implements AutoCloseable {
   private boolean isFaulty;
 
   /** Node N leads Raft group N at first. */
-  SimulatedCluster(long seed, Path directory, int featureLevel) throws IOException {
+  SimulatedCluster(long seed, Path directory) throws IOException {
     clock = new ManualClock(seed);
     random = new Random(seed);
     time = ClusterTime.of(() -> START.plusNanos(clock.nanos()));
@@ -74,7 +75,7 @@ final class SimulatedCluster implements AutoCloseable {
             .toList();
     view =
         ClusterView.empty(new Placement("simulation", endpoints, NODES.size(), NODES.size()))
-            .withFeatureLevel(featureLevel)
+            .withFeatureLevel(FeatureLevel.SUPPORTED)
             .with(TOPIC);
     for (NodeId id : NODES) {
       groups.add(new SimulatedRaftGroup(this, new RaftGroupId(id.value()), directory));

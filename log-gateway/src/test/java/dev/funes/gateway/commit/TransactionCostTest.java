@@ -2,7 +2,6 @@ package dev.funes.gateway.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.gateway.commit.SimulatedClients.Report;
@@ -30,7 +29,7 @@ final class TransactionCostTest {
 
   @Test
   void aCommitToPartitionsThatItsNodeLeadsMakesNoCall() throws IOException {
-    start(FeatureLevel.SUPPORTED);
+    start();
 
     for (NodeId node : SimulatedCluster.NODES) {
       commitWithin(node, new RaftGroupId(node.value()));
@@ -54,8 +53,8 @@ final class TransactionCostTest {
     assertThat(await(commit).report).isEqualTo(Report.COMMITTED);
   }
 
-  private void start(int featureLevel) throws IOException {
-    cluster = new SimulatedCluster(1, directory, featureLevel);
+  private void start() throws IOException {
+    cluster = new SimulatedCluster(1, directory);
     clients = new SimulatedClients(cluster);
   }
 

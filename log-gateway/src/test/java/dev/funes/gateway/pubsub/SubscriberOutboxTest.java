@@ -37,9 +37,9 @@ class SubscriberOutboxTest {
 
   @Test
   void overlappingSubscriptionsGiveOneDeliveryWithTheHighestQos() {
-    outbox.subscribe(subscription("a.+", 2, false, 5), 0, false);
-    outbox.subscribe(subscription("a.+", 0, false, 1), 9, false);
-    outbox.subscribe(subscription("a.#", 1, false, 2), 0, false);
+    outbox.subscribe(subscription("a.+", 2, false, 5), 0);
+    outbox.subscribe(subscription("a.+", 0, false, 1), 9);
+    outbox.subscribe(subscription("a.#", 1, false, 2), 0);
     append("a.b", MessageHeaders.QOS, "2");
     append("a.b", MessageHeaders.QOS, "0");
 
@@ -63,7 +63,7 @@ class SubscriberOutboxTest {
   @Test
   void earlierAndExpiredAndOwnMessagesAreSkipped() {
     append("a");
-    outbox.subscribe(subscription("a", 1, true, 0), 1, false);
+    outbox.subscribe(subscription("a", 1, true, 0), 1);
     append("a", MessageHeaders.EXPIRES_AT, "999");
     append("a", TopicRecord.PUBLISHER_HEADER, "self");
     append("a", TopicRecord.PUBLISHER_HEADER, "other");
@@ -74,7 +74,7 @@ class SubscriberOutboxTest {
 
   @Test
   void aDeliveryIsRepeatedAfterUnsubscribingButNotAfterRetentionRemovedIt() {
-    outbox.subscribe(subscription("a", 1, false, 0), 0, false);
+    outbox.subscribe(subscription("a", 1, false, 0), 0);
     append("a");
     append("a");
     int id = drain().getLast().id();
@@ -90,7 +90,7 @@ class SubscriberOutboxTest {
 
   @Test
   void theIdOfAQos2MessageThatCannotBeRepeatedIsReleased() {
-    outbox.subscribe(retained("a", 2), 1, true);
+    outbox.subscribe(retained("a", 2), 1);
     TopicRecord kept = append("a", MessageHeaders.QOS, "2");
     outbox.retainedRead(outbox.dueScan(), new RetainedMessages.Found(List.of(kept), null));
     append("a", MessageHeaders.QOS, "2");
@@ -109,7 +109,7 @@ class SubscriberOutboxTest {
   @Test
   void aPageOfRetainedMessagesIsCountedAndCanBeDropped() {
     outbox = outbox(Dialect.MQTT, 1);
-    outbox.subscribe(retained("#", 1), 2, true);
+    outbox.subscribe(retained("#", 1), 2);
     var page = new RetainedMessages.Found(List.of(append("a"), append("c")), null);
     outbox.retainedRead(outbox.dueScan(), page);
     assertThat(outbox.take(1_000)).hasSize(1);
@@ -128,8 +128,8 @@ class SubscriberOutboxTest {
         IntStream.range(0, 301).mapToObj(i -> retained(i + ".a".repeat(99), 0)).toList();
     assertThatThrownBy(() -> outbox.subscriptions.validate(deep))
         .hasMessageContaining("levels of a session");
-    outbox.subscribe(deep.getFirst(), 0, false);
-    outbox.subscribe(deep.getFirst(), 0, false);
+    outbox.subscribe(deep.getFirst(), 0);
+    outbox.subscribe(deep.getFirst(), 0);
     assertThat(words.used()).isEqualTo(100);
 
     words.add(1L << 40);
@@ -138,7 +138,7 @@ class SubscriberOutboxTest {
         .hasMessageContaining("on this node");
 
     outbox.subscriptions.close();
-    outbox.subscribe(deep.getLast(), 0, false);
+    outbox.subscribe(deep.getLast(), 0);
     assertThat(words.used()).isEqualTo(1L << 40);
   }
 
@@ -146,7 +146,7 @@ class SubscriberOutboxTest {
   void everyMessageArrivesWhateverTheOrderOfAcksOverflowsAndCrashes() {
     long seed = Long.getLong("funes.seed", System.nanoTime());
     Random random = new Random(seed);
-    outbox.subscribe(subscription("a", 1, false, 0), 0, false);
+    outbox.subscribe(subscription("a", 1, false, 0), 0);
     StoredProgress saved = outbox.progress().build();
     Map<Integer, Long> unacknowledged = new HashMap<>();
     Set<Long> acknowledged = new HashSet<>();
@@ -203,7 +203,7 @@ class SubscriberOutboxTest {
 
   private List<String> keys(Dialect dialect, String pattern) {
     outbox = outbox(dialect, 10);
-    outbox.subscribe(subscription(pattern, 0, false, 0), 0, false);
+    outbox.subscribe(subscription(pattern, 0, false, 0), 0);
     return drain().stream().map(each -> each.message().routingKey()).toList();
   }
 
