@@ -68,7 +68,7 @@ public interface Authorizer {
 
   /**
    * Returns the author to store with a declaration that forwards messages. It is empty if no rule
-   * applies to the request, or below the feature level for authors.
+   * applies to the request.
    */
   Author author(RequestContext context);
 

@@ -30,7 +30,7 @@ public interface CatalogApi {
    *
    * <p>The call retries for a few seconds while leadership moves, also after an unknown outcome. It
    * fails with a {@link BrokerException}: TOPIC_EXISTS, UNKNOWN_TOPIC, LIMIT_EXCEEDED, DISK_FULL,
-   * INVALID_ARGUMENT (also below feature level 4), RETRY, UNAVAILABLE or UNKNOWN_OUTCOME.
+   * INVALID_ARGUMENT, RETRY, UNAVAILABLE or UNKNOWN_OUTCOME.
    */
   CompletableFuture<CatalogResult> change(CatalogChange change);
 

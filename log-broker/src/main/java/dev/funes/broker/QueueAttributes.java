@@ -14,22 +14,22 @@ public final class QueueAttributes {
   /** The attribute with the virtual host of such a declaration. */
   public static final String VIRTUAL_HOST = "gateway.virtual-host";
 
-  /** The attribute of a queue that was declared as a quorum queue at feature level 11 or later. */
+  /** The attribute of a queue that was declared as a quorum queue . */
   public static final String QUORUM = "gateway.quorum";
 
-  /** See {@link #hasMessageGroups}. From feature level 14 on. */
+  /** See {@link #hasMessageGroups}. */
   public static final String MESSAGE_GROUPS = "gateway.message-groups";
 
   /** A value of {@link #MESSAGE_GROUPS}: a group stays with its consumer between messages too. */
   public static final String STICKY = "sticky";
 
-  /** See {@link #hasOvertaking}. From feature level 18 on. */
+  /** See {@link #hasOvertaking}. */
   public static final String OVERTAKING = "gateway.overtaking";
 
   /** The attribute with the Kafka share group that the queue was created for. */
   public static final String SHARE_GROUP = "kafka.share-group";
 
-  /** See {@link #partitionLeasesMax}. From feature level 18 on. */
+  /** See {@link #partitionLeasesMax}. */
   public static final String RECORD_LOCKS = "kafka.record-locks";
 
   /** Marks the queue of a share group in which an operator has set a start offset of 0. */
@@ -47,7 +47,7 @@ public final class QueueAttributes {
   /** The dead-letter queue in an SQS redrive policy. */
   private static final String REDRIVE_TARGET = "sqs.DeadLetterTargetArn";
 
-  /** The attribute with the declared arguments as a JSON object, from feature level 11 on. */
+  /** The attribute with the declared arguments as a JSON object. */
   public static final String ARGUMENTS = "gateway.arguments";
 
   /** For such a quorum queue without a delivery limit. RabbitMQ's default is 20 redeliveries. */

@@ -109,7 +109,7 @@ public interface TransactionApi {
 
   /**
    * Raises the id's timeout until its next {@link #init}, for the node's own transactions. It
-   * checks no permissions, and needs feature level 16.
+   * checks no permissions.
    */
   CompletableFuture<ExtendTransactionResponse> extend(ExtendTransactionRequest request);
 

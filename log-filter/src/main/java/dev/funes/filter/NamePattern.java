@@ -55,7 +55,6 @@ public final class NamePattern {
   private final boolean isPermission;
   private int instructions;
   private boolean isSplit;
-  private boolean isBasic = true;
 
   /** Throws IllegalArgumentException with a message for the user. */
   public static NamePattern ofPolicy(String pattern) {
@@ -100,11 +99,6 @@ public final class NamePattern {
         && pattern.substring(start.end()).equals("$");
   }
 
-  /** True if the pattern has no lookaround, or only one exclusion that precedes all the rest. */
-  public boolean isBasic() {
-    return isBasic;
-  }
-
   public int instructions() {
     return instructions;
   }
@@ -133,7 +127,8 @@ public final class NamePattern {
     } catch (PatternSyntaxException e) {
       throw unsupported();
     }
-    isBasic =
+    // True if the only lookaround is one exclusion that precedes all the rest.
+    boolean isBasic =
         pattern.startsWith("^(?!")
             && alternatives.size() == 1
             && alternatives.getFirst().size() == 2;

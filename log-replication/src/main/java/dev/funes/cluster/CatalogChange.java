@@ -57,8 +57,7 @@ public record CatalogChange(List<Step> steps) {
   /**
    * Creates a topic. The change fails if the name is taken.
    *
-   * @param leader the node that should lead the first partition if the balance allows it, or null.
-   *     Requires {@link FeatureLevel#LOCAL_QUEUES}
+   * @param leader the node that should lead the first partition if the balance allows it, or null
    */
   public record CreateTopic(
       String name, int partitionCount, LogSettings settings, @Nullable NodeId leader)

@@ -21,7 +21,7 @@ import java.util.UUID;
  *     cannot be mistaken for a new node's
  * @param balancing true while Raft groups are being rebalanced; cleared when they are balanced
  * @param uuid distinguishes clusters with the same name, such as a restored one and its source;
- *     empty below {@link FeatureLevel#CLUSTER_ID}
+ *     empty until the metadata leader has chosen one
  */
 public record ClusterMembers(
     boolean founded,

@@ -9,9 +9,8 @@ import java.util.Map;
 /**
  * Maps partitions and names to data Raft groups, and lists the moves of partitions. Immutable.
  *
- * <p>A topic that was created or given more partitions at {@link FeatureLevel#GROWTH}, or has had a
- * move, has a stored Raft group for each partition. Everything else is hashed over the cluster's
- * initial Raft groups.
+ * <p>A topic has a stored Raft group for each partition. Names, and the partitions of a topic that
+ * was stored without Raft groups, are hashed over the cluster's initial Raft groups.
  */
 public final class PartitionPlacement {
   private final int hashedCount;

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings apply to each partition
  * @param configs the stored {@link TopicConfig} values; see {@link #explicitConfigs}
  * @param mayHaveGrown true if partitions were added, so that a key can be in several, or if it
- *     began as a copy of several partitions. Recorded from {@link FeatureLevel#GROWN_TOPICS} on
+ *     began as a copy of several partitions. False for a topic that was stored without this flag
  */
 public record Topic(
     String name,
@@ -237,8 +237,8 @@ public record Topic(
   }
 
   /**
-   * The configs that were set explicitly. Below {@link FeatureLevel#KAFKA} only the settings are
-   * stored, so a setting that differs from its default counts as set.
+   * The configs that were set explicitly. A topic may be stored with settings but no configs, so a
+   * setting that differs from its default counts as set.
    */
   public Map<String, String> explicitConfigs() {
     Map<String, String> explicit = new TreeMap<>(configs);

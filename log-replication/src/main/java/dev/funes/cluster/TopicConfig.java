@@ -265,7 +265,7 @@ public enum TopicConfig {
     };
   }
 
-  /** True for the configs that need {@link FeatureLevel#DEDUPLICATION}. */
+  /** True for the configs of the deduplication window. */
   public boolean isDeduplication() {
     return this == DEDUPLICATE_MS || this == DEDUPLICATE_MESSAGE_ID;
   }

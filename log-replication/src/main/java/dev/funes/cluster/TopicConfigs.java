@@ -9,8 +9,6 @@ import static java.util.Objects.requireNonNull;
 import dev.funes.log.LogSettings;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Converts between {@link LogSettings} and the four topic configs that name its fields. */
 public final class TopicConfigs {
@@ -49,20 +47,6 @@ public final class TopicConfigs {
         Math.max(Long.parseLong(all.get(SEGMENT_MS.key())), LogSettings.SEGMENT_MILLIS_MIN),
         Long.parseLong(all.get(RETENTION_MS.key())),
         Long.parseLong(all.get(RETENTION_BYTES.key())));
-  }
-
-  /** Returns a config whose value {@link #override} would not use as it is; null if none. */
-  public static @Nullable String beyondBounds(Map<String, String> configs) {
-    Map<String, String> used = of(override(DEFAULT_SETTINGS, configs));
-    return Stream.of(SEGMENT_BYTES.key(), SEGMENT_MS.key())
-        .filter(key -> configs.containsKey(key) && !configs.get(key).equals(used.get(key)))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** True if the config names a field of {@link LogSettings}. */
-  public static boolean isSetting(String key) {
-    return of(DEFAULT_SETTINGS).containsKey(key);
   }
 
   /** True if the {@code cleanup.policy} of a topic with these configs contains the item. */

@@ -4,8 +4,7 @@ import dev.funes.group.ClassicMember.Protocol;
 import java.util.List;
 
 /**
- * The state of a {@link Member} that uses Kafka's classic protocol while its group migrates. Needs
- * {@code FeatureLevel.GROUP_MIGRATION}.
+ * The state of a {@link Member} that uses Kafka's classic protocol while its group migrates.
  *
  * @param generation the group's generation at the member's last join. The member knows of no
  *     partition that was granted later

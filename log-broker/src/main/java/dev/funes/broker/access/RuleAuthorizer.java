@@ -14,7 +14,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.host.HostAccess;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Author;
 import dev.funes.security.Acl;
 import dev.funes.security.Decision;
@@ -276,8 +275,7 @@ final class RuleAuthorizer implements Authorizer {
 
   @Override
   public Author author(RequestContext context) {
-    if (context.principal().isUnrestricted()
-        || view().featureLevel() < FeatureLevel.FORWARDING_AUTHORS) {
+    if (context.principal().isUnrestricted()) {
       return Author.getDefaultInstance();
     }
     Author.Builder author =
@@ -286,9 +284,7 @@ final class RuleAuthorizer implements Authorizer {
             .setHost(context.connection().host())
             .addAllTokenGroups(
                 view().security().roles().memberGroups(grantee(context).tokenGroups()));
-    if (view().featureLevel() >= FeatureLevel.RABBIT_ACCOUNTS) {
-      context.grant().describe(author);
-    }
+    context.grant().describe(author);
     return author.build();
   }
 

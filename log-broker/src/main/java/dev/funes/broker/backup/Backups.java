@@ -10,7 +10,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.concurrent.Pacer;
@@ -173,13 +172,7 @@ public final class Backups implements BackupApi, BackupPeerApi, AutoCloseable {
   /** Completes with the first match on any node that responds. */
   private CompletableFuture<Optional<BackupStatus>> find(Predicate<BackupStatus> wanted) {
     Optional<BackupStatus> own = report().getBackupsList().stream().filter(wanted).findAny();
-    return own.isPresent()
-        ? completedFuture(own)
-        : context
-            .routing()
-            .features()
-            .require(FeatureLevel.GROWTH, "a backup")
-            .thenCompose(_ -> askOthers(wanted));
+    return own.isPresent() ? completedFuture(own) : askOthers(wanted);
   }
 
   private CompletableFuture<Optional<BackupStatus>> askOthers(Predicate<BackupStatus> wanted) {

@@ -19,6 +19,7 @@ import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.AwaitCatalogRequest;
 import dev.funes.proto.v1.AwaitCatalogResponse;
 import dev.funes.proto.v1.ChangeCatalogRequest;
@@ -109,7 +110,6 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   public CompletableFuture<CatalogResult> change(CatalogChange change) {
     // The executor keeps calls to other nodes from being cancelled together with a client's call.
     return CompletableFuture.runAsync(() -> CatalogMessages.requireValid(change), executor)
-        .thenCompose(_ -> requireFeatureLevel())
         .thenComposeAsync(_ -> commit(change), executor)
         .thenComposeAsync(result -> visible(change, result).thenApply(_ -> result), executor);
   }
@@ -208,7 +208,7 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   @Override
   public CompletableFuture<ChangeCatalogResponse> propose(ChangeCatalogRequest request) {
     CatalogChange change = CatalogMessages.change(request);
-    return requireFeatureLevel().thenCompose(_ -> propose(change));
+    return Futures.call(() -> propose(change));
   }
 
   @Override

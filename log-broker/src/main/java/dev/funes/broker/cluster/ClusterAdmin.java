@@ -12,7 +12,6 @@ import dev.funes.broker.move.PartitionMover;
 import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -212,21 +211,18 @@ public final class ClusterAdmin implements ClusterApi {
   @Override
   public CompletableFuture<AddRaftGroupsResponse> addRaftGroups(
       RequestContext context, AddRaftGroupsRequest request) {
-    // Checked first, because an older metadata leader does not know the request.
-    return features
-        .require(FeatureLevel.GROWTH, "adding raft groups")
-        .thenCompose(_ ->
-            changes.onLeader(
-                context,
-                () ->
-                    balancing
-                        .addRaftGroups(request.getTotal(), request.getDryRun())
-                        .thenApply(moves ->
-                            AddRaftGroupsResponse.newBuilder()
-                                .addAllMoves(ClusterNodes.toProto(moves))
-                                .build()),
-                request.toBuilder().setForwarded(true).build(),
-                AddRaftGroupsResponse.class));
+
+    return changes.onLeader(
+        context,
+        () ->
+            balancing
+                .addRaftGroups(request.getTotal(), request.getDryRun())
+                .thenApply(moves ->
+                    AddRaftGroupsResponse.newBuilder()
+                        .addAllMoves(ClusterNodes.toProto(moves))
+                        .build()),
+        request.toBuilder().setForwarded(true).build(),
+        AddRaftGroupsResponse.class);
   }
 
   @Override

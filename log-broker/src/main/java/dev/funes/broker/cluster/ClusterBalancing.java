@@ -7,7 +7,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.PlacementPlan;
 import dev.funes.cluster.PlacementPlan.ReplicaMove;
@@ -38,7 +37,6 @@ final class ClusterBalancing {
     return barriers.view().thenCompose(view -> starts ? start(view, dryRun) : stop(view, dryRun));
   }
 
-  /** The caller has checked the feature level. */
   CompletableFuture<List<ReplicaMove>> addRaftGroups(int total, boolean dryRun) {
     return barriers
         .view()
@@ -51,7 +49,7 @@ final class ClusterBalancing {
   private CompletableFuture<List<ReplicaMove>> start(ClusterView view, boolean dryRun) {
     Placement placement = view.placement();
     int active = activeNodes(view);
-    if (view.featureLevel() >= FeatureLevel.GROWTH && active > placement.dataRaftGroupCount()) {
+    if (active > placement.dataRaftGroupCount()) {
       return grow(view, Math.max(active, placement.growth().target()), true, dryRun);
     }
     List<ReplicaMove> moves = PlacementPlan.of(placement, view.members().withBalancing(true));

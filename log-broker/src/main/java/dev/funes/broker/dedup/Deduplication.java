@@ -15,6 +15,7 @@ import dev.funes.cluster.DeduplicationWindow;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Futures;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.memory.HeapCaps;
 import dev.funes.proto.v1.AppendOnceRequest;
@@ -211,10 +212,7 @@ public final class Deduplication implements DeduplicationApi {
   @Override
   public CompletableFuture<FindIdsResponse> findIds(
       RequestContext context, FindIdsRequest request) {
-    return routing
-        .features()
-        .require(FeatureLevel.DEDUPLICATION, "a deduplication window")
-        .thenCompose(_ -> findIds(context.forwarded(), request));
+    return Futures.call(() -> findIds(context.forwarded(), request));
   }
 
   private CompletableFuture<FindIdsResponse> findIds(boolean forwarded, FindIdsRequest request) {
@@ -250,10 +248,7 @@ public final class Deduplication implements DeduplicationApi {
   @Override
   public CompletableFuture<AppendOnceResponse> appendOnce(
       RequestContext context, AppendOnceRequest request) {
-    return routing
-        .features()
-        .require(FeatureLevel.PROTOCOLS, "deduplication")
-        .thenCompose(_ -> routing.topics().find(request.getTopic(), 0, request.getPartition()))
+    return Futures.call(() -> routing.topics().find(request.getTopic(), 0, request.getPartition()))
         .thenCompose(topic -> route(context, topic, request));
   }
 

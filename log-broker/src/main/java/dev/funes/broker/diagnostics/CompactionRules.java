@@ -1,7 +1,6 @@
 package dev.funes.broker.diagnostics;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionMoves;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CompactionReport;
@@ -35,16 +34,7 @@ final class CompactionRules {
    * @param detailed false hides the cause of a failed pass, which may describe a node's disk
    */
   void report(ClusterView view, TransactionFacts transactions, boolean detailed) {
-    int featureLevel = view.featureLevel();
-    if (featureLevel < FeatureLevel.COMPACTION) {
-      findings
-          .warning(
-              "compaction-disabled",
-              "The topic is not being compacted, because the cluster is at feature level %d and compaction needs level %d."
-                  .formatted(featureLevel, FeatureLevel.COMPACTION))
-          .advice("Upgrade every node, and then run 'funes cluster upgrade'.");
-      return;
-    }
+
     failing(take(each -> !each.getProblem().isEmpty()), detailed);
     PartitionMoves moves = view.placement().moves();
     moving(take(each -> each.getDue() && moves.isRunning(topic.partition(each.getPartition()))));

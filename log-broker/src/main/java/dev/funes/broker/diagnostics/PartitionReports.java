@@ -4,7 +4,6 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.PrintableText;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
@@ -48,9 +47,7 @@ final class PartitionReports {
    */
   CompletableFuture<List<ReplicaReport>> collect(List<String> topics, boolean compaction) {
     ClusterView view = replica.view();
-    if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
-      return CompletableFuture.completedFuture(List.of());
-    }
+
     ReportPartitionsRequest request =
         ReportPartitionsRequest.newBuilder()
             .addAllTopicIds(

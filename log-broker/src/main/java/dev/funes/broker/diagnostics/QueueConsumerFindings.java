@@ -167,8 +167,7 @@ final class QueueConsumerFindings {
           idle(
                   "window-full",
                   "The leader of %s may keep no more unsettled records in memory.".formatted(where))
-              .advice(
-                  "More consumers do not help. Settle records. If 'funes cluster status' shows a feature level below 18, run 'funes cluster upgrade'; otherwise give the node more heap.");
+              .advice("More consumers do not help. Settle records, or give the node more heap.");
       case CAUSE_UNSPECIFIED, UNRECOGNIZED -> {}
     }
   }

@@ -40,11 +40,11 @@ public final class DeadLetterNames {
   }
 
   /**
-   * Returns the virtual host of a target that a user names without one: that of the queue. Before
-   * feature level 10 it was always the default host, so a queue that may be that old keeps the
+   * Returns the virtual host of a target that a user names without one: that of the queue. A queue
+   * that is stored without its arguments may have a target in the default host, and keeps the
    * target that it has under this name.
    *
-   * @param attributes of the queue. Only queues from level 11 on have their arguments there
+   * @param attributes of the queue
    * @param isCurrent true if the queue stores this action, and this very name as its target
    */
   public static String impliedHost(

@@ -33,7 +33,7 @@ final class Bookmarks {
 
   CompletableFuture<PutBookmarkResponse> put(RequestContext context, PutBookmarkRequest request) {
     GroupName.require(request.getGroup());
-    GroupNameRules.requireBookmarkName(NAME, request.getName());
+    BookmarkName.require(NAME, request.getName());
     return routing.route(
         request.getGroup(),
         context.forwarded(),
@@ -91,7 +91,7 @@ final class Bookmarks {
   CompletableFuture<DeleteBookmarkResponse> delete(
       RequestContext context, DeleteBookmarkRequest request) {
     GroupName.require(request.getGroup());
-    GroupNameRules.requireBookmarkName(NAME, request.getName());
+    BookmarkName.require(NAME, request.getName());
     return routing.route(
         request.getGroup(),
         context.forwarded(),

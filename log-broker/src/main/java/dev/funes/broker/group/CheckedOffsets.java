@@ -9,7 +9,6 @@ import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.state.CommittedOffset;
@@ -80,9 +79,7 @@ record CheckedOffsets(List<GroupOffset> accepted, Map<NamedPartition, BrokerErro
       return BrokerErrors.topicRecreated(ErrorCode.UNKNOWN_TOPIC, partition.topic());
     }
     // kafkajs resets a group by committing -1 or -2.
-    return view.featureLevel() >= FeatureLevel.KAFKA_RANGES
-        ? offset.metadataProblem("")
-        : offset.problem("");
+    return offset.metadataProblem("");
   }
 
   static @Nullable BrokerError missing(ClusterView view, NamedPartition partition) {

@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.MemberSession;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.group.coordinator.FullAssignment;
@@ -35,7 +36,6 @@ final class CoordinatedMember implements MemberSession {
   private final GroupCoordinator coordinator;
   private final OffsetCommits commits;
   private final GroupRouting routing;
-  private final GroupNameRules names;
   private final Supplier<Placement> placements;
   private final BrokerConnection connection;
   private final Sink sink;
@@ -56,14 +56,12 @@ final class CoordinatedMember implements MemberSession {
       GroupCoordinator coordinator,
       OffsetCommits commits,
       GroupRouting routing,
-      GroupNameRules names,
       Supplier<Placement> placements,
       BrokerConnection connection,
       Sink sink) {
     this.coordinator = coordinator;
     this.commits = commits;
     this.routing = routing;
-    this.names = names;
     this.placements = placements;
     this.connection = connection;
     this.sink = sink;
@@ -162,7 +160,7 @@ final class CoordinatedMember implements MemberSession {
     }
     String id = memberId.isEmpty() ? join.getMemberId() : memberId;
     boolean forwarded = connection.quota().isFromNode() && !join.getForwardedHost().isEmpty();
-    names.requireCreatable(join.getGroup());
+    GroupName.require(join.getGroup());
     var joining =
         JoinRequests.checked(join, id, forwarded ? join.getForwardedHost() : connection.host());
     if (!group.isEmpty() && memberId.isEmpty()) {

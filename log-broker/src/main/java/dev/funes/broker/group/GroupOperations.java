@@ -42,7 +42,6 @@ public final class GroupOperations implements GroupApi {
   private final GroupCoordinator coordinator;
   private final GroupRouting routing;
   private final ReadBarriers barriers;
-  private final GroupNameRules names;
   private final OffsetCommits commits;
   private final GroupAdmin admin;
   private final GroupDescriptions descriptions;
@@ -57,8 +56,7 @@ public final class GroupOperations implements GroupApi {
     this.coordinator = coordinator;
     this.routing = routes.groups();
     this.barriers = routes.barriers();
-    this.names = new GroupNameRules(routes.features());
-    this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
+    this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
     GroupStates states = new GroupStates(replica, routes.barriers());
     this.admin = new GroupAdmin(replica, coordinator, classic, routing, routes.router(), states);
     this.descriptions =
@@ -69,13 +67,13 @@ public final class GroupOperations implements GroupApi {
   @Override
   public MemberSession openMember(RequestContext context, MemberSession.Sink sink) {
     return new CoordinatedMember(
-        coordinator, commits, routing, names, replica::placement, context.connection(), sink);
+        coordinator, commits, routing, replica::placement, context.connection(), sink);
   }
 
   @Override
   public CompletableFuture<HeartbeatResult> heartbeat(
       RequestContext context, String group, PollingHeartbeat heartbeat) {
-    names.requireCreatable(group);
+    GroupName.require(group);
     PollingHeartbeat checked = JoinRequests.checked(heartbeat);
     // A migration looks up the topics of classic members, who may know of newer ones than this
     // node.

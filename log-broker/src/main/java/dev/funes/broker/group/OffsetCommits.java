@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
@@ -35,25 +36,18 @@ final class OffsetCommits {
   private final Replica replica;
   private final TopicResolver topics;
   private final GroupRouting routing;
-  private final GroupNameRules names;
   private final OffsetLookup lookup;
 
-  OffsetCommits(
-      Replica replica,
-      TopicResolver topics,
-      GroupRouting routing,
-      GroupNameRules names,
-      OffsetLookup lookup) {
+  OffsetCommits(Replica replica, TopicResolver topics, GroupRouting routing, OffsetLookup lookup) {
     this.replica = replica;
     this.topics = topics;
     this.routing = routing;
-    this.names = names;
     this.lookup = lookup;
   }
 
   CompletableFuture<Void> commit(
       RequestContext context, String group, List<OffsetCommit> requested) {
-    names.requireCreatable(group);
+    GroupName.require(group);
     // The node that forwarded the request has already checked the end offsets.
     return check(requested, !context.forwarded(), ErrorCode.UNKNOWN_TOPIC, context.peers())
         .thenCompose(offsets ->
@@ -65,7 +59,7 @@ final class OffsetCommits {
   }
 
   CompletableFuture<CopyOffsetsResponse> copy(RequestContext context, CopyOffsetsRequest request) {
-    names.requireCreatable(request.getGroup());
+    GroupName.require(request.getGroup());
     List<OffsetCommit> requested =
         OffsetCommit.allOf(
             request.getOffsetsList().stream()
@@ -86,7 +80,6 @@ final class OffsetCommits {
                             CopyOffsetsResponse.class)));
   }
 
-  /** The existence of a mirror implies the feature level of the command. */
   private CompletableFuture<CopyOffsetsResponse> storeCopied(
       CopyOffsetsRequest request, List<GroupOffset> offsets) {
     Set<String> checked = new HashSet<>();

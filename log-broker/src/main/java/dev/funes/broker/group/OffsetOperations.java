@@ -52,9 +52,8 @@ public final class OffsetOperations implements OffsetApi {
       TransactionEnlister enlister) {
     Replica replica = routes.replica();
     GroupRouting routing = routes.groups();
-    GroupNameRules names = new GroupNameRules(routes.features());
     GroupStates states = new GroupStates(replica, routes.barriers());
-    this.commits = new OffsetCommits(replica, routes.topics(), routing, names, routes.offsets());
+    this.commits = new OffsetCommits(replica, routes.topics(), routing, routes.offsets());
     LateCommitFence fence = new LateCommitFence(replica);
     this.partitions = new PartitionOffsets(routes, states, classic, fence);
     this.transactional = new TransactionalOffsets(routes, enlister, commits, partitions, fence);
@@ -62,7 +61,6 @@ public final class OffsetOperations implements OffsetApi {
     this.resets =
         new OffsetResets(
             routing,
-            names,
             states,
             new ResetPlans(routes.topics(), states, routes.offsets()),
             new CoordinatedUpdates(replica::placement, coordinator));

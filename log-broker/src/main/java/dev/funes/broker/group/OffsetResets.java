@@ -3,6 +3,7 @@ package dev.funes.broker.group;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.group.ResetPlan.Move;
 import dev.funes.broker.routing.GroupRouting;
@@ -28,7 +29,6 @@ final class OffsetResets {
   private static final int RESET_MILLIS_MAX = 3_660_000;
 
   private final GroupRouting routing;
-  private final GroupNameRules names;
   private final GroupStates states;
   private final ResetPlans plans;
   private final OffsetUpdates updates;
@@ -39,14 +39,8 @@ final class OffsetResets {
    */
   private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-  OffsetResets(
-      GroupRouting routing,
-      GroupNameRules names,
-      GroupStates states,
-      ResetPlans plans,
-      OffsetUpdates updates) {
+  OffsetResets(GroupRouting routing, GroupStates states, ResetPlans plans, OffsetUpdates updates) {
     this.routing = routing;
-    this.names = names;
     this.states = states;
     this.plans = plans;
     this.updates = updates;
@@ -54,7 +48,7 @@ final class OffsetResets {
 
   CompletableFuture<ResetOffsetsResponse> reset(
       RequestContext context, ResetOffsetsRequest request) {
-    names.requireCreatable(request.getGroup());
+    GroupName.require(request.getGroup());
     requirePosition(request);
     requireTargets(request);
     requireCause(request);
@@ -92,7 +86,7 @@ final class OffsetResets {
         "to must be start, end, an offset or a timestamp_millis of 0 or more, shift_by, bookmark,"
             + " targets or undo");
     if (request.hasBookmark()) {
-      GroupNameRules.requireBookmarkName("bookmark", request.getBookmark());
+      BookmarkName.require("bookmark", request.getBookmark());
     }
   }
 

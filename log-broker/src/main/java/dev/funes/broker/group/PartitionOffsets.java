@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetCommitter;
@@ -13,7 +14,6 @@ import dev.funes.broker.group.classic.ClassicOperations;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.ConsumerProtocol;
@@ -40,7 +40,6 @@ import java.util.stream.Collectors;
  */
 final class PartitionOffsets {
   private final Routing routes;
-  private final GroupNameRules names;
   private final Replica replica;
   private final GroupStates states;
   private final ClassicOperations classic;
@@ -49,7 +48,6 @@ final class PartitionOffsets {
   PartitionOffsets(
       Routing routes, GroupStates states, ClassicOperations classic, LateCommitFence fence) {
     this.routes = routes;
-    this.names = new GroupNameRules(routes.features());
     this.replica = routes.replica();
     this.states = states;
     this.classic = classic;
@@ -80,7 +78,7 @@ final class PartitionOffsets {
   }
 
   <T> CompletableFuture<T> onCoordinator(String group, Supplier<CompletableFuture<T>> operation) {
-    names.requireCreatable(group);
+    GroupName.require(group);
     return routes
         .groups()
         .route(
@@ -174,7 +172,7 @@ final class PartitionOffsets {
     members(group).stream()
         .filter(member -> member.id().equals(committer.memberId()))
         .forEach(member -> owned.putAll(member.held()));
-    boolean anyPartition = view.featureLevel() >= FeatureLevel.KAFKA_RANGES;
+
     Set<PartitionId> assigned = new HashSet<>();
     members(group).forEach(member -> assigned.addAll(member.held().keySet()));
     Map<NamedPartition, OffsetCommit> rest = new LinkedHashMap<>(offsets);
@@ -183,15 +181,11 @@ final class PartitionOffsets {
       PartitionId id = CheckedOffsets.id(view, partition);
       OwnedPartition held = owned.get(id);
       boolean stale =
-          held == null
-              ? !anyPartition || assigned.contains(id)
-              : held.grantedGeneration() > committer.generation();
+          held == null ? assigned.contains(id) : held.grantedGeneration() > committer.generation();
       if (stale || id.equals(lost)) {
         BrokerError error =
             OutcomeMapping.error(replica.placement(), group, new Outcome.NotOwner(id));
-        rejected.put(
-            partition,
-            held == null && !anyPartition ? error : error.withField(OffsetCommitter.STALE_FIELD));
+        rejected.put(partition, error.withField(OffsetCommitter.STALE_FIELD));
       }
     }
     rest.keySet().removeAll(rejected.keySet());
@@ -230,7 +224,6 @@ final class PartitionOffsets {
         replica.consumerGroups().storedGroup(group) instanceof ClassicRecord running
                 && running.memberCount() > 0
                 && ConsumerProtocol.isUsedBy(running.protocolType())
-                && view.featureLevel() >= FeatureLevel.KAFKA_RANGES
             ? deleteUnread(group, running, accepted, rejected)
             : deleteUnused(group, accepted, rejected);
     return deleted.thenApply(_ -> rejected);

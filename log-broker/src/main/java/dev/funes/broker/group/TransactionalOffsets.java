@@ -4,6 +4,7 @@ import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
+import dev.funes.broker.GroupName;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.OffsetCommit;
 import dev.funes.broker.OffsetCommitter;
@@ -12,7 +13,7 @@ import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.StageOffsetsRequest;
 import dev.funes.proto.v1.StageOffsetsResponse;
 import dev.funes.replication.command.GroupCommand.CommitOffsets;
@@ -31,7 +32,6 @@ final class TransactionalOffsets {
   private static final long RETRY_MILLIS = 50;
 
   private final Routing routes;
-  private final GroupNameRules names;
   private final TransactionEnlister enlister;
   private final OffsetCommits commits;
   private final PartitionOffsets partitions;
@@ -44,7 +44,6 @@ final class TransactionalOffsets {
       PartitionOffsets partitions,
       LateCommitFence fence) {
     this.routes = routes;
-    this.names = new GroupNameRules(routes.features());
     this.enlister = enlister;
     this.commits = commits;
     this.partitions = partitions;
@@ -62,12 +61,12 @@ final class TransactionalOffsets {
   CompletableFuture<StageOffsetsResponse> stage(
       RequestContext context, StageOffsetsRequest request) {
     String group = request.getGroup();
-    names.requireCreatable(group);
+    GroupName.require(group);
     OffsetCommitter committer =
         new OffsetCommitter(request.getMemberId(), "", request.getGeneration());
     Target target = new Target(producer(request), true, group, committer, true);
-    // Checked before forwarding, because an older coordinator does not have the method.
-    return requireFeatureLevel().thenCompose(_ -> route(context, target, request));
+
+    return Futures.call(() -> route(context, target, request));
   }
 
   private CompletableFuture<StageOffsetsResponse> route(
@@ -133,12 +132,9 @@ final class TransactionalOffsets {
             committer.generation(),
             offsets,
             member ? committer.instanceId() : "",
-            member
-                && !target.checksOwners
-                && routes.replica().view().featureLevel() >= FeatureLevel.UNOWNED_OFFSETS);
+            member && !target.checksOwners);
     TransactionalProducer producer = target.producer;
-    return requireFeatureLevel()
-        .thenCompose(_ -> enlist(target))
+    return Futures.call(() -> enlist(target))
         .thenCompose(number -> {
           var command =
               new StageOffsets(
@@ -151,10 +147,6 @@ final class TransactionalOffsets {
               () -> routes.replica().consumerGroups().stageOffsets(command));
         })
         .thenAccept(outcome -> requireDone(target, outcome));
-  }
-
-  private CompletableFuture<Void> requireFeatureLevel() {
-    return routes.features().require(FeatureLevel.TRANSACTIONS, "a transaction");
   }
 
   private CompletableFuture<Long> enlist(Target target) {

@@ -2,7 +2,6 @@ package dev.funes.broker.host;
 
 import com.google.re2j.Pattern;
 import dev.funes.broker.PrintableText;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.filter.NamePattern;
 import dev.funes.proto.v1.VirtualHostPermission;
 import dev.funes.security.HostPermission;
@@ -29,7 +28,7 @@ public final class PermissionPatterns {
   private PermissionPatterns() {}
 
   /** Returns why a permission cannot be enforced exactly, or null if it can. */
-  public static @Nullable String problem(HostPermission permission, int featureLevel) {
+  public static @Nullable String problem(HostPermission permission) {
     HostPermission.Key key = permission.key();
     List<String> fields = List.of("configure", "write", "read");
     List<String> expressions =
@@ -39,8 +38,7 @@ public final class PermissionPatterns {
       String problem =
           expression.length() > CHARS_MAX
               ? "it has more than " + CHARS_MAX + " characters"
-              : problem(
-                  key.isTopic() ? expand(expression, "u", "v", "c") : expression, featureLevel);
+              : problem(key.isTopic() ? expand(expression, "u", "v", "c") : expression);
       if (problem != null) {
         return "the %s permission '%s' %sin vhost '%s' cannot be enforced: %s"
             .formatted(
@@ -109,12 +107,10 @@ public final class PermissionPatterns {
     return clientId.isEmpty() ? expanded : expanded.replace("{client_id}", Pattern.quote(clientId));
   }
 
-  private static @Nullable String problem(String expression, int featureLevel) {
+  private static @Nullable String problem(String expression) {
     try {
-      return compile(expression).isBasic() || featureLevel >= FeatureLevel.LASTING_IMPORTS
-          ? null
-          : "lookaround other than a leading ^(?!...) requires feature level "
-              + FeatureLevel.LASTING_IMPORTS;
+      var _ = compile(expression);
+      return null;
     } catch (IllegalArgumentException e) {
       return "it " + e.getMessage();
     }

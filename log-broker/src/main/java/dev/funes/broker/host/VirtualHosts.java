@@ -142,8 +142,9 @@ public final class VirtualHosts {
     CatalogChange change =
         CatalogChange.NONE.put(
             CatalogKind.VIRTUAL_HOST.key(name), CatalogChange.ANY, host.toByteArray());
-    return requireFeatureLevel(broker)
-        .thenCompose(_ -> broker.catalog().change(change))
+    return broker
+        .catalog()
+        .change(change)
         .thenRun(() ->
             broker
                 .authorizer()

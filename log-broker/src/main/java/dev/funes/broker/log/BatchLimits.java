@@ -4,13 +4,10 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.quota.BrokerLimits;
-import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.OutcomeMapping;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
 import dev.funes.record.BatchValidator;
-import dev.funes.record.BatchValidator.Reason;
 import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
 import dev.funes.record.Compression;
@@ -20,44 +17,25 @@ import dev.funes.record.Recompression;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.ZstdWindow;
 import java.nio.ByteBuffer;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Validates batches within the node's limits. Below feature level 7, the limits of earlier releases
- * also apply, because their nodes could not read a larger batch. Thread-safe.
- */
+/** Validates batches within the node's limits. Thread-safe. */
 final class BatchLimits {
-  private static final int FORMER_UNCOMPRESSED_BYTES_MAX = 16 << 20;
 
   // What a shared thread decompresses of one batch.
   private static final long QUICK_RATIO_MAX = 32;
   private static final int QUICK_BYTES_MIN = 1 << 20;
   private static final int QUICK_BYTES_MAX = 16 << 20;
 
-  private final BatchValidator current;
-  private final BatchValidator former;
+  private final BatchValidator validator;
   private final int batchBytesMax;
   private final int recordBytesMax;
-  private final IntSupplier level;
-  private final FeatureGate features;
 
-  BatchLimits(BrokerLimits limits, IntSupplier level, FeatureGate features) {
+  BatchLimits(BrokerLimits limits) {
     this.batchBytesMax = limits.batchBytesMax();
     this.recordBytesMax = limits.recordBytesMax();
-    this.level = level;
-    this.features = features;
-    this.current = new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax());
-    this.former =
-        new BatchValidator(
-            Math.min(limits.recordBytesMax(), RecordBatch.UNSPLIT_BYTES_MAX),
-            Math.min(limits.batchBytesMax(), RecordBatch.UNSPLIT_BYTES_MAX),
-            FORMER_UNCOMPRESSED_BYTES_MAX);
-  }
 
-  /** False if a request of this size must be validated before another node may get it. */
-  boolean mayForward(int requestBytes) {
-    return requestBytes <= RecordBatch.UNSPLIT_BYTES_MAX || allowsLargeBatches();
+    this.validator = new BatchValidator(limits.recordBytesMax(), limits.batchBytesMax());
   }
 
   /** See {@link ZstdWindow#narrow}. Throws {@link BrokerException}. */
@@ -91,8 +69,8 @@ final class BatchLimits {
     if (codec == null || codec == batch.compression()) {
       return bytes;
     }
-    int ofLevel = allowsLargeBatches() ? RecordBatch.BYTES_MAX : RecordBatch.UNSPLIT_BYTES_MAX;
-    int limit = Math.min(topic.batchBytesMax(), Math.min(batchBytesMax, ofLevel));
+
+    int limit = Math.min(topic.batchBytesMax(), batchBytesMax);
     ByteBuffer converted = Recompression.convert(batch, codec, limit);
     if (converted != null) {
       return converted;
@@ -133,36 +111,17 @@ final class BatchLimits {
     if (!isCompressed(batch)) {
       return validate(batch, rules);
     }
-    int ofLevel = allowsLargeBatches() ? Integer.MAX_VALUE : RecordBatch.UNSPLIT_BYTES_MAX;
+
     var quick =
         new BatchValidator(
-            Math.min(recordBytesMax, ofLevel),
-            Math.min(batchBytesMax, ofLevel),
+            recordBytesMax,
+            batchBytesMax,
             Math.clamp(QUICK_RATIO_MAX * batch.remaining(), QUICK_BYTES_MIN, QUICK_BYTES_MAX));
     return quick.validate(batch, rules) instanceof Validation.Valid valid ? valid : null;
   }
 
-  /** Throws a retriable error if only the level is missing, and a new cluster is raising it. */
   Validation validate(ByteBuffer batch, Rules rules) {
-    if (allowsLargeBatches()) {
-      return current.validate(batch, rules);
-    }
-    Validation result = former.validate(batch, rules);
-    if (!(result instanceof Validation.Invalid(Reason reason, var field, var message, long limit))
-        || limit == 0) {
-      return result;
-    }
-    if (current.validate(batch, rules) instanceof Validation.Invalid atAnyLevel) {
-      return atAnyLevel;
-    }
-    if (features.initialLevel() >= FeatureLevel.LARGE_BATCHES) {
-      features.requireApplied(FeatureLevel.LARGE_BATCHES, "a large batch");
-      return current.validate(batch, rules);
-    }
-    String advice =
-        "%s until the cluster is at feature level %d; upgrade every node, then run 'funes cluster upgrade'"
-            .formatted(message, FeatureLevel.LARGE_BATCHES);
-    return new Validation.Invalid(reason, field, advice, limit);
+    return validator.validate(batch, rules);
   }
 
   /**
@@ -170,7 +129,7 @@ final class BatchLimits {
    * the records.
    */
   ByteBuffer validMirrored(Topic topic, ByteBuffer bytes) {
-    return switch (current.validateMirrored(bytes)) {
+    return switch (validator.validateMirrored(bytes)) {
       case Validation.Valid(RecordBatch batch) -> {
         Compression codec = topic.compression();
         ByteBuffer converted =
@@ -185,14 +144,10 @@ final class BatchLimits {
 
   /** Like {@link #validMirrored}, for consecutive batches that keep their codecs. */
   ByteBuffer validCopies(ByteBuffer batches, int count) {
-    if (current.validateMirrored(batches, count) instanceof Validation.Invalid invalid) {
+    if (validator.validateMirrored(batches, count) instanceof Validation.Invalid invalid) {
       throw new BrokerException(OutcomeMapping.error(invalid));
     }
     return batches;
-  }
-
-  private boolean allowsLargeBatches() {
-    return level.getAsInt() >= FeatureLevel.LARGE_BATCHES;
   }
 
   private static boolean isCompressed(ByteBuffer batch) {

@@ -7,7 +7,6 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
@@ -50,9 +49,8 @@ final class ExchangeWrites {
   /**
    * Returns a valid batch without the header. Throws {@link BrokerException} if it is too large.
    */
-  static ByteBuffer unrouted(ByteBuffer bytes, String topic, int featureLevel) {
-    boolean defers =
-        featureLevel >= FeatureLevel.SCHEDULED_MESSAGES && ResourceNames.isSubscribed(topic);
+  static ByteBuffer unrouted(ByteBuffer bytes, String topic) {
+    boolean defers = ResourceNames.isSubscribed(topic);
     RecordBatch batch = RecordBatch.at(bytes, bytes.position());
     AtomicBoolean marked = new AtomicBoolean();
     batch.forEachWhile(

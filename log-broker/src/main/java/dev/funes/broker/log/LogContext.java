@@ -3,7 +3,6 @@ package dev.funes.broker.log;
 import dev.funes.broker.SchemaCheck;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.dedup.Deduplication;
-import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.LeaderTracker;
 import dev.funes.broker.routing.OffsetLookup;
 import dev.funes.broker.routing.TopicResolver;
@@ -25,7 +24,6 @@ record LogContext(
     TransactionEnlister enlister,
     SchemaCheck schemas,
     Deduplication deduplication,
-    FeatureGate features,
     BatchLimits limits,
     ClusterTime clock,
     Executor decompression,

@@ -54,9 +54,7 @@ public final class LogOperations implements LogApi {
             enlister,
             schemas,
             deduplication,
-            routing.features(),
-            new BatchLimits(
-                limits, () -> routing.replica().view().featureLevel(), routing.features()),
+            new BatchLimits(limits),
             clock,
             decompression,
             executor);

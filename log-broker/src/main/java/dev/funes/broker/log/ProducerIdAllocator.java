@@ -10,7 +10,6 @@ import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.metadata.ProducerIdOutcome;
 import dev.funes.replication.node.Replica;
@@ -107,19 +106,9 @@ final class ProducerIdAllocator {
             });
   }
 
-  /** Below feature level SECURITY, ids have no owner. Only super-users can write then. */
   private CompletableFuture<ProducerIdOutcome> propose(Principal principal) {
-    if (principal.isUnrestricted()) {
-      return replica.metadata().allocateProducerId();
-    }
-    CompletableFuture<?> current = storesOwners() ? ALLOWED : barriers.view();
-    return current.thenCompose(_ ->
-        storesOwners()
-            ? replica.metadata().allocateProducerId(principal.name())
-            : replica.metadata().allocateProducerId());
-  }
-
-  private boolean storesOwners() {
-    return replica.view().featureLevel() >= FeatureLevel.SECURITY;
+    return principal.isUnrestricted()
+        ? replica.metadata().allocateProducerId()
+        : replica.metadata().allocateProducerId(principal.name());
   }
 }

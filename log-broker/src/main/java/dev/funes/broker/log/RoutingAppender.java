@@ -10,7 +10,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.TopicResolver;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -125,23 +124,10 @@ final class RoutingAppender implements Appender {
 
   private CompletableFuture<Topic> topic(AppendRequest request) {
     try {
-      CompletableFuture<Topic> topic =
-          log.topics().find(request.topic(), request.mirrorTopicId(), request.partition());
-      // Checked before forwarding, because an older leader would ignore these fields.
       if (request.ages() != null) {
         requireValidAges(request, request.ages().getAppendMillisCount());
-        return log.features()
-            .require(FeatureLevel.COPIED_AGES, "an append with ages")
-            .thenCompose(_ -> topic);
       }
-      if (request.isMirrored()) {
-        return log.features().require(FeatureLevel.MIRRORS, "a mirror").thenCompose(_ -> topic);
-      }
-      return request.transaction() == null
-          ? topic
-          : log.features()
-              .require(FeatureLevel.TRANSACTIONS, "a transaction")
-              .thenCompose(_ -> topic);
+      return log.topics().find(request.topic(), request.mirrorTopicId(), request.partition());
     } catch (BrokerException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -165,11 +151,7 @@ final class RoutingAppender implements Appender {
     try {
       Topic found = topic.join();
       if (ExchangeWrites.includes(context, request, log.replica())) {
-        ByteBuffer batch =
-            ExchangeWrites.unrouted(
-                validBatch(request, found, quick),
-                found.name(),
-                log.replica().view().featureLevel());
+        ByteBuffer batch = ExchangeWrites.unrouted(validBatch(request, found, quick), found.name());
         return route(context, request.withBatch(batch::duplicate), found, quick);
       }
       return route(context, request, found, quick);
@@ -185,9 +167,7 @@ final class RoutingAppender implements Appender {
     RaftGroupId group = log.topics().raftGroup(TopicResolver.partition(topic, request.partition()));
     NodeId leader = log.leaders().of(group);
     if (leader != null && !log.leaders().isSelf(leader) && !context.forwarded()) {
-      if (!log.limits().mayForward(request.sizeBytes())) {
-        var _ = validBatch(request, topic, quick);
-      }
+
       return forwarder.forward(request, group, leader);
     }
     ByteBuffer batch = validBatch(request, topic, quick);
@@ -219,10 +199,10 @@ final class RoutingAppender implements Appender {
 
   private RecordBatch validRecords(
       AppendRequest request, Topic topic, ByteBuffer batch, boolean quick) {
-    boolean requiresKeys =
-        topic.isCompacted() && log.replica().view().featureLevel() >= FeatureLevel.COMPACTION;
+
     Rules rules =
-        new Rules(request.transaction() != null, requiresKeys, request.correctMaxTimestamp());
+        new Rules(
+            request.transaction() != null, topic.isCompacted(), request.correctMaxTimestamp());
     Validation validation =
         quick ? log.limits().validateQuickly(batch, rules) : log.limits().validate(batch, rules);
     return switch (validation) {

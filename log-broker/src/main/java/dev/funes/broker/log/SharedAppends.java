@@ -13,7 +13,6 @@ import dev.funes.broker.quota.BrokerLimits;
 import dev.funes.broker.quota.ConnectionQuota;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -58,10 +57,7 @@ final class SharedAppends {
     ConnectionQuota quota = context.connection().quota();
     int bytes = request.getRecords().size();
     quota.begin(bytes);
-    return Futures.call(
-            () -> routing.features().require(FeatureLevel.SHARED_RECORDS, "a shared append"))
-        .thenCompose(_ -> route(context, request))
-        .whenComplete((_, _) -> quota.end(bytes));
+    return Futures.call(() -> route(context, request)).whenComplete((_, _) -> quota.end(bytes));
   }
 
   private CompletableFuture<AppendSharedResponse> route(

@@ -15,7 +15,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
@@ -84,8 +83,7 @@ public final class MirrorOperations implements MirrorApi {
                 CatalogChange.CREATED_TOPIC,
                 List.of());
     return catalog
-        .requireFeatureLevel(FeatureLevel.MIRRORS, "a mirror")
-        .thenCompose(_ -> catalog.change(change))
+        .change(change)
         .thenApply(
             _ -> CreateMirrorResponse.newBuilder().setMirror(existing(topic, origin)).build());
   }
@@ -104,9 +102,7 @@ public final class MirrorOperations implements MirrorApi {
   }
 
   private Mirror withFeatures(Mirror mirror) {
-    return mirror.toBuilder()
-        .setKeepsAges(broker.view().featureLevel() >= FeatureLevel.COPIED_AGES)
-        .build();
+    return mirror.toBuilder().setKeepsAges(true).build();
   }
 
   @Override
@@ -222,9 +218,7 @@ public final class MirrorOperations implements MirrorApi {
         "promotion.end_offsets",
         "must have at most one offset of 0 or more for each partition");
     CatalogChange change = CatalogChange.NONE.delete(mark.key(), mark.version());
-    if (broker.view().featureLevel() < FeatureLevel.PROMOTIONS) {
-      return change;
-    }
+
     Mirror former =
         Mirror.newBuilder()
             .setOrigin(MirrorMarks.stored(mark).getOrigin().toBuilder().clearStartOffsets())

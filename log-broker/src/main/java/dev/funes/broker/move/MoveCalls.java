@@ -10,7 +10,6 @@ import dev.funes.broker.Retry;
 import dev.funes.broker.routing.OutcomeMapping;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.proto.v1.ApplyMoveStepRequest;
@@ -104,11 +103,7 @@ final class MoveCalls implements AutoCloseable {
       }
       replica.diskReserve().admitted(request.getEntry().size());
     }
-    return routing
-        .features()
-        .require(FeatureLevel.PARTITION_MOVES, "a partition move")
-        .thenCompose(_ -> group.propose(step))
-        .thenApply(this::response);
+    return group.propose(step).thenApply(this::response);
   }
 
   private ApplyMoveStepResponse response(Outcome outcome) {
@@ -144,10 +139,9 @@ final class MoveCalls implements AutoCloseable {
   CompletableFuture<DecideMoveResponse> decideHere(DecideMoveRequest request) {
     MoveMetadataCommand command =
         MoveMetadataCommand.decode(request.getEntry().asReadOnlyByteBuffer().slice());
-    return routing
-        .features()
-        .require(FeatureLevel.PARTITION_MOVES, "a partition move")
-        .thenCompose(_ -> replica.metadata().changeMoves(command))
+    return replica
+        .metadata()
+        .changeMoves(command)
         .thenAccept(outcome -> OutcomeMapping.requireDone(replica.placement(), outcome))
         .thenApply(_ -> DecideMoveResponse.getDefaultInstance());
   }

@@ -12,7 +12,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.PartitionMove.Phase;
@@ -58,7 +57,9 @@ public final class PartitionMoveOperations implements PartitionMoveApi {
       RequestContext context, StartPartitionMovesRequest request) {
     requireRate(request.getBytesPerSecond());
     requireCount("moves", request.getMovesCount());
-    return currentView()
+    return routing
+        .barriers()
+        .view()
         .thenCompose(view -> start(view, destinations(view, request), request.getBytesPerSecond()));
   }
 
@@ -91,11 +92,13 @@ public final class PartitionMoveOperations implements PartitionMoveApi {
           "assumed_raft_groups must be 0 to %d, was %d"
               .formatted(RaftGroupGrowth.RAFT_GROUPS_MAX, assumed));
     }
-    return currentView()
+    return routing
+        .barriers()
+        .view()
         .thenAccept(PartitionMoveOperations::requireNoMoves)
         .thenCompose(_ -> loads.measure())
-        .thenCompose(
-            measured -> currentView().thenCompose(view -> balance(view, measured, request)));
+        .thenCompose(measured ->
+            routing.barriers().view().thenCompose(view -> balance(view, measured, request)));
   }
 
   private CompletableFuture<List<PartitionMoveStatus>> balance(
@@ -159,13 +162,6 @@ public final class PartitionMoveOperations implements PartitionMoveApi {
                   throw new BrokerException(
                       BrokerErrors.unknownOutcome(BrokerErrors.from(failure).message()));
                 }));
-  }
-
-  private CompletableFuture<ClusterView> currentView() {
-    return routing
-        .features()
-        .require(FeatureLevel.PARTITION_MOVES, "moving partitions")
-        .thenCompose(_ -> routing.barriers().view());
   }
 
   /** The moves that take partitions to their destinations, including those that exist already. */

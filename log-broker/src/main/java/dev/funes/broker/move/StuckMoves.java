@@ -2,7 +2,6 @@ package dev.funes.broker.move;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.RaftGroupId;
@@ -44,7 +43,6 @@ final class StuckMoves {
     PartitionMove move = view.placement().moves().running();
     if (move == null
         || !view.placement().moves().hasWaiting()
-        || view.featureLevel() < FeatureLevel.DEFERRED_MOVES
         || !replica.self().equals(replica.leader(RaftGroupId.METADATA))) {
       watched = null;
       return;

@@ -3,7 +3,6 @@ package dev.funes.broker.policy;
 import dev.funes.broker.DelayedRetries;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.cluster.DeduplicationWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.QueueTimeLimits;
 import java.util.Arrays;
 import java.util.List;
@@ -130,22 +129,6 @@ enum PolicyKey {
       return "an integer from " + min + " to " + max;
     }
     return min == Long.MIN_VALUE ? "an integer" : "an integer of at least " + min;
-  }
-
-  /** A node fails on a stored key that it does not know. */
-  int featureLevel() {
-    return switch (this) {
-      case CONSUMER_DISCONNECTED_TIMEOUT,
-          DELAYED_RETRY_MAX,
-          DELAYED_RETRY_MIN,
-          DELAYED_RETRY_TYPE,
-          MAX_DEAD_LETTERS,
-          UNLIMITED_NACKS ->
-          FeatureLevel.DELAYED_RETRIES;
-      case DEDUPLICATE, DEDUPLICATE_MESSAGE_ID -> FeatureLevel.DEDUPLICATION;
-      case DELIVERY_RATE -> FeatureLevel.DELIVERY_RATES;
-      default -> FeatureLevel.POLICIES;
-    };
   }
 
   boolean isForOperators() {

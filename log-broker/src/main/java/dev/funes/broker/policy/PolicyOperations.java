@@ -17,7 +17,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.ChangePoliciesResponse;
@@ -27,7 +26,6 @@ import dev.funes.proto.v1.Queue;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -122,27 +120,13 @@ public final class PolicyOperations implements PolicyApi {
   private CompletableFuture<Prepared> prepare(
       RequestContext context, ChangePoliciesRequest request) {
     ChangePoliciesRequest checked = PolicyRules.checked(request);
-    CompletableFuture<Void> supported =
-        checked.getSetCount() == 0
-            ? completedFuture(null)
-            : catalog.requireFeatureLevel(FeatureLevel.POLICIES, "a policy");
-    return supported
-        .thenCompose(_ -> requireKeys(checked))
-        .thenCompose(_ -> catalog.sync())
+    return catalog
+        .sync()
         .thenApply(current -> {
           Prepared prepared = compare(checked, authorizer.author(context), current);
           protection.checkPolicies(context, queues.policies().with(checked));
           return prepared;
         });
-  }
-
-  private CompletableFuture<Void> requireKeys(ChangePoliciesRequest request) {
-    return request.getSetList().stream()
-        .flatMap(policy -> policy.getDefinitionMap().keySet().stream())
-        .map(PolicyRules::requireKey)
-        .max(Comparator.comparingInt(PolicyKey::featureLevel))
-        .map(key -> catalog.requireFeatureLevel(key.featureLevel(), "the policy key " + key.text()))
-        .orElse(completedFuture(null));
   }
 
   /** The last writer wins, as in RabbitMQ, so the steps expect no versions and cannot conflict. */

@@ -45,11 +45,6 @@ public final class PolicyRules {
     return PolicyKey.of(key) != null;
   }
 
-  /** The feature level that a supported key needs. */
-  public static int featureLevel(String key) {
-    return requireKey(key).featureLevel();
-  }
-
   /** Limits the policies that one request sets and deletes. It can replace all with others. */
   public static void requireCount(int count) {
     if (count > 2 * POLICIES_MAX) {

@@ -6,9 +6,9 @@ import dev.funes.broker.PeerClient;
 import dev.funes.broker.RowApi;
 import dev.funes.broker.RowPeerApi;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.AccessRowsRequest;
 import dev.funes.proto.v1.AccessRowsResponse;
 import dev.funes.proto.v1.RowTable;
@@ -104,26 +104,23 @@ public final class RowOperations implements RowApi, RowPeerApi {
 
   private CompletableFuture<AccessRowsResponse> route(
       AccessRowsRequest request, boolean forwarded) {
-    return routing
-        .features()
-        .require(FeatureLevel.PROTOCOLS, "storing sessions and retained messages")
-        .thenCompose(_ -> {
-          validate(request);
-          RaftGroupId group = groups().get(request.getShard());
-          return routing
-              .router()
-              .route(
-                  group,
-                  forwarded,
-                  () -> shard(request, group).submit(request),
-                  leader ->
-                      peers.callDetached(
-                          leader,
-                          request,
-                          AccessRowsResponse.class,
-                          PeerClient.CALL_MILLIS_MAX,
-                          BrokerErrors::unknownOutcome));
-        });
+    return Futures.call(() -> {
+      validate(request);
+      RaftGroupId group = groups().get(request.getShard());
+      return routing
+          .router()
+          .route(
+              group,
+              forwarded,
+              () -> shard(request, group).submit(request),
+              leader ->
+                  peers.callDetached(
+                      leader,
+                      request,
+                      AccessRowsResponse.class,
+                      PeerClient.CALL_MILLIS_MAX,
+                      BrokerErrors::unknownOutcome));
+    });
   }
 
   private RowShard shard(AccessRowsRequest request, RaftGroupId group) {

@@ -5,7 +5,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AccessKeyInfo;
 import dev.funes.proto.v1.CreateAccessKeyRequest;
 import dev.funes.proto.v1.CreateAccessKeyResponse;
@@ -46,18 +45,12 @@ final class AccessKeys {
     if (!context.forwarded()) {
       UserMessages.requireTls(context, "user", "the secret of an access key is sent");
     }
-    return requireFeatureLevel()
-        .thenCompose(_ ->
-            changes.commit(
-                context,
-                new SecurityMetadataCommand.AddAccessKey(key, KEYS_PER_USER_MAX),
-                _ ->
-                    CreateAccessKeyResponse.newBuilder()
-                        .setKey(info(key))
-                        .setSecret(key.secret())
-                        .build(),
-                request.toBuilder().setForwarded(true).build(),
-                CreateAccessKeyResponse.class));
+    return changes.commit(
+        context,
+        new SecurityMetadataCommand.AddAccessKey(key, KEYS_PER_USER_MAX),
+        _ -> CreateAccessKeyResponse.newBuilder().setKey(info(key)).setSecret(key.secret()).build(),
+        request.toBuilder().setForwarded(true).build(),
+        CreateAccessKeyResponse.class);
   }
 
   CompletableFuture<DeleteAccessKeyResponse> delete(
@@ -68,14 +61,12 @@ final class AccessKeys {
             .orElseThrow(() ->
                 SecurityRequestChecks.invalid(
                     "id", "an access key id is FUNE and 16 hexadecimal digits in upper case"));
-    return requireFeatureLevel()
-        .thenCompose(_ ->
-            changes.commit(
-                context,
-                new SecurityMetadataCommand.DeleteAccessKey(user, number),
-                _ -> DeleteAccessKeyResponse.getDefaultInstance(),
-                request.toBuilder().setForwarded(true).build(),
-                DeleteAccessKeyResponse.class));
+    return changes.commit(
+        context,
+        new SecurityMetadataCommand.DeleteAccessKey(user, number),
+        _ -> DeleteAccessKeyResponse.getDefaultInstance(),
+        request.toBuilder().setForwarded(true).build(),
+        DeleteAccessKeyResponse.class);
   }
 
   CompletableFuture<ListAccessKeysResponse> list(ListAccessKeysRequest request) {
@@ -96,10 +87,6 @@ final class AccessKeys {
         .sorted(ORDER)
         .forEach(key -> response.addKeys(info(key)));
     return response.build();
-  }
-
-  private CompletableFuture<?> requireFeatureLevel() {
-    return routing.features().require(FeatureLevel.PROTOCOLS, "an access key");
   }
 
   private static AccessKeyInfo info(AccessKey key) {

@@ -39,8 +39,7 @@ final class AccountMessages {
   private AccountMessages() {}
 
   /** Takes milliseconds of CPU time for a password. The user is null if it does not exist. */
-  static AccountChange toChange(
-      RequestContext context, AccountUpdate update, @Nullable User user, int featureLevel) {
+  static AccountChange toChange(RequestContext context, AccountUpdate update, @Nullable User user) {
     String name = update.getUser();
     require(name, PrincipalName.problem(name));
     return switch (update.getChangeCase()) {
@@ -48,8 +47,8 @@ final class AccountMessages {
           new PutUser(
               name, tags(name, update.getPut()), password(context, name, update.getPut(), user));
       case DELETE -> new RemoveUser(name);
-      case GRANT -> new Grant(name, permission(name, update.getGrant(), featureLevel));
-      case REVOKE -> new Revoke(name, permission(name, update.getRevoke(), featureLevel).key());
+      case GRANT -> new Grant(name, permission(name, update.getGrant()));
+      case REVOKE -> new Revoke(name, permission(name, update.getRevoke()).key());
       case CHANGE_NOT_SET -> throw invalid(name, "the update has no change");
     };
   }
@@ -169,15 +168,14 @@ final class AccountMessages {
     }
   }
 
-  private static HostPermission permission(
-      String name, VirtualHostPermission given, int featureLevel) {
+  private static HostPermission permission(String name, VirtualHostPermission given) {
 
     require(name, VirtualHosts.nameProblem("vhost", given.getVirtualHost()));
     if (!given.getExchange().isEmpty()) {
       require(name, VirtualHosts.nameProblem("exchange", given.getExchange()));
     }
     HostPermission permission = PermissionPatterns.fromProto(given);
-    require(name, PermissionPatterns.problem(permission, featureLevel));
+    require(name, PermissionPatterns.problem(permission));
     return permission;
   }
 

@@ -7,7 +7,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.host.AccountRoles;
 import dev.funes.broker.host.PasswordHashes;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AccountSettings;
 import dev.funes.proto.v1.AccountUpdate;
 import dev.funes.proto.v1.AlterAccountsRequest;
@@ -45,9 +44,8 @@ record Accounts(
               .formatted(UPDATES_MAX, request.getUpdatesCount()));
     }
     return routing
-        .features()
-        .require(FeatureLevel.RABBIT_ACCOUNTS, "a user or permission of RabbitMQ")
-        .thenCompose(_ -> routing.barriers().view())
+        .barriers()
+        .view()
         .thenComposeAsync(view -> alter(context, request, view.security()), executor);
   }
 
@@ -109,8 +107,7 @@ record Accounts(
       }
       return new PutUser(name, AccountMessages.tags(name, put), null);
     }
-    AccountChange change =
-        AccountMessages.toChange(context, update, user, routing.replica().view().featureLevel());
+    AccountChange change = AccountMessages.toChange(context, update, user);
     if (change instanceof PutUser put
         && !Objects.requireNonNullElse(put.password(), Password.NONE).equals(Password.NONE)) {
       LocalNames.requireMayGetCredential(settings, view, "name", name);

@@ -9,14 +9,13 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.RequestContext;
-import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.HeapAdmission;
 import dev.funes.broker.routing.LeaderRouter;
 import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.AclFilter;
 import dev.funes.proto.v1.ListAclsRequest;
 import dev.funes.proto.v1.ListAclsResponse;
@@ -27,12 +26,7 @@ import dev.funes.replication.security.SecurityApplier;
 import dev.funes.replication.security.SecurityMetadataCommand;
 import dev.funes.replication.security.SecurityOutcome;
 import dev.funes.security.AccessKey;
-import dev.funes.security.Acl;
-import dev.funes.security.AclSelector;
-import dev.funes.security.Operation;
-import dev.funes.security.ResourceType;
 import dev.funes.security.SecurityView;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -43,8 +37,6 @@ import org.slf4j.LoggerFactory;
 final class SecurityChanges {
   private static final Logger LOG = LoggerFactory.getLogger(SecurityChanges.class);
 
-  private static final String OPERATION = "changing users, access rules or quotas";
-
   /** Matches no rule. A node responds to it after a read barrier. */
   private static final ListAclsRequest BARRIER =
       ListAclsRequest.newBuilder().setFilter(AclFilter.newBuilder().setPrincipal("")).build();
@@ -53,7 +45,6 @@ final class SecurityChanges {
   private final ReadBarriers barriers;
   private final LeaderRouter router;
   private final MetadataPropagation propagation;
-  private final FeatureGate features;
   private final PeerClient peers;
   private final Executor executor;
 
@@ -62,7 +53,7 @@ final class SecurityChanges {
     this.barriers = routing.barriers();
     this.router = routing.router();
     this.propagation = routing.propagation();
-    this.features = routing.features();
+
     this.peers = peers;
     this.executor = executor;
   }
@@ -79,11 +70,11 @@ final class SecurityChanges {
       Function<SecurityOutcome, R> respond,
       Message forwarded,
       Class<R> responseType) {
-    return requireLevel(command)
-        .thenCompose(_ -> requireResourceTypes(command))
-        .thenCompose(_ -> requireOperations(command))
-        .thenRun(() -> requireHeap(command))
-        .thenCompose(_ -> replica.metadata().changeSecurity(command))
+    return Futures.call(
+            () -> {
+              requireHeap(command);
+              return replica.metadata().changeSecurity(command);
+            })
         .whenComplete((outcome, _) -> {
           if (command instanceof SecurityMetadataCommand.DeleteUser(String name)
               && outcome instanceof SecurityOutcome.UserChanged) {
@@ -105,17 +96,10 @@ final class SecurityChanges {
 
   /** Returns the outcome that the command would have now, and changes nothing. */
   CompletableFuture<SecurityOutcome> predict(SecurityMetadataCommand command) {
-    return requireLevel(command)
-        .thenCompose(_ -> barriers.view())
+    return barriers
+        .view()
         .thenApply(view -> SecurityApplier.apply(view.security(), command, 0).outcome())
         .thenApply(this::requireDone);
-  }
-
-  private CompletableFuture<Void> requireLevel(SecurityMetadataCommand command) {
-    return command instanceof SecurityMetadataCommand.AlterRole
-            || command instanceof SecurityMetadataCommand.DeleteRole
-        ? features.require(FeatureLevel.ROLES, "changing roles")
-        : features.require(FeatureLevel.SECURITY, OPERATION);
   }
 
   /** One command adds little, so its effect is computed only once the budget is used up. */
@@ -129,39 +113,6 @@ final class SecurityChanges {
         throw HeapAdmission.rejection(shortage);
       }
     }
-  }
-
-  private CompletableFuture<Void> requireResourceTypes(SecurityMetadataCommand command) {
-    if (names(command, ResourceType.MQTT_TOPIC)) {
-      return features.require(FeatureLevel.MQTT_TOPICS, "an access rule for MQTT topics");
-    }
-    return names(command, ResourceType.SUBJECT)
-        ? features.require(FeatureLevel.SCHEMAS, "an access rule for subjects")
-        : completedFuture(null);
-  }
-
-  private CompletableFuture<Void> requireOperations(SecurityMetadataCommand command) {
-    boolean unprotects =
-        switch (command) {
-          case SecurityMetadataCommand.AddAcls(List<Acl> acls, _) ->
-              acls.stream().anyMatch(acl -> acl.operation() == Operation.UNPROTECT);
-          case SecurityMetadataCommand.RemoveAcls(List<AclSelector> selectors) ->
-              selectors.stream().anyMatch(each -> each.operation() == Operation.UNPROTECT);
-          default -> false;
-        };
-    return unprotects
-        ? features.require(FeatureLevel.PROTECTION, "an access rule for UNPROTECT")
-        : completedFuture(null);
-  }
-
-  private static boolean names(SecurityMetadataCommand command, ResourceType type) {
-    return switch (command) {
-      case SecurityMetadataCommand.AddAcls(List<Acl> acls, _) ->
-          acls.stream().anyMatch(acl -> acl.resourceType() == type);
-      case SecurityMetadataCommand.RemoveAcls(List<AclSelector> selectors) ->
-          selectors.stream().anyMatch(each -> each.resourceType() == type);
-      default -> false;
-    };
   }
 
   /** Waits until the reachable nodes have applied all changes so far. Never fails. */

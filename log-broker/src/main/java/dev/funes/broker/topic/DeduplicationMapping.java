@@ -40,8 +40,4 @@ final class DeduplicationMapping {
         .setMessageId(window.usesMessageId())
         .build();
   }
-
-  static boolean isIn(Map<String, String> configs) {
-    return configs.containsKey(MILLIS) || configs.containsKey(MESSAGE_ID);
-  }
 }

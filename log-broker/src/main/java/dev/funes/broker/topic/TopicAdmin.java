@@ -14,11 +14,9 @@ import dev.funes.broker.routing.MetadataPropagation;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfig;
-import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
@@ -89,19 +87,12 @@ public final class TopicAdmin implements TopicApi {
     }
     Map<String, String> configs = ConfigRequests.of(request);
     TopicSuitability.requireForName(request.getName(), partitions, configs);
-    CreateTopicRequest.Builder forward = request.toBuilder().setForwarded(true);
-    if (replica.view().featureLevel() < FeatureLevel.KAFKA) {
-      // The leader may run an older build, which reads only the settings.
-      forward.setSettings(
-          TopicSettingsMapping.toProto(
-              TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs)));
-      configs.keySet().stream().filter(TopicConfigs::isSetting).forEach(forward::removeConfigs);
-    }
+
     return change(
             proposals.create(request, partitions, configs),
             context,
             TopicAdmin::created,
-            forward.build(),
+            request.toBuilder().setForwarded(true).build(),
             CreateTopicResponse.class)
         .thenCompose(response -> {
           if (!request.getDryRun() && !request.getForwarded()) {

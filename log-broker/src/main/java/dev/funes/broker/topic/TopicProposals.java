@@ -6,16 +6,14 @@ import dev.funes.broker.InternalNames;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.dependants.ChangeGuard;
 import dev.funes.broker.mirror.MirrorMarks;
-import dev.funes.broker.routing.FeatureGate;
 import dev.funes.broker.routing.HeapAdmission;
 import dev.funes.broker.routing.ReadBarriers;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
-import dev.funes.cluster.TopicConfig;
 import dev.funes.cluster.TopicConfigs;
+import dev.funes.concurrent.Futures;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
@@ -26,7 +24,6 @@ import dev.funes.proto.v1.LocalRetention;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.node.HeapCost;
 import dev.funes.replication.node.Replica;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns requests into commands of the metadata Raft group, choosing those that the cluster's
- * feature level allows. On a follower the outcome is NotLeader, except in a dry run. Thread-safe.
+ * Turns requests into commands of the metadata Raft group. On a follower the outcome is NotLeader,
+ * except in a dry run. Thread-safe.
  */
 final class TopicProposals {
   private static final Logger LOG = LoggerFactory.getLogger(TopicProposals.class);
@@ -46,7 +43,6 @@ final class TopicProposals {
   private final Replica replica;
   private final TopicResolver topics;
   private final ReadBarriers barriers;
-  private final FeatureGate features;
   private final ChangeGuard guard;
   private final RecreationFence recreations;
   private CompletableFuture<?> lastAlteration = completedFuture(0);
@@ -57,7 +53,6 @@ final class TopicProposals {
     this.replica = routing.replica();
     this.topics = routing.topics();
     this.barriers = routing.barriers();
-    this.features = routing.features();
   }
 
   CompletableFuture<TopicOutcome> create(
@@ -65,34 +60,18 @@ final class TopicProposals {
     String name = request.getName();
     boolean dryRun = request.getDryRun();
     LogSettings settings = TopicConfigs.override(TopicConfigs.DEFAULT_SETTINGS, configs);
-    String other =
-        configs.keySet().stream()
-            .filter(key -> !TopicConfigs.isSetting(key))
-            .findAny()
-            .orElse(null);
-    return requireCompaction(request.hasCleanup())
-        .thenCompose(_ ->
-            other == null
-                ? completedFuture(null)
-                : features.require(FeatureLevel.KAFKA, "the topic config " + other))
-        .thenCompose(_ -> requireSchemas(SchemaMapping.isIn(configs)))
-        .thenCompose(_ -> requireKnown(configs))
-        .thenCompose(_ -> requireBounds(configs))
-        .thenCompose(_ -> requireProtection(configs))
-        .thenCompose(_ -> requireDeduplication(DeduplicationMapping.isIn(configs)))
-        .thenCompose(_ -> requireTiering(request.getLocalRetention()))
-        .thenRun(() ->
-            TierMapping.requireNoCompaction(
-                replica, null, new ConfigRequests.Changes(configs, List.of())))
-        .thenCompose(_ ->
-            dryRun || SchemaMapping.isIn(configs)
-                ? barriers.view()
-                : completedFuture(replica.view()))
+    return Futures.call(
+            () -> {
+              requireStore(request.getLocalRetention());
+              TierMapping.requireNoCompaction(
+                  replica, null, new ConfigRequests.Changes(configs, List.of()));
+              return dryRun || SchemaMapping.isIn(configs)
+                  ? barriers.view()
+                  : completedFuture(replica.view());
+            })
         .thenCompose(_ -> {
           Map<String, String> stored =
-              isUpgraded()
-                  ? complete(new ConfigRequests.Changes(configs, List.of()), Map.of()).set()
-                  : Map.of();
+              complete(new ConfigRequests.Changes(configs, List.of()), Map.of()).set();
           return grow(
               name,
               replica.view().topic(name) == null ? partitions : 0,
@@ -109,9 +88,7 @@ final class TopicProposals {
 
   CompletableFuture<TopicOutcome> addPartitions(
       RequestContext context, AddPartitionsRequest request) {
-    return features
-        .require(FeatureLevel.KAFKA, "adding partitions")
-        .thenCompose(_ -> current(request.getName()))
+    return current(request.getName())
         .thenApply(topic -> requireCopierIfMirror(context, request, topic))
         .thenCompose(topic ->
             check(
@@ -162,20 +139,15 @@ final class TopicProposals {
    */
   CompletableFuture<TopicOutcome> alter(
       RequestContext context, AlterTopicRequest request, Consumer<Topic> before) {
-    return requireCompaction(request.hasCleanup())
-        .thenCompose(_ -> requireSchemas(request.hasSchema()))
-        .thenCompose(_ -> requireDeduplication(request.hasDeduplication()))
-        .thenCompose(_ -> requireTiering(request.getLocalRetention()))
-        .thenCompose(
-            _ -> inTurn(request.getName(), before, topic -> alter(context, topic, request)));
+    return Futures.call(() -> {
+      requireStore(request.getLocalRetention());
+      return inTurn(request.getName(), before, topic -> alter(context, topic, request));
+    });
   }
 
   CompletableFuture<TopicOutcome> alterConfigs(
       RequestContext context, AlterTopicConfigsRequest request, Consumer<Topic> before) {
-    return features
-        .require(FeatureLevel.KAFKA, "changing topic configs")
-        .thenCompose(
-            _ -> inTurn(request.getName(), before, topic -> configure(context, topic, request)));
+    return inTurn(request.getName(), before, topic -> configure(context, topic, request));
   }
 
   CompletableFuture<TopicOutcome> delete(RequestContext context, DeleteTopicRequest request) {
@@ -207,38 +179,19 @@ final class TopicProposals {
           if (topic.topicId() != topicId) {
             return completedFuture(new TopicOutcome.UnknownTopic(name));
           }
-          return isUpgraded()
-              ? replica.metadata().deleteTopic(name, topicId)
-              : replica.metadata().deleteTopic(name);
+          return replica.metadata().deleteTopic(name, topicId);
         });
   }
 
   private CompletableFuture<TopicOutcome> alter(
       RequestContext context, Topic topic, AlterTopicRequest request) {
     Map<String, String> given = ConfigRequests.of(request, topic);
-    return isUpgraded()
-        ? configure(context, topic, new ConfigRequests.Changes(given, List.of()), false)
-        : replica
-            .metadata()
-            .alterTopic(topic.name(), TopicConfigs.override(topic.settings(), given));
-  }
-
-  /** The same values are accepted as configs below this level, because Kafka's tools need that. */
-  private CompletableFuture<Void> requireCompaction(boolean hasCleanupSettings) {
-    return hasCleanupSettings
-        ? features.require(FeatureLevel.COMPACTION, "compaction")
-        : completedFuture(null);
+    return configure(context, topic, new ConfigRequests.Changes(given, List.of()), false);
   }
 
   private CompletableFuture<TopicOutcome> configure(
       RequestContext context, Topic topic, AlterTopicConfigsRequest request) {
-    ConfigRequests.Changes changes = ConfigRequests.of(request, topic);
-    return requireSchemas(SchemaMapping.isIn(changes.set()))
-        .thenCompose(_ -> requireKnown(changes.set()))
-        .thenCompose(_ -> requireBounds(changes.set()))
-        .thenCompose(_ -> requireProtection(changes.set()))
-        .thenCompose(_ -> requireDeduplication(DeduplicationMapping.isIn(changes.set())))
-        .thenCompose(_ -> configure(context, topic, changes, request.getDryRun()));
+    return configure(context, topic, ConfigRequests.of(request, topic), request.getDryRun());
   }
 
   private CompletableFuture<TopicOutcome> configure(
@@ -265,47 +218,11 @@ final class TopicProposals {
     return SchemaMapping.complete(changes, current, replica.metadata().catalog());
   }
 
-  /** The same values are accepted as configs, which take effect once these conditions hold. */
-  private CompletableFuture<Void> requireTiering(LocalRetention given) {
-    return TierMapping.setsLimit(given)
-        ? features
-            .require(FeatureLevel.GROWTH, "local retention")
-            .thenRun(() -> TierMapping.requireStore(replica))
-        : completedFuture(null);
-  }
-
-  private CompletableFuture<Void> requireKnown(Map<String, String> configs) {
-    return configs.keySet().stream()
-        .map(TopicConfig::of)
-        .filter(config -> config.featureLevel() > FeatureLevel.BASE)
-        .max(Comparator.comparingInt(TopicConfig::featureLevel))
-        .map(config -> features.require(config.featureLevel(), "the topic config " + config.key()))
-        .orElse(completedFuture(null));
-  }
-
-  private CompletableFuture<Void> requireBounds(Map<String, String> configs) {
-    String key = TopicConfigs.beyondBounds(configs);
-    return key == null
-        ? completedFuture(null)
-        : features.require(FeatureLevel.KAFKA_RANGES, key + "=" + configs.get(key));
-  }
-
-  private CompletableFuture<Void> requireProtection(Map<String, String> configs) {
-    return configs.containsKey(TopicConfig.PROTECT.key())
-        ? features.require(FeatureLevel.PROTECTION, "protection")
-        : completedFuture(null);
-  }
-
-  private CompletableFuture<Void> requireSchemas(boolean hasSchema) {
-    return hasSchema
-        ? features.require(FeatureLevel.SCHEMAS, "a topic with a schema")
-        : completedFuture(null);
-  }
-
-  private CompletableFuture<Void> requireDeduplication(boolean isGiven) {
-    return isGiven
-        ? features.require(FeatureLevel.DEDUPLICATION, "deduplication")
-        : completedFuture(null);
+  /** The same values are accepted as configs, which take effect once there is a store. */
+  private void requireStore(LocalRetention given) {
+    if (TierMapping.setsLimit(given)) {
+      TierMapping.requireStore(replica);
+    }
   }
 
   /** Runs one change at a time, because some new values derive from the current ones. */
@@ -327,9 +244,5 @@ final class TopicProposals {
 
   private CompletableFuture<Topic> current(String name) {
     return barriers.view().thenCompose(_ -> topics.find(name));
-  }
-
-  private boolean isUpgraded() {
-    return replica.view().featureLevel() >= FeatureLevel.KAFKA;
   }
 }

@@ -14,8 +14,8 @@ import dev.funes.broker.queue.QueueAccess;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RemovalMatch;
@@ -56,11 +56,7 @@ public final class RemovalOperations {
   public RemovalApi with(QueueAccess rules) {
     return (context, request) -> {
       RemovalSelectors.check(request);
-      return sources
-          .routing()
-          .features()
-          .require(FeatureLevel.MESSAGE_REMOVAL, "removing single messages")
-          .thenCompose(_ -> context.fetchThrottle().whenAllowed(() -> {}))
+      return Futures.call(() -> context.fetchThrottle().whenAllowed(() -> {}))
           // A message may be in a partition that was just added through another node.
           .thenCompose(_ -> sources.routing().barriers().viewOrStale())
           .thenCompose(_ ->

@@ -52,9 +52,6 @@ public interface CoordinatorNode {
   /** Like {@link #syncedView}, but settles for {@link #view} if the barrier is slow or fails. */
   CompletableFuture<ClusterView> syncedViewOrStale();
 
-  /** See {@link dev.funes.broker.routing.FeatureGate#require}. */
-  CompletableFuture<Void> requireFeatureLevel(int level, String operation);
-
   /** Empty if the queue has been deleted. */
   Optional<String> queueName(long queueId);
 

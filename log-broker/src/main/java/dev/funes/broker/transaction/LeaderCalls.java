@@ -6,9 +6,9 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.transaction.CoordinatorNode.Group;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,19 +24,13 @@ final class LeaderCalls {
     this.node = node;
   }
 
-  /** Runs the operation once the cluster is known to support transactions. */
-  <T> CompletableFuture<T> ifSupported(Supplier<CompletableFuture<T>> operation) {
-    return node.requireFeatureLevel(FeatureLevel.TRANSACTIONS, "a transaction")
-        .thenCompose(_ -> operation.get());
-  }
-
   RaftGroupId coordinating(String id) {
     return node.placement().raftGroupOfTransactionalId(id);
   }
 
   /** Runs the operation if this node leads the Raft group, and fails otherwise. */
   <T> CompletableFuture<T> here(RaftGroupId id, Function<Group, CompletableFuture<T>> operation) {
-    return ifSupported(() -> {
+    return Futures.call(() -> {
       Group group = node.group(id);
       if (group == null || !group.leads()) {
         NodeId leader = node.leader(id);
@@ -80,7 +74,7 @@ final class LeaderCalls {
       Function<Group, CompletableFuture<T>> operation,
       Function<NodeId, CompletableFuture<T>> there) {
     Supplier<CompletableFuture<T>> attempt =
-        () -> ifSupported(() -> node.route(id, forwarded, () -> here(id, operation), there));
+        () -> Futures.call(() -> node.route(id, forwarded, () -> here(id, operation), there));
     return attempt
         .get()
         .exceptionallyCompose(failure ->

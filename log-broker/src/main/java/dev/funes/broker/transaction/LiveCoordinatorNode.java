@@ -81,11 +81,6 @@ public record LiveCoordinatorNode(
   }
 
   @Override
-  public CompletableFuture<Void> requireFeatureLevel(int level, String operation) {
-    return routing.features().require(level, operation);
-  }
-
-  @Override
   public Optional<String> queueName(long queueId) {
     return Optional.ofNullable(routing.replica().metadata().catalog().get(queueId))
         .map(queue -> queue.key().name());

@@ -7,6 +7,7 @@ import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.TransactionalProducer;
 import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.EnlistRequest;
 import dev.funes.proto.v1.EnlistResponse;
 import dev.funes.proto.v1.ProducerEpoch;
@@ -59,24 +60,24 @@ final class TransactionEnlistments implements TransactionEnlister {
 
   private CompletableFuture<Long> enlist(
       TransactionalProducer producer, Participant participant, boolean adds) {
-    return calls
-        .ifSupported(() -> {
-          String id = TransactionRequests.id(producer.transactionalId());
-          ProducerEpoch caller =
-              TransactionMessages.producer(producer.producerId(), producer.epoch());
-          ProducerPair pair = TransactionRequests.pair("producer", caller);
-          return calls.anywhere(
-              calls.coordinating(id),
-              group -> serve(group, id, pair, participant, adds),
-              () ->
-                  EnlistRequest.newBuilder()
-                      .setTransactionalId(id)
-                      .setProducer(caller)
-                      .setParticipant(TransactionMessages.participant(participant))
-                      .setAdds(adds)
-                      .build(),
-              EnlistResponse.class);
-        })
+    return Futures.call(
+            () -> {
+              String id = TransactionRequests.id(producer.transactionalId());
+              ProducerEpoch caller =
+                  TransactionMessages.producer(producer.producerId(), producer.epoch());
+              ProducerPair pair = TransactionRequests.pair("producer", caller);
+              return calls.anywhere(
+                  calls.coordinating(id),
+                  group -> serve(group, id, pair, participant, adds),
+                  () ->
+                      EnlistRequest.newBuilder()
+                          .setTransactionalId(id)
+                          .setProducer(caller)
+                          .setParticipant(TransactionMessages.participant(participant))
+                          .setAdds(adds)
+                          .build(),
+                  EnlistResponse.class);
+            })
         .handle((response, failure) -> {
           if (failure != null) {
             throw new BrokerException(forParticipant(BrokerErrors.from(failure)));

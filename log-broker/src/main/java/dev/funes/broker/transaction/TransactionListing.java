@@ -8,7 +8,6 @@ import dev.funes.broker.GroupName;
 import dev.funes.broker.TransactionApi;
 import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -56,31 +55,24 @@ final class TransactionListing {
     this.deliveries = deliveries;
   }
 
-  /** A cluster below the feature level has no transactional ids, which is not an error. */
   CompletableFuture<ListTransactionsResponse> list(
       ListTransactionsRequest request, boolean localOnly) {
     validate(request);
-    CompletableFuture<ClusterView> current =
-        node.view().featureLevel() >= FeatureLevel.TRANSACTIONS
-            ? CompletableFuture.completedFuture(node.view())
-            : node.syncedView();
-    return current.thenCompose(view -> {
-      if (view.featureLevel() < FeatureLevel.TRANSACTIONS) {
-        return CompletableFuture.completedFuture(ListTransactionsResponse.getDefaultInstance());
-      }
-      List<CompletableFuture<ListTransactionsResponse>> parts =
-          localOnly
-              ? node.groups().stream()
-                  .filter(Group::leads)
-                  .map(group -> scan(group, request))
-                  .toList()
-              : view.placement().hashedRaftGroups().stream().map(id -> ask(id, request)).toList();
-      return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-          .thenApply(_ ->
-              merge(
-                  parts.stream().map(CompletableFuture::join).toList(),
-                  TransactionApi.listLimit(request)));
-    });
+
+    List<CompletableFuture<ListTransactionsResponse>> parts =
+        localOnly
+            ? node.groups().stream()
+                .filter(Group::leads)
+                .map(group -> scan(group, request))
+                .toList()
+            : node.view().placement().hashedRaftGroups().stream()
+                .map(id -> ask(id, request))
+                .toList();
+    return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
+        .thenApply(_ ->
+            merge(
+                parts.stream().map(CompletableFuture::join).toList(),
+                TransactionApi.listLimit(request)));
   }
 
   /** Serves the call of a node that lists the whole cluster. */

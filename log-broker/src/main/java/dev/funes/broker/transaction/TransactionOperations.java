@@ -59,8 +59,8 @@ final class TransactionOperations implements TransactionApi {
 
   @Override
   public CompletableFuture<RaftGroupId> locate(RequestContext context, String transactionalId) {
-    RaftGroupId raftGroup = calls.coordinating(TransactionRequests.id(transactionalId));
-    return calls.ifSupported(() -> CompletableFuture.completedFuture(raftGroup));
+    return CompletableFuture.completedFuture(
+        calls.coordinating(TransactionRequests.id(transactionalId)));
   }
 
   @Override

@@ -58,7 +58,7 @@ final class TransactionTimers {
 
   /**
    * Returns null unless an id has expired. Close to the limit on ids, those that have been idle
-   * longest expire early. A stored id implies the command's feature level.
+   * longest expire early.
    */
   @Nullable ExpireTransactions expiry(RaftGroupId raftGroup, TransactionRows rows) {
     long nowMillis = clock.millis();

@@ -1,7 +1,6 @@
 package dev.funes.broker.diagnostics;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -23,7 +22,6 @@ final class TestTransactions {
     Placement placement =
         Placement.of("test", List.of(new NodeEndpoint(new NodeId(1), "host", 1, 2)));
     return ClusterView.empty(placement)
-        .withFeatureLevel(FeatureLevel.TRANSACTIONS)
         .with(
             new Topic(
                 "orders", 1, 5, LogSettings.DEFAULTS, Map.of("cleanup.policy", cleanupPolicy)));

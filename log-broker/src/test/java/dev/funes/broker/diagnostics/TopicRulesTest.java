@@ -4,7 +4,6 @@ import static dev.funes.broker.diagnostics.TestCluster.codes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.PartitionMoves;
@@ -196,12 +195,6 @@ class TopicRulesTest {
 
     assertThat(codes(explain())).containsExactly("healthy", "compaction-moving", "compaction-due");
     assertThat(explain().getFindings(1).getText()).contains("partition 0 waits for its move");
-  }
-
-  @Test
-  void compactionWaitsForItsFeatureLevel() {
-    view = TestTransactions.view("compact").withFeatureLevel(FeatureLevel.COMPACTION - 1);
-    assertThat(codes(explain())).containsExactly("compaction-disabled");
   }
 
   @Test

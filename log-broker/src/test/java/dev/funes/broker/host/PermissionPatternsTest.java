@@ -2,7 +2,6 @@ package dev.funes.broker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.security.HostPermission;
 import dev.funes.security.RabbitAccount;
 import dev.funes.security.User;
@@ -27,7 +26,7 @@ class PermissionPatternsTest {
             "^(?!(a)(b)).+$",
             "^(?!\\)|a$).");
     for (String expression : expressions) {
-      assertThat(problem(expression, FeatureLevel.RABBIT_ACCOUNTS)).as(expression).isNull();
+      assertThat(problem(expression)).as(expression).isNull();
       for (String name : List.of("a", "b", "ab", "ba", "ca", "amq.x", "amqx", ")", "|", "c")) {
         assertThat(PermissionPatterns.matches(expression, name))
             .as("%s on %s", expression, name)
@@ -39,12 +38,11 @@ class PermissionPatternsTest {
   }
 
   @Test
-  void theLookaroundOfPoliciesIsEnforcedOnceEveryNodeKnowsIt() {
+  void theLookaroundOfPoliciesIsEnforced() {
     for (String expression :
         List.of("^((?!Å).)*$", "^(?!a).*|b", "^Å\\.(?!b)", "^(?!a)(?!b)", "^(?=a)", ".*(?<!b)$")) {
-      assertThat(problem(expression, FeatureLevel.LASTING_IMPORTS - 1))
-          .endsWith("requires feature level 13");
-      assertThat(problem(expression, FeatureLevel.LASTING_IMPORTS)).isNull();
+
+      assertThat(problem(expression)).isNull();
       for (String name : List.of("a", "b", "ab", "Å.a", "Å.b", "c", "c\nc")) {
         assertThat(PermissionPatterns.matches(expression, name))
             .as("%s on %s", expression, name)
@@ -65,9 +63,7 @@ class PermissionPatternsTest {
             "a++",
             "*",
             "(a{999}){999}")) {
-      assertThat(problem(expression, FeatureLevel.SUPPORTED))
-          .as(expression)
-          .contains("cannot be enforced");
+      assertThat(problem(expression)).as(expression).contains("cannot be enforced");
     }
   }
 
@@ -94,7 +90,7 @@ class PermissionPatternsTest {
         .isTrue();
   }
 
-  private static String problem(String expression, int featureLevel) {
-    return PermissionPatterns.problem(HostPermission.uniform("/", expression), featureLevel);
+  private static String problem(String expression) {
+    return PermissionPatterns.problem(HostPermission.uniform("/", expression));
   }
 }

@@ -3,7 +3,6 @@ package dev.funes.broker.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.quota.BrokerLimits;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.record.BatchValidator.Rules;
 import dev.funes.record.BatchValidator.Validation;
 import dev.funes.record.Compression;
@@ -18,11 +17,7 @@ class BatchLimitsTest {
   @Test
   void onlyABatchThatExpandsFarIsLeftForAnotherThread() {
     int max = 8 * MIB;
-    var limits =
-        new BatchLimits(
-            new BrokerLimits(max, max, max, max, max, max, max),
-            () -> FeatureLevel.LARGE_BATCHES,
-            null);
+    var limits = new BatchLimits(new BrokerLimits(max, max, max, max, max, max, max));
     var rules = new Rules(false, false, false);
 
     assertThat(limits.validateQuickly(batch(Compression.NONE, 2 * MIB), rules))

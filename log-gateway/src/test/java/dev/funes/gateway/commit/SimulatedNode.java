@@ -154,13 +154,6 @@ final class SimulatedNode implements CoordinatorNode, CommitNode, TaskClock, Exe
   }
 
   @Override
-  public CompletableFuture<Void> requireFeatureLevel(int level, String operation) {
-    return view().featureLevel() >= level
-        ? completedFuture(null)
-        : CompletableFuture.failedFuture(new IllegalStateException(operation + " is too new"));
-  }
-
-  @Override
   public Optional<String> queueName(long queueId) {
     return Optional.empty();
   }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Appends batches to several partitions, and carries each record once (ADR 103). Each batch
- * succeeds or fails on its own, so the outcome is {@link Outcome.Each}. Requires feature level 11.
+ * succeeds or fails on its own, so the outcome is {@link Outcome.Each}.
  *
  * @param records one validated, uncompressed batch with the records of all targets
  */

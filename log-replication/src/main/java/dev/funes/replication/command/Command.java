@@ -45,7 +45,7 @@ public sealed interface Command
 
   /**
    * An append that is valid only in the Raft term in which the leader chose its records. In another
-   * term its outcome is {@link Outcome.Conflict}. Requires feature level 4.
+   * term its outcome is {@link Outcome.Conflict}.
    */
   record AppendInTerm(PartitionId partition, ByteBuffer batch, long term) implements OfPartition {}
 
@@ -71,10 +71,7 @@ public sealed interface Command
     }
   }
 
-  /**
-   * Appends consecutive validated batches to a mirror, if it ends at the expected offset. Requires
-   * feature level 10.
-   */
+  /** Appends consecutive validated batches to a mirror, if it ends at the expected offset. */
   record AppendCopies(
       PartitionId partition, ByteBuffer batches, long expectedOffset, CopiedAges ages)
       implements OfPartition {}
@@ -119,14 +116,14 @@ public sealed interface Command
 
   /**
    * The next bytes of a batch that is too large for one entry. A Raft group collects one such batch
-   * at a time, and the part at position 0 discards any other. Requires feature level 7.
+   * at a time, and the part at position 0 discards any other.
    *
    * @param batchId identifies the batch within the Raft term
    */
   record BatchPart(long batchId, int position, ByteBuffer bytes) implements Command {}
 
   /**
-   * Appends the batch that its {@link BatchPart}s have delivered. Requires feature level 7.
+   * Appends the batch that its {@link BatchPart}s have delivered.
    *
    * @param expectedOffset as in {@link Append}
    * @param term as in {@link AppendInTerm}, or {@link #ANY_TERM}
@@ -154,7 +151,7 @@ public sealed interface Command
 
   /**
    * Changes rows that refer to records of the same entry. Unless every append had the expected
-   * result, it changes nothing and has the outcome {@link #MISPREDICTED}. Requires feature level 8.
+   * result, it changes nothing and has the outcome {@link #MISPREDICTED}.
    */
   record RowsAfterAppends(List<ExpectedAppend> appends, RowCommand.ChangeRows rows)
       implements Command {
@@ -192,7 +189,7 @@ public sealed interface Command
 
   /**
    * Lets a producer without state in the partition continue at a sequence. It changes no existing
-   * state. Requires feature level 13.
+   * state.
    */
   record ResumeSequence(PartitionId partition, long producerId, short epoch, int sequence)
       implements OfPartition {}

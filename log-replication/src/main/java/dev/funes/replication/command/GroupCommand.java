@@ -20,13 +20,10 @@ public sealed interface GroupCommand extends Command {
    *
    * @param memberId the committing member; empty for a non-member
    * @param generation the newest generation that the member has seen
-   * @param instanceId the instance id of a static member of a classic group; otherwise empty. A
-   *     command that has one needs {@code FeatureLevel.KAFKA}.
+   * @param instanceId the instance id of a static member of a classic group; otherwise empty.
    * @param anyPartition true to let a member commit partitions that it does not hold, as in Kafka.
-   *     Another member's partition needs the current generation. It needs {@code
-   *     FeatureLevel.KAFKA_RANGES}. In {@link StageOffsets}, it needs {@code
-   *     FeatureLevel.UNOWNED_OFFSETS} and the current generation, and excludes the partitions of
-   *     other members.
+   *     Another member's partition needs the current generation. In {@link StageOffsets}, it always
+   *     needs the current generation, and excludes the partitions of other members.
    */
   record CommitOffsets(
       String group,
@@ -88,7 +85,7 @@ public sealed interface GroupCommand extends Command {
 
   /**
    * Deletes offsets of topics that no member of a classic group reads, if its record is still the
-   * one that the leader checked. Needs {@code FeatureLevel.KAFKA_RANGES}.
+   * one that the leader checked.
    */
   record DeleteUnreadOffsets(String group, long expectedVersion, List<PartitionId> partitions)
       implements GroupCommand {
@@ -120,14 +117,12 @@ public sealed interface GroupCommand extends Command {
     }
   }
 
-  /**
-   * Replaces the record that has the version before {@code next}. Needs {@code FeatureLevel.KAFKA}.
-   */
+  /** Replaces the record that has the version before {@code next}. */
   record UpdateClassicGroup(String group, ClassicRecord next) implements GroupCommand {}
 
   /**
    * Replaces the record that has the version before {@code next} with one of the other kind,
-   * although the group has members. Needs {@code FeatureLevel.GROUP_MIGRATION}.
+   * although the group has members.
    */
   record MigrateGroup(String group, StoredGroup next) implements GroupCommand {}
 
@@ -164,8 +159,7 @@ public sealed interface GroupCommand extends Command {
 
   /**
    * Stores offsets from the source of mirrors. The outcome is {@code HAS_MEMBERS} if the group has
-   * members or an open transaction, or if it would replace an offset that was not copied. Requires
-   * feature level 9.
+   * members or an open transaction, or if it would replace an offset that was not copied.
    */
   record CopyOffsets(String group, List<GroupOffset> offsets) implements GroupCommand {
     /** The leader epoch that marks an offset as copied. Readers treat it as unknown. */

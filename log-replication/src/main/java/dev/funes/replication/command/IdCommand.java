@@ -9,9 +9,7 @@ import dev.funes.replication.ids.IndexedId;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/**
- * A command that changes the ids of a partition's deduplication window. Requires level 18 or more.
- */
+/** A command that changes the ids of a partition's deduplication window. */
 public sealed interface IdCommand extends Command.OfPartition {
   /**
    * Appends a batch from which the leader has removed the duplicates, and stores its ids.
@@ -57,7 +55,8 @@ public sealed interface IdCommand extends Command.OfPartition {
   }
 
   /**
-   * Like {@link Command.AppendCopies}, and stores the ids of the records. Requires level 19.
+   * Like {@link Command.AppendCopies}, and stores the ids of the records. Requires {@link
+   * dev.funes.cluster.FeatureLevel#RESTORED_STATE}.
    *
    * @param ids sorted by offset
    * @param partitionCount of the mirror
@@ -79,7 +78,8 @@ public sealed interface IdCommand extends Command.OfPartition {
   }
 
   /**
-   * Stores those of the ids that follow the partition's newest one. Requires level 19.
+   * Stores those of the ids that follow the partition's newest one. Requires {@link
+   * dev.funes.cluster.FeatureLevel#RESTORED_STATE}.
    *
    * @param ids sorted by offset
    * @param partitionCount as in {@link IdSummary}; 0 to leave it and the former counts unchanged

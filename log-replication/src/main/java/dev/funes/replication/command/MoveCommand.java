@@ -9,8 +9,7 @@ import java.util.List;
 
 /**
  * A step of a partition's move, in the log of its source or its target (ADR 110). It has no effect
- * once the Raft group has seen a later attempt. Requires {@link
- * dev.funes.cluster.FeatureLevel#PARTITION_MOVES}.
+ * once the Raft group has seen a later attempt.
  */
 public sealed interface MoveCommand extends Command.OfPartition {
   /** See {@link dev.funes.cluster.PartitionMove#attempt}. */

@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Changes the opaque rows of an owner if it still has the expected version. Otherwise the outcome
- * is {@link Outcome.VersionConflict}. Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}.
+ * is {@link Outcome.VersionConflict}.
  *
  * <p>An owner is the id of a queue's {@link dev.funes.cluster.CatalogEntry}. After that entry is
  * deleted, the leader deletes the rows. A {@link #permanentOwner} has no such entry.

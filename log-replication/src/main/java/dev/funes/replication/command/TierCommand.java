@@ -3,7 +3,7 @@ package dev.funes.replication.command;
 import dev.funes.cluster.PartitionId;
 import dev.funes.log.RemoteSegment;
 
-/** Changes which segments are in the object store. Requires feature level 5. */
+/** Changes which segments are in the object store. */
 public sealed interface TierCommand extends Command {
   /** Gives the Raft group its namespace in the store, unless it has one. */
   record SetNamespace(String namespace) implements TierCommand {}

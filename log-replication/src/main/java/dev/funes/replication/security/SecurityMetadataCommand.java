@@ -10,8 +10,7 @@ import dev.funes.security.ScramMechanism;
 import java.util.List;
 
 /**
- * A change to the users, access rules, roles or quotas. Requires {@link
- * dev.funes.cluster.FeatureLevel#SECURITY}.
+ * A change to the users, access rules, roles or quotas.
  *
  * <p>The proposer validates names, because the rules for them depend on the JDK's Unicode tables. A
  * command carries its limit, so that a build with other limits applies it the same way.
@@ -50,20 +49,15 @@ public sealed interface SecurityMetadataCommand {
     public static final int KEEP = -1;
   }
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
   record AddAccessKey(AccessKey key, int keysPerUserMax) implements SecurityMetadataCommand {}
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#PROTOCOLS}. */
   record DeleteAccessKey(String user, long number) implements SecurityMetadataCommand {}
 
-  /**
-   * Makes all changes in order, or none. Requires {@link
-   * dev.funes.cluster.FeatureLevel#RABBIT_ACCOUNTS}.
-   */
+  /** Makes all changes in order, or none. */
   record AlterAccounts(List<AccountChange> changes, int usersMax, int permissionCharsMax)
       implements SecurityMetadataCommand {}
 
-  /** Creates or changes a role. Requires {@link dev.funes.cluster.FeatureLevel#ROLES}. */
+  /** Creates or changes a role. */
   record AlterRole(
       String name,
       Condition condition,
@@ -72,7 +66,6 @@ public sealed interface SecurityMetadataCommand {
       RoleLimits limits)
       implements SecurityMetadataCommand {}
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#ROLES}. */
   record DeleteRole(String name) implements SecurityMetadataCommand {}
 
   /**

@@ -135,7 +135,7 @@ class MembershipTest {
     RaftGroupId added = new RaftGroupId(3);
     NodeId late = new NodeId(3);
     try (ReplicaTrio trio = ReplicaTrio.withLateFounder(directory)) {
-      change(trio, metadata -> metadata.setFeatureLevel(FeatureLevel.GROWTH, trio.ids()));
+      change(trio, metadata -> metadata.setFeatureLevel(FeatureLevel.SUPPORTED, trio.ids()));
       change(trio, metadata -> metadata.setRaftGroupTarget(3, false));
       trio.start(late, 3);
       Path raftLog = trio.raft(late).directory(added).path();

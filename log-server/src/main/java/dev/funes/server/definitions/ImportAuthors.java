@@ -6,7 +6,6 @@ import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.host.HostIntent;
 import dev.funes.broker.host.HostResource;
 import dev.funes.broker.policy.PolicyRules;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Exchange;
@@ -52,7 +51,7 @@ record ImportAuthors(ClusterAccess cluster, Plan plan, String host) {
     String alternate = exchange.getAlternateExchange();
     boolean lasts = !alternate.isEmpty() || writesEveryQueue();
     warnUnless(lasts && isWithin(exchange.getTopic(), topic(alternate)), subject);
-    return context(lasts, alternate.isEmpty() && confines(subject));
+    return context(lasts, alternate.isEmpty());
   }
 
   RequestContext of(QueueDefinition queue) {
@@ -76,7 +75,7 @@ record ImportAuthors(ClusterAccess cluster, Plan plan, String host) {
                 ? writesEveryQueue()
                 : user.allows(Operation.WRITE, Resource.topic(target)));
     warnUnless(lasts && isWithin(source, target), subject);
-    return context(lasts, reachesAny && confines(subject));
+    return context(lasts, reachesAny);
   }
 
   RequestContext ofBinding(String name, String exchange, String targetTopic) {
@@ -110,7 +109,7 @@ record ImportAuthors(ClusterAccess cluster, Plan plan, String host) {
       if (PolicyRules.forwards(policy)) {
         String subject = Section.inHost(PolicyRules.describe(policy), host);
         warnUnless(lasts, subject);
-        isConfined = confines(subject);
+        isConfined = true;
       }
     }
     return context(lasts, isConfined);
@@ -136,19 +135,7 @@ record ImportAuthors(ClusterAccess cluster, Plan plan, String host) {
   }
 
   private boolean applies() {
-    return cluster.isImport()
-        && cluster.view().featureLevel() >= FeatureLevel.RABBIT_ACCOUNTS
-        && !importer().getPrincipal().isEmpty();
-  }
-
-  private boolean confines(String subject) {
-    boolean isSupported = cluster.view().featureLevel() >= FeatureLevel.LASTING_IMPORTS;
-    if (!isSupported) {
-      plan.note(
-          "%s is not confined to its vhost: that requires feature level %d"
-              .formatted(subject, FeatureLevel.LASTING_IMPORTS));
-    }
-    return isSupported;
+    return cluster.isImport() && !importer().getPrincipal().isEmpty();
   }
 
   /** Unlike a rule, a permission on the default exchange covers every queue. */

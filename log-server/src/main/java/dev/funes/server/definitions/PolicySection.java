@@ -9,7 +9,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.policy.PolicyRules;
 import dev.funes.broker.policy.RabbitPolicies;
 import dev.funes.broker.policy.SubscriptionPolicies;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AssessedChange;
 import dev.funes.proto.v1.ChangePoliciesRequest;
 import dev.funes.proto.v1.Policy;
@@ -69,9 +68,7 @@ final class PolicySection extends Section<Policy> {
 
   @Override
   void export(Map<String, Object> file) {
-    if (cluster.view().featureLevel() < FeatureLevel.POLICIES) {
-      return; // An older node would reject the section.
-    }
+
     if (cluster.allows(Operation.DESCRIBE_CONFIGS, Resource.CLUSTER)) {
       super.export(file);
     } else if (!stored().all().isEmpty()) {
@@ -107,10 +104,7 @@ final class PolicySection extends Section<Policy> {
       ConfigSection entry, String host, boolean isOperator, BiConsumer<String, String> skip) {
     String name = FileValues.name(entry, "name");
     String shown = (isOperator ? "operator policy " : "policy ") + inHost(name, host);
-    if (cluster.view().featureLevel() < FeatureLevel.POLICIES) {
-      skip.accept(shown, "it requires feature level " + FeatureLevel.POLICIES);
-      return Optional.empty();
-    }
+
     var fields = FileValues.typed((isOperator ? entry.section("value") : entry).mapping());
     if (fields.get(DEFINITION) instanceof Map<?, ?> definition) {
       Map<String, Object> supported = new LinkedHashMap<>();
@@ -118,9 +112,6 @@ final class PolicySection extends Section<Policy> {
         String what = "key " + key + " of " + shown;
         if (!PolicyRules.isSupported(key.toString())) {
           skip.accept(what, "Funes does not support it");
-        } else if (cluster.view().featureLevel() < PolicyRules.featureLevel(key.toString())) {
-          skip.accept(
-              what, "it requires feature level " + PolicyRules.featureLevel(key.toString()));
         } else {
           supported.put(key.toString(), value);
         }

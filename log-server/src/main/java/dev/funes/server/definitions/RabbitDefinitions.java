@@ -73,7 +73,7 @@ final class RabbitDefinitions {
     this.rules = cluster.rules();
     this.hosts = new RabbitHosts(cluster, plan);
     this.users = new RabbitUsers(cluster, plan);
-    this.release = new RabbitRelease(cluster, plan);
+    this.release = new RabbitRelease(plan);
     this.plan = plan;
     this.exchanges = exchanges;
     this.queues = queues;

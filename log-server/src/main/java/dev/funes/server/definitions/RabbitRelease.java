@@ -1,7 +1,6 @@
 package dev.funes.server.definitions;
 
 import dev.funes.broker.QueueAttributes;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.CreateQueueRequest;
 import dev.funes.server.config.ConfigSection;
 import dev.funes.server.config.YamlValue;
@@ -15,13 +14,12 @@ import java.util.stream.Stream;
 final class RabbitRelease {
   private static final Pattern FROM_4_3 = Pattern.compile("4\\.([3-9]|[1-9][0-9])|[5-9]\\.");
 
-  private final ClusterAccess cluster;
   private final Plan plan;
   private boolean hasUnlimitedNacks;
   private boolean hasWarned;
 
-  RabbitRelease(ClusterAccess cluster, Plan plan) {
-    this.cluster = cluster;
+  RabbitRelease(Plan plan) {
+
     this.plan = plan;
   }
 
@@ -37,20 +35,14 @@ final class RabbitRelease {
     if (!hasUnlimitedNacks || !request.containsAttributes(QueueAttributes.QUORUM)) {
       return request;
     }
-    boolean isSupported = cluster.view().featureLevel() >= FeatureLevel.DELAYED_RETRIES;
+
     if (!hasWarned) {
       hasWarned = true;
       plan.warn(
-          "unlike in RabbitMQ 4.3, quorum queues have two priorities, and %s; see docs/protocols/amqp-arguments.md"
-              .formatted(
-                  isSupported
-                      ? "those that this file does not create count nacks towards their delivery limit unless a policy has unlimited-nacks=true"
-                      : "below feature level 13 they count nacks towards their delivery limit and delay no retries"));
+          "unlike in RabbitMQ 4.3, quorum queues have two priorities, and those that this file does not create count nacks towards their delivery limit unless a policy has unlimited-nacks=true; see docs/protocols/amqp-arguments.md");
     }
-    return isSupported
-        ? request.toBuilder()
-            .setSettings(request.getSettings().toBuilder().setUnlimitedNacks(true))
-            .build()
-        : request;
+    return request.toBuilder()
+        .setSettings(request.getSettings().toBuilder().setUnlimitedNacks(true))
+        .build();
   }
 }

@@ -13,7 +13,6 @@ import dev.funes.client.TopicPartition;
 import dev.funes.client.TopicSettings;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.server.Load;
 import dev.funes.server.TestClients;
@@ -37,11 +36,7 @@ class AddRaftGroupsTest {
     ClientConfig config = TestClients.config(cluster.addresses());
     try (Admin admin = Admin.open(config);
         TransactionalProducer producer = TransactionalProducer.open(config, "before-growth")) {
-      await()
-          .atMost(WAIT_MAX)
-          .until(() ->
-              cluster.nodes().stream()
-                  .allMatch(node -> node.replica().view().featureLevel() >= FeatureLevel.GROWTH));
+
       admin.createTopic("events", 6, TopicSettings.DEFAULTS);
       List<Integer> before = raftGroups(admin, "events");
       try (Load load = Load.start(cluster.addresses(), "events", 6)) {

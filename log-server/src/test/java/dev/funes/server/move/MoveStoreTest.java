@@ -165,7 +165,7 @@ class MoveStoreTest {
       FunesNode node = FunesNode.start(config, (why, _) -> System.err.println(why));
       await()
           .atMost(WAIT_MAX)
-          .until(() -> node.replica().view().featureLevel() >= FeatureLevel.PARTITION_MOVES);
+          .until(() -> node.replica().view().featureLevel() == FeatureLevel.SUPPORTED);
       ClientConfig client = TestClients.config(config.endpoint().clientAddress());
       return new Node(node, client, Admin.open(client));
     }

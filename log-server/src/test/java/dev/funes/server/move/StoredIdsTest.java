@@ -145,7 +145,7 @@ class StoredIdsTest {
     node = FunesNode.start(config, (why, _) -> System.err.println(why));
     await()
         .atMost(WAIT_MAX)
-        .until(() -> node.replica().view().featureLevel() >= FeatureLevel.DEDUPLICATION);
+        .until(() -> node.replica().view().featureLevel() == FeatureLevel.SUPPORTED);
     client =
         TestClients.config(config.endpoint().clientAddress()).toBuilder()
             .recordBytesMax(8 << 20)

@@ -7,7 +7,6 @@ import dev.funes.broker.group.coordinator.CoordinatorThread;
 import dev.funes.broker.group.coordinator.ElapsedClock;
 import dev.funes.broker.group.coordinator.GroupProblem;
 import dev.funes.broker.routing.OutcomeMapping;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.group.ClassicRecord;
@@ -133,10 +132,7 @@ final class ClassicCoordinator implements AutoCloseable {
 
   /** True if classic members can join this native group. Any thread may call. */
   boolean admitsClassic(GroupRecord record) {
-    // This node's view of the level may lag behind the record.
-    return record.hasClassicMembers()
-        || (record.memberCount() > 0
-            && replica.view().featureLevel() >= FeatureLevel.GROUP_MIGRATION);
+    return record.memberCount() > 0;
   }
 
   /** Drops a group that has become native, or loads one that has become classic. */

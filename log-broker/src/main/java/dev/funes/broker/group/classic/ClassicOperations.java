@@ -10,7 +10,7 @@ import dev.funes.broker.OffsetCommitter;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.group.coordinator.GroupCoordinator;
 import dev.funes.broker.routing.Routing;
-import dev.funes.cluster.FeatureLevel;
+import dev.funes.concurrent.Futures;
 import dev.funes.group.ClassicRecord;
 import dev.funes.group.GroupRecord;
 import dev.funes.group.StoredGroup;
@@ -47,23 +47,20 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
   public CompletableFuture<Joined> join(RequestContext context, String name, Join join) {
     GroupName.require(name);
     ClassicLimits.require(join);
-    // Only a join can create a classic record, so the other requests need no check of the level.
-    return routing
-        .features()
-        .require(FeatureLevel.KAFKA, "joining a classic group")
-        .thenCompose(_ ->
-            route(
-                name,
-                (group, request) -> {
-                  if (!group.state().hasMembers() && excludesClassic(name)) {
-                    group.respond(
-                        request,
-                        Joined.rejected(Status.INCONSISTENT_PROTOCOL, join.member().memberId()));
-                  } else {
-                    group.state().join(join, context.connection().host(), request);
-                  }
-                },
-                () -> mixed.join(name, join, context.connection().host())));
+
+    return Futures.call(() ->
+        route(
+            name,
+            (group, request) -> {
+              if (!group.state().hasMembers() && excludesClassic(name)) {
+                group.respond(
+                    request,
+                    Joined.rejected(Status.INCONSISTENT_PROTOCOL, join.member().memberId()));
+              } else {
+                group.state().join(join, context.connection().host(), request);
+              }
+            },
+            () -> mixed.join(name, join, context.connection().host())));
   }
 
   /**

@@ -3,7 +3,6 @@ package dev.funes.broker.group.coordinator;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicName;
@@ -50,12 +49,7 @@ final class RecordConversion {
    * @throws GroupProblem if the coordinator cannot assign for these members
    */
   static GroupRecord toNative(String group, ClassicRecord record, ClusterView view) {
-    if (view.featureLevel() < FeatureLevel.GROUP_MIGRATION) {
-      throw GroupProblem.cannotMigrate(
-          group,
-          "that requires feature level %d; run 'funes cluster upgrade'"
-              .formatted(FeatureLevel.GROUP_MIGRATION));
-    }
+
     if (!ConsumerProtocol.isUsedBy(record.protocolType())) {
       throw GroupProblem.cannotMigrate(group, "its members are not consumers");
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.group.coordinator.ClassicResult.Code;
 import dev.funes.broker.group.coordinator.HeartbeatResult.Accepted;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.group.ClassicMember;
 import dev.funes.group.ClassicMember.Protocol;
@@ -48,7 +47,7 @@ class ClassicBridgeTest {
   @BeforeEach
   void start() {
     store.topic("t", ALL.size());
-    store.view = store.view.withFeatureLevel(FeatureLevel.GROUP_MIGRATION);
+
     store.appliesAtOnce = true;
     coordinator =
         new GroupCoordinator(
@@ -122,8 +121,6 @@ class ClassicBridgeTest {
         "consumer",
         plain.withAssignment(assignment(ALL)),
         member("b", "p", Set.of()).withAssignment(assignment(ALL)));
-    store.view = new FakeGroupStore().view.withFeatureLevel(FeatureLevel.GROUP_MIGRATION - 1);
-    assertStays("feature level 10", "consumer", plain);
   }
 
   @Test
