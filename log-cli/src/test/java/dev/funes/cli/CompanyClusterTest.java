@@ -71,7 +71,7 @@ final class CompanyClusterTest {
           server-certificate: server.pem
           server-key: server.key
           server-ca: company.pem
-          tokens: %s
+          issuers: %s
         """
             .formatted(directory, nodes(), provider.settings());
     Path config = Files.writeString(directory.resolve("cluster.yaml"), yaml);

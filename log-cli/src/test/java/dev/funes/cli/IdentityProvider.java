@@ -40,9 +40,9 @@ final class IdentityProvider implements AutoCloseable {
     server.start();
   }
 
-  /** The value of {@code security.tokens}. */
+  /** The value of {@code security.issuers}. */
   String settings() {
-    return "{jwks: 'https://127.0.0.1:%d/keys', jwks-ca: company.pem, audience: funes, issuer: company}"
+    return "[{name: company, jwks: 'https://127.0.0.1:%d/keys', jwks-ca: company.pem, audience: funes, issuer: company, prefix: none, allow-local-users: true, allow-super-users: true}]"
         .formatted(server.getAddress().getPort());
   }
 

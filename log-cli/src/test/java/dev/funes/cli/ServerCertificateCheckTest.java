@@ -88,7 +88,7 @@ final class ServerCertificateCheckTest {
   @Test
   void aJwksUrlThatCannotBeUsedGivesAWarning() throws Exception {
     try (IdentityProvider provider = new IdentityProvider(company)) {
-      String config = CONFIG + "  tokens: " + provider.settings();
+      String config = CONFIG + "  issuers: " + provider.settings();
       assertThat(check(config).succeeded().err()).isEmpty();
       assertThat(check(config.replace("jwks-ca: company.pem,", "")).succeeded().err())
           .contains("failed the TLS handshake");

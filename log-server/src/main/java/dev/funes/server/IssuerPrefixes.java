@@ -24,12 +24,10 @@ record IssuerPrefixes(ConfigSection entry, List<IssuerSettings> earlier, Set<Str
   /** No node's name has a colon, so a token with a prefix cannot name a node. */
   private static final Pattern VALID = Pattern.compile("[a-z0-9][a-z0-9._:-]{0,30}:");
 
-  /** The default prefix is empty only for {@code security.tokens}, which may then name anyone. */
   IssuerNames read(String defaultPrefix) {
     String prefix = entry.has(SHARES) ? sharedPrefix() : ownPrefix(defaultPrefix);
-    boolean isOpen = defaultPrefix.isEmpty() && prefix.isEmpty();
     IssuerNames names =
-        new IssuerNames(prefix, entry.flag(LOCAL_USERS, isOpen), entry.flag(SUPER_USERS, isOpen));
+        new IssuerNames(prefix, entry.flag(LOCAL_USERS, false), entry.flag(SUPER_USERS, false));
     if (prefix.isEmpty() && !names.allowsLocalUsers()) {
       throw entry.problem(
           LOCAL_USERS,

@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses {@code security.tokens} and {@code security.issuers}. It opens no file. */
+/** Parses {@code security.issuers}. It opens no file. */
 final class IssuersSection {
   private static final int ISSUERS_MAX = 16;
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,30}");
@@ -38,7 +38,7 @@ final class IssuersSection {
   }
 
   /**
-   * Returns the issuer of {@code tokens}, if any, followed by those of the list.
+   * Returns the issuers in the order of the list.
    *
    * @param files resolves the path under a key
    */
@@ -48,10 +48,7 @@ final class IssuersSection {
       Path data,
       Set<String> superUsers) {
     IssuersSection reader = new IssuersSection(files, data, superUsers);
-    security.rejectEmpty("tokens", "set jwks and audience under it, or remove it");
-    if (security.has("tokens")) {
-      reader.add(security.section("tokens"), IssuerSettings.TOKENS);
-    }
+    RemovedTokensSetting.reject(security);
     security.rejectEmpty("issuers", "list issuers under it, or remove it");
     if (security.has("issuers")) {
       List<ConfigSection> entries = security.sections("issuers");
@@ -70,9 +67,7 @@ final class IssuersSection {
           "name",
           "must have 1 to 31 lower-case letters, digits and hyphens, was " + entry.shown("name"));
     }
-    if (name.equals(IssuerSettings.TOKENS)) {
-      throw entry.problem("name", "must not be 'tokens', which stands for 'security.tokens'");
-    }
+
     if (issuers.stream().anyMatch(other -> other.name().equals(name))) {
       throw entry.problem("name", "must be unique, but an earlier issuer is also named " + name);
     }
@@ -80,22 +75,18 @@ final class IssuersSection {
   }
 
   private void add(ConfigSection entry, String name) {
-    boolean isListed = !name.equals(IssuerSettings.TOKENS);
+
     IssuerSettings added =
         new IssuerSettings(
             name,
-            isListed ? entry.text("issuer") : entry.optionalText("issuer"),
+            entry.text("issuer"),
             keys(entry, name),
-            claims(entry, isListed),
-            new IssuerPrefixes(entry, issuers, superUsers).read(isListed ? name + ":" : ""));
+            claims(entry),
+            new IssuerPrefixes(entry, issuers, superUsers).read(name + ":"));
     entry.rejectUnknownKeys();
-    if (added.keys().url() != null && added.issuer() == null) {
-      throw entry.problem(
-          "jwks",
-          "is a URL, which requires 'issuer': a provider may sign for all its tenants with the same keys");
-    }
+
     for (IssuerSettings other : issuers) {
-      if (Objects.equals(other.issuer(), added.issuer())) {
+      if (other.issuer().equals(added.issuer())) {
         throw entry.problem(
             "issuer",
             "is the same as that of issuer %s; to accept several audiences, list them in one entry"
@@ -105,8 +96,7 @@ final class IssuersSection {
     issuers.add(added);
   }
 
-  /** In {@code tokens}, a dot in the principal's claim has always been a part of its name. */
-  private static ClaimSettings claims(ConfigSection entry, boolean isListed) {
+  private static ClaimSettings claims(ConfigSection entry) {
     String principal = Objects.requireNonNullElse(entry.optionalText("principal-claim"), "sub");
     String groups = entry.optionalText("groups-claim");
     return new ClaimSettings(
@@ -115,8 +105,8 @@ final class IssuersSection {
             : Set.of(entry.text("audience")),
         Objects.requireNonNullElse(
             entry.optionalText("audience-claim"), ClaimSettings.AUDIENCE_CLAIM_DEFAULT),
-        new ClaimPath(principal, isListed),
-        groups == null ? null : ClaimPath.nested(groups));
+        new ClaimPath(principal),
+        groups == null ? null : new ClaimPath(groups));
   }
 
   private static Set<String> audiences(ConfigSection entry) {

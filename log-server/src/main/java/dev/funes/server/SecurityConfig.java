@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * names need not exist until {@link #load} is called.
  *
  * @param superUsers the principals to which no access rule applies
- * @param issuers those of {@code issuers} and {@code tokens}; empty if the node accepts no tokens
+ * @param issuers empty if the node accepts no tokens
  * @param singleSignOn null if it is off
  */
 public record SecurityConfig(

@@ -83,7 +83,7 @@ final class SingleSignOnSection {
   }
 
   private static String issuerUrl(ConfigSection section, IssuerSettings issuer) {
-    String text = Objects.requireNonNullElse(issuer.issuer(), "");
+    String text = issuer.issuer();
     String start = "names an issuer whose 'issuer' ";
     URI url;
     try {

@@ -3,6 +3,7 @@ package dev.funes.server;
 import static dev.funes.server.security.SecureNodes.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.funes.security.token.ClaimPath;
 import dev.funes.security.token.ClaimSettings;
@@ -21,11 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The list {@code security.issuers}, alone and together with {@code security.tokens}. */
+/**
+ * The list {@code security.issuers}, and the error that leads to it from {@code security.tokens}.
+ */
 @SuppressWarnings("NullAway.Init") // JUnit and writeFiles() set the fields
 class IssuersSectionTest {
-  private static final String TOKENS = "tokens: {jwks: k, audience: a}";
 
   @TempDir static Path directory;
   private static SecureNodes nodes;
@@ -39,23 +42,63 @@ class IssuersSectionTest {
   void aListedIssuerHasItsNameAsItsPrefixAndNamesNobodyElse() throws IOException {
     List<IssuerSettings> issuers =
         read(
-            TOKENS,
             "issuers: [{name: staff, issuer: i, jwks: k, audience: [a, b], principal-claim: p.q, groups-claim: g.h}]");
 
-    assertThat(issuers)
-        .map(IssuerSettings::names)
-        .containsExactly(IssuerNames.SHARED, IssuerNames.under("staff:"));
+    assertThat(issuers).map(IssuerSettings::names).containsExactly(IssuerNames.under("staff:"));
     assertThat(issuers.getLast().claims())
         .isEqualTo(
-            new ClaimSettings(
-                Set.of("a", "b"), "aud", ClaimPath.nested("p.q"), ClaimPath.nested("g.h")));
+            new ClaimSettings(Set.of("a", "b"), "aud", new ClaimPath("p.q"), new ClaimPath("g.h")));
   }
 
   @Test
-  void tokensWithAPrefixAreAsConfinedAsAListedIssuer() throws IOException {
-    assertThat(read("tokens: {jwks: k, audience: a, prefix: 'sso:'}"))
-        .map(IssuerSettings::names)
-        .containsExactly(IssuerNames.under("sso:"));
+  void tokensIsRejectedWithAnEntryThatNamesTheSameUsers() throws IOException {
+    String message =
+        rejection(
+            "tokens: {issuer: 'https://id', jwks: 'k-{id}', audience: [a, \"b'c\"], principal-claim: 'null', groups-claim: ~}");
+    String replacement =
+        "issuers: [{name: default, issuer: 'https://id', jwks: 'k-{id}', audience: [a, 'b''c'], principal-claim: 'null', prefix: none, allow-local-users: true, allow-super-users: true}]";
+
+    assertThat(message)
+        .endsWith("cluster.yaml:12: 'security.tokens' was removed; replace it with " + replacement);
+    assertThat(read(replacement)).map(IssuerSettings::names).containsExactly(IssuerNames.SHARED);
+  }
+
+  @Test
+  void theReplacementOfTokensKeepsItsRestrictions() {
+    assertThat(rejection("tokens: {issuer: i, jwks: k, audience: a, prefix: 'sso:'}"))
+        .endsWith("audience: a, prefix: 'sso:'}]");
+    assertThat(rejection("tokens: {issuer: i, jwks: k, audience: a, allow-super-users: no}"))
+        .endsWith("prefix: none, allow-local-users: true, allow-super-users: no}]");
+  }
+
+  @Test
+  void theReplacementOfTokensListsWhatElseMustChange() {
+    assertThat(
+            rejection(
+                "tokens: {jwks: k, audience: a}",
+                "issuers: [{name: default, shares-names-with: tokens}]",
+                "single-sign-on: {issuer: tokens}"))
+        .contains(
+            "this first entry of 'security.issuers': {name: default-2, issuer: '', jwks: k,",
+            "set 'issuer' to the claim iss",
+            "to 'shares-names-with: default-2'",
+            "set 'security.single-sign-on.issuer' to default-2");
+    assertThat(rejection("tokens:")).contains("issuer: '', jwks: '', audience: ''");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'https://localhost/k?key=hunter2'",
+        "'https://a:hunter2@localhost/k'",
+        "'-----BEGIN PRIVATE KEY----- hunter2'",
+        "'{\"keys\": [{\"d\": \"hunter2\"}]}'",
+        "{keys: [{d: hunter2}]}"
+      })
+  void theReplacementOfTokensShowsNoSecret(String jwks) {
+    assertThat(rejection("tokens: {issuer: i, audience: a, secret: hunter2, jwks: " + jwks + "}"))
+        .contains("jwks: ''", "copy the value of 'jwks'")
+        .doesNotContain("hunter2");
   }
 
   @Test
@@ -70,17 +113,17 @@ class IssuersSectionTest {
   }
 
   @Test
-  void issuersWithOneUrlKeepSeparateCopiesAndTokensKeepsItsFormerFile() throws IOException {
+  void issuersWithOneUrlKeepSeparateCopies() throws IOException {
     String url = "https://localhost/keys";
     String keys = "jwks: '" + url + "', audience: a";
     UUID hash = UUID.nameUUIDFromBytes(url.getBytes(StandardCharsets.UTF_8));
 
     assertThat(
             read(
-                "tokens: {issuer: i, " + keys + "}",
-                "issuers: [{name: a, issuer: a, " + keys + "}]"))
+                "issuers: [{name: b, issuer: b, %1$s}, {name: a, issuer: a, %1$s}]"
+                    .formatted(keys)))
         .map(issuer -> issuer.keys().file().getFileName().toString())
-        .containsExactly("jwks-" + hash + ".json", "jwks-a-" + hash + ".json");
+        .containsExactly("jwks-b-" + hash + ".json", "jwks-a-" + hash + ".json");
   }
 
   @ParameterizedTest
@@ -92,7 +135,6 @@ class IssuersSectionTest {
           `` | 'security.issuers' has no value
           [{name: a, jwks: k, audience: a}] | missing 'security.issuers[0].issuer'
           [{name: A, issuer: a, jwks: k, audience: a}] | lower-case letters, digits and hyphens
-          [{name: tokens, issuer: a, jwks: k, audience: a}] | stands for 'security.tokens'
           [{name: a, issuer: a, jwks: k, audience: []}] | must be a list of at least one
           [{$A}, {$A}] | 'security.issuers[1].name' must be unique
           [{$A}, {name: b, issuer: a, jwks: k, audience: b}] | is the same as that of issuer a
@@ -101,16 +143,21 @@ class IssuersSectionTest {
           [{$A}, {$B, prefix: 'a:'}] | is 'a:', which overlaps with 'a:' of issuer a
           [{$A}, {$B, prefix: 'a:b:'}] | is 'a:b:', which overlaps with 'a:' of issuer a
           [{$A, prefix: 'b:x:'}, {$B}] | is 'b:', which overlaps with 'b:x:' of issuer a
-          [{$A, prefix: none, allow-local-users: true}] | is none, which overlaps with none of issuer tokens
-          [{$A, shares-names-with: tokens}] | 'security.issuers[0].allow-local-users' must be true
+          [{$A, prefix: none, allow-local-users: true}, {$B, prefix: none}] | is none, which overlaps with none of issuer a
+          [{$A, prefix: none, allow-local-users: true}, {$B, shares-names-with: a}] | 'security.issuers[1].allow-local-users' must be true
           [{$A, shares-names-with: b}, {$B}] | must name an earlier issuer
           [{$A}, {$B, shares-names-with: a, prefix: 'b:'}] | cannot be combined
           [{$A, prefix: 'ops:'}] | 'security.issuers[0].allow-super-users' must be set, because the super-user
           """)
   void anInvalidListIsRejected(String list, String message) {
-    assertThatThrownBy(() -> read(TOKENS, "issuers: " + list))
+    assertThatThrownBy(() -> read("issuers: " + list))
         .isInstanceOf(StartException.class)
         .hasMessageContainingAll("cluster.yaml:", message);
+  }
+
+  private static String rejection(String... entries) {
+    return String.valueOf(
+        catchThrowableOfType(StartException.class, () -> read(entries)).getMessage());
   }
 
   private static List<IssuerSettings> read(String... entries) throws IOException {

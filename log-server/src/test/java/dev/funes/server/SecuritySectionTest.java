@@ -66,7 +66,7 @@ class SecuritySectionTest {
             "tls-min-version: 1.2",
             "tls-mode: preferred",
             "audit-log: /var/log/audit-{id}.log",
-            "tokens: {jwks: keys.json, audience: a, issuer: i, algorithms: [PS256], principal-claim: email, audience-claim: client_id}");
+            "issuers: [{name: n, issuer: i, jwks: keys.json, audience: a, algorithms: [PS256], principal-claim: email, audience-claim: client_id}]");
 
     assertThat(config(section).security())
         .isEqualTo(
@@ -84,12 +84,11 @@ class SecuritySectionTest {
                 Path.of("/var/log/audit-2.log"),
                 List.of(
                     new IssuerSettings(
-                        "tokens",
+                        "n",
                         "i",
                         new KeySettings(nodes.file("keys.json"), null, Set.of("PS256")),
-                        new ClaimSettings(
-                            Set.of("a"), "client_id", ClaimPath.topLevel("email"), null),
-                        IssuerNames.SHARED))));
+                        new ClaimSettings(Set.of("a"), "client_id", new ClaimPath("email"), null),
+                        IssuerNames.under("n:")))));
   }
 
   @ParameterizedTest
@@ -103,20 +102,18 @@ class SecuritySectionTest {
           tls-min-version: 1.1 | 'security.tls-min-version' must be one of 1.3, 1.2
           audit-log: . | 'security.audit-log' must be a file
           client-ca: $CA | 'security.client-ca' must not use environment variables
-          tokens: | 'security.tokens' has no value
-          tokens: {jwks: k} | missing 'security.tokens.audience'
-          tokens: {jwks: 'https://localhost/k', audience: a} | is a URL, which requires 'issuer'
-          tokens: {jwks: 'http://login.invalid/k', audience: a} | must be an https URL
-          tokens: {jwks: 'https://a:b@localhost/k', audience: a} | without credentials
-          tokens: {jwks: 'https://localhost:70000/k', audience: a} | must be an https URL
-          tokens: {jwks: 'file:///k', audience: a} | must be an https URL
-          tokens: {jwks: 'https://localhost/k', jwks-refresh-millis: 5} | must be from 1000 to
-          tokens: {jwks: k, audience: a, jwks-ca: c} | 'security.tokens.jwks-ca' requires a URL
+          issuers: [{name: n, issuer: i, jwks: k}] | missing 'security.issuers[0].audience'
+          issuers: [{name: n, issuer: i, jwks: 'http://login.invalid/k', audience: a}] | must be an https URL
+          issuers: [{name: n, issuer: i, jwks: 'https://a:b@localhost/k', audience: a}] | without credentials
+          issuers: [{name: n, issuer: i, jwks: 'https://localhost:70000/k', audience: a}] | must be an https URL
+          issuers: [{name: n, issuer: i, jwks: 'file:///k', audience: a}] | must be an https URL
+          issuers: [{name: n, issuer: i, jwks: 'https://localhost/k', jwks-refresh-millis: 5}] | must be from 1000 to
+          issuers: [{name: n, issuer: i, jwks: k, audience: a, jwks-ca: c}] | 'security.issuers[0].jwks-ca' requires a URL
           server-key: k | 'security.server-key' requires 'server-certificate'
-          tokens: {jwks: k, audience: a, algorithms: [ES256, HS256]} | only the asymmetric algorithms
-          tokens: {jwks: k, audience: a, algorithms: [none]} | only the asymmetric algorithms
-          tokens: {jwks: k, audience: a, algorithms: []} | must be a list of at least one
-          tokens: {jwks: k, audience: a, isuer: i} | did you mean 'issuer'?
+          issuers: [{name: n, issuer: i, jwks: k, audience: a, algorithms: [ES256, HS256]}] | only the asymmetric algorithms
+          issuers: [{name: n, issuer: i, jwks: k, audience: a, algorithms: [none]}] | only the asymmetric algorithms
+          issuers: [{name: n, issuer: i, jwks: k, audience: a, algorithms: []}] | must be a list of at least one
+          issuers: [{name: n, issuer: i, jwks: k, audience: a, prefx: i}] | did you mean 'prefix'?
           """)
   void anInvalidOptionalKeyIsRejectedWithItsLine(String entry, String message) {
     assertThatThrownBy(() -> config(security(entry)))

@@ -32,10 +32,9 @@ final class TokenIssuer {
   private final Map<String, ECKey> keys = new HashMap<>();
 
   TokenIssuer() throws IOException, JOSEException {
-    this(null);
+    this("tests");
   }
 
-  /** The tokens have no claim {@code iss} if the issuer is null. */
   TokenIssuer(String issuer) throws IOException, JOSEException {
     this.issuer = issuer;
     file.toFile().deleteOnExit();

@@ -93,8 +93,7 @@ public final class NodeAuthenticator implements Authenticator, AutoCloseable {
     LoginAttempt attempt = new LoginAttempt(audit, connection, mechanism);
     if (issuers.isEmpty()) {
       return attempt.reject(
-          user,
-          "this node accepts no tokens: neither security.issuers nor security.tokens is configured");
+          user, "this node accepts no tokens: security.issuers is not configured");
     }
     // Parsing takes time too, so it runs on a login thread.
     return clock

@@ -25,10 +25,7 @@ public final class IssuerRules {
   public static List<Finding> check(List<IssuerSettings> issuers, SecurityView view) {
     FindingCollector findings = new FindingCollector();
     for (IssuerSettings issuer : issuers) {
-      String subject =
-          issuer.name().equals(IssuerSettings.TOKENS)
-              ? "'security.tokens'"
-              : "Issuer " + issuer.name();
+      String subject = "Issuer " + issuer.name();
       checkSettings(issuer, subject, findings);
       checkLocalUsers(issuer.names(), subject, view, findings);
     }
@@ -54,14 +51,6 @@ public final class IssuerRules {
                   .formatted(subject, claim))
           .advice(
               "Set 'principal-claim' to a permanent id, such as sub, and give access to groups through roles.");
-    }
-    if (issuer.issuer() == null) {
-      findings
-          .warning(
-              CODE,
-              subject
-                  + " has no 'issuer', so it accepts every tenant whose tokens have the same keys.")
-          .advice("Set 'issuer' to the value of the tokens' claim iss.");
     }
   }
 

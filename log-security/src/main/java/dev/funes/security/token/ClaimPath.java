@@ -6,21 +6,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The place of a claim in a token, such as {@code realm_access.roles}. Claim names may themselves
  * contain dots, so the longest name that leads to a value wins at each level.
- *
- * @param mayBeNested false if the whole text is the name of a top-level claim
  */
-public record ClaimPath(String text, boolean mayBeNested) {
-  public static ClaimPath nested(String text) {
-    return new ClaimPath(text, true);
-  }
-
-  public static ClaimPath topLevel(String name) {
-    return new ClaimPath(name, false);
-  }
-
+public record ClaimPath(String text) {
   /** Returns null if the claim is absent. */
   @Nullable Object find(Map<String, Object> claims) {
-    return mayBeNested ? find(claims, text) : claims.get(text);
+    return find(claims, text);
   }
 
   private static @Nullable Object find(Map<?, ?> claims, String path) {

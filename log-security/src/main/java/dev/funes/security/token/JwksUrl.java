@@ -54,12 +54,16 @@ public record JwksUrl(URI uri, @Nullable Path ca, long refreshMillis) {
 
   /**
    * The file for an issuer's last good keys. Each URL has its own, so a former provider is not
-   * trusted. That of {@code security.tokens} keeps the name under which earlier releases saved it.
+   * trusted.
    */
   public Path copyIn(Path directory, String issuerName) {
-    String owner = issuerName.equals(IssuerSettings.TOKENS) ? "" : issuerName + "-";
+
     return directory.resolve(
-        "jwks-" + owner + UUID.nameUUIDFromBytes(uri.toString().getBytes(UTF_8)) + ".json");
+        "jwks-"
+            + issuerName
+            + "-"
+            + UUID.nameUUIDFromBytes(uri.toString().getBytes(UTF_8))
+            + ".json");
   }
 
   /** Omits the query, which may hold a secret. */

@@ -47,25 +47,18 @@ public final class TokenIssuers {
   public TokenVerifier select(String token) throws InvalidTokenException {
     SignedJWT jwt = TokenVerifier.parse(token);
     String claimed = TokenVerifier.claimedIssuer(jwt);
-    TokenVerifier forAny = null;
     for (TokenVerifier verifier : verifiers) {
-      String issuer = verifier.settings().issuer();
-      if (issuer == null) {
-        forAny = verifier;
-      } else if (issuer.equals(claimed)) {
+      if (verifier.settings().issuer().equals(claimed)) {
         return verifier;
       }
     }
-    if (forAny == null) {
-      throw InvalidTokenException.otherIssuer().from(claimed);
-    }
-    return forAny;
+    throw InvalidTokenException.otherIssuer().from(claimed);
   }
 
   /** False if the key that signed this principal's token has been removed from its issuer's set. */
   public boolean hasKeyOf(Principal principal) {
     TokenVerifier verifier = find(principal.issuer());
-    // The node that forwarded the principal may be older, or know an issuer that this one does not.
+    // The node that forwarded the principal may have another name for its issuer.
     return verifier == null
         ? verifiers.stream().anyMatch(each -> each.hasKeyOf(principal))
         : verifier.hasKeyOf(principal);

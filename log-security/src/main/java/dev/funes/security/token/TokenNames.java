@@ -92,8 +92,9 @@ final class TokenNames {
         .collect(Collectors.joining());
   }
 
+  /** The keys of stored console sessions are derived from this text, so it must not change. */
   private static String text(@Nullable ClaimPath path) {
-    return path == null ? "" : (path.mayBeNested() ? "nested " : "top ") + path.text();
+    return path == null ? "" : "nested " + path.text();
   }
 
   private static List<?> values(ClaimPath path, Map<String, Object> claims)

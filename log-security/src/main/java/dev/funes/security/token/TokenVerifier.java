@@ -168,7 +168,7 @@ public final class TokenVerifier {
     if (!hasAudience(claims.getClaim(audienceClaim))) {
       throw new InvalidTokenException("is for another audience (claim " + audienceClaim + ")");
     }
-    if (settings.issuer() != null && !settings.issuer().equals(claims.getIssuer())) {
+    if (!settings.issuer().equals(claims.getIssuer())) {
       throw InvalidTokenException.otherIssuer();
     }
     String name = names.user(claims.getClaims());

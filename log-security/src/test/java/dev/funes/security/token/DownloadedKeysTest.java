@@ -144,7 +144,7 @@ final class DownloadedKeysTest {
 
   private DownloadedKeys open(String path) {
     JwksUrl url = url(path);
-    var settings = new KeySettings(url.copyIn(directory, "tokens"), url, Set.of("ES256"));
+    var settings = new KeySettings(url.copyIn(directory, "staff"), url, Set.of("ES256"));
     return new DownloadedKeys(settings, new JwksClient(url, Duration.ofSeconds(30)), nanos::get);
   }
 

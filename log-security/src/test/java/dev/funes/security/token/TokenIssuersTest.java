@@ -81,8 +81,7 @@ final class TokenIssuersTest {
 
   @Test
   void anIssuerWithoutAPrefixCannotNameTheUsersAndGroupsOfAnother() throws Exception {
-    IssuerSettings open = issuer("tokens", otherKey, IssuerNames.SHARED, "sub", "groups");
-    load(new IssuerSettings("tokens", null, open.keys(), open.claims(), open.names()), staff("g"));
+    load(issuer("any", otherKey, IssuerNames.SHARED, "sub", "groups"), staff("g"));
 
     Principal admin = verify(otherKey, "any", "'sub': 'admin', 'groups': ['ops', 'staff:ops']");
 
@@ -215,10 +214,7 @@ final class TokenIssuersTest {
         name,
         new KeySettings(file, null, Set.of("ES256")),
         new ClaimSettings(
-            Set.of("funes", "api://funes"),
-            "aud",
-            ClaimPath.nested(principal),
-            ClaimPath.nested(groups)),
+            Set.of("funes", "api://funes"), "aud", new ClaimPath(principal), new ClaimPath(groups)),
         names);
   }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TokenVerifierTest {
   private static final Instant NOW = Instant.ofEpochSecond(1_000);
   private static final String CLAIMS =
-      "{\"email\": \"zoë@example.net\", \"aud\": [\"x\", \"funes\"], \"exp\": 1001, \"nbf\": 1030}";
+      "{\"iss\": \"i\", \"email\": \"zoë@example.net\", \"aud\": [\"x\", \"funes\"], \"exp\": 1001, \"nbf\": 1030}";
 
   private static RSAKey key;
   @TempDir Path directory;
@@ -148,11 +148,11 @@ final class TokenVerifierTest {
         load(
             new IssuerSettings(
                 "cognito",
-                null,
+                "i",
                 standard.settings().keys(),
-                new ClaimSettings(Set.of("funes"), "client_id", ClaimPath.topLevel("email"), null),
+                new ClaimSettings(Set.of("funes"), "client_id", new ClaimPath("email"), null),
                 IssuerNames.SHARED));
-    String claims = "{\"email\": \"job\", \"client_id\": \"funes\", \"exp\": 1001}";
+    String claims = "{\"iss\": \"i\", \"email\": \"job\", \"client_id\": \"funes\", \"exp\": 1001}";
 
     assertThat(cognito.verify(sign(JWSAlgorithm.RS256, claims), NOW).name()).isEqualTo("job");
     assertThatThrownBy(() -> standard.verify(sign(JWSAlgorithm.RS256, claims), NOW))
@@ -177,7 +177,7 @@ final class TokenVerifierTest {
   private TokenVerifier load() {
     return load(
         IssuerSettings.of(
-            new TokenSettings(file(), Set.of("RS256", "PS256"), "funes", null, "email")));
+            new TokenSettings(file(), Set.of("RS256", "PS256"), "funes", "i", "email")));
   }
 
   private static TokenVerifier load(IssuerSettings settings) {

@@ -28,7 +28,7 @@ public final class ConfigSection {
   static final String EXTENSION_PREFIX = "x-";
 
   /** The key that results from a variable with a single underscore after a section. */
-  private static final String JOINED_KEY = "(nodes?|limits|security|tokens|object-store)-.*";
+  private static final String JOINED_KEY = "(nodes?|limits|security|object-store)-.*";
 
   /** A section takes far more memory than an alias that stands for it. */
   private static final int SECTIONS_MAX = 100_000;

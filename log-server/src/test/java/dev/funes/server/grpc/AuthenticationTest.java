@@ -247,7 +247,7 @@ final class AuthenticationTest {
   void anUnusableKeyFileStopsTheStart() throws IOException {
     SecurityConfig running = Objects.requireNonNull(CLUSTER.node(1).config().security());
     Path file = Files.writeString(files.resolve("keys.json"), "not JSON");
-    var tokens = new TokenSettings(file, TOKENS.algorithms(), "funes", null, "sub");
+    var tokens = new TokenSettings(file, TOKENS.algorithms(), "funes", "tests", "sub");
     var config =
         new SecurityConfig(
             running.tls(),

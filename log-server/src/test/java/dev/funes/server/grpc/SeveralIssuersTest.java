@@ -23,7 +23,6 @@ import dev.funes.proto.v1.AccountSettings;
 import dev.funes.proto.v1.AlterAccountsRequest;
 import dev.funes.security.Principal;
 import dev.funes.security.SecurityView;
-import dev.funes.security.token.IssuerSettings;
 import dev.funes.server.HostCheck;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.NodeInternals;
@@ -46,7 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that had passwords and {@code security.tokens} before it got a list of issuers. */
+/** A node that had passwords and an issuer without a prefix before it got further issuers. */
 @Tag("cluster")
 @SuppressWarnings("NullAway.Init") // start() sets the fields
 final class SeveralIssuersTest {
@@ -78,8 +77,12 @@ final class SeveralIssuersTest {
     provider.start();
     nodes = new SecureNodes(directory, 1);
     TestTokens.publish(nodes.file("old.json"), OLD_KEY);
-    String tokens = "tokens: {jwks: old.json, audience: funes}";
-    nodes.start(nodes.config(1, 1, SecureNodes.security(tokens)));
+    String first =
+"""
+issuers:
+    - {name: open, issuer: any, jwks: old.json, audience: funes, prefix: none, allow-local-users: true, allow-super-users: true}\
+""";
+    nodes.start(nodes.config(1, 1, SecureNodes.security(first)));
     SecureNodes.awaitHealthy(nodes.admin());
     try (Admin before = Admin.open(nodes.admin())) {
       before.security().createUser("staff:bob", PASSWORD);
@@ -87,12 +90,13 @@ final class SeveralIssuersTest {
 
     String issuers =
         """
-        issuers:
+        FIRST
             - {name: silent, issuer: silent, jwks: 'URL/silent', audience: funes}
             - {name: staff, issuer: staff, jwks: 'URL/staff', audience: funes, principal-claim: email}\
         """
+            .replace("FIRST", first)
             .replace("URL", "http://127.0.0.1:" + provider.getAddress().getPort());
-    config = nodes.config(1, 1, SecureNodes.security(tokens, issuers));
+    config = nodes.config(1, 1, SecureNodes.security(issuers));
     nodes.start(config);
     SecureNodes.awaitHealthy(nodes.admin());
     admin = Admin.open(nodes.admin());
@@ -107,7 +111,7 @@ final class SeveralIssuersTest {
   }
 
   @Test
-  void onlyTheFormerIssuerCanNameTheSuperUser() throws Exception {
+  void onlyTheIssuerWithoutAPrefixCanNameTheSuperUser() throws Exception {
     listUsers(withToken(OLD_KEY, "any", "admin"));
 
     assertDenied(withToken(STAFF_KEY, "staff", "admin"), "staff:admin");
@@ -192,7 +196,7 @@ final class SeveralIssuersTest {
     assertThat(logsIn(STAFF_KEY, validClaims().issuer("staff").claim("email", "ann"))).isTrue();
     assertThat(logsIn(STAFF_KEY, validClaims().issuer("staff").claim("email", "cy"))).isTrue();
     assertThat(logsIn(STAFF_KEY, validClaims().issuer("staff").claim("email", "bob"))).isFalse();
-    assertThat(logsIn(OLD_KEY, validClaims().audience("other"))).isFalse();
+    assertThat(logsIn(OLD_KEY, validClaims().issuer("any").audience("other"))).isFalse();
 
     assertThat(logins("accepted")).containsExactly(accepted.get(0), 0.0, accepted.get(2) + 2);
     assertThat(logins("rejected")).containsExactly(rejected.get(0) + 1, 0.0, rejected.get(2) + 1);
@@ -201,14 +205,11 @@ final class SeveralIssuersTest {
   @Test
   void doctorWarnsOfRiskySettings() {
     List<String> risks =
-        List.of(
-            "'security.tokens' has no prefix",
-            "'security.tokens' has no 'issuer'",
-            "Issuer staff takes user names from the claim email");
+        List.of("Issuer open has no prefix", "Issuer staff takes user names from the claim email");
     List<Finding> checks = checks("tokens");
 
-    assertThat(checks).hasSize(4).allMatch(check -> check.severity() == Severity.WARNING);
-    assertThat(checks.subList(0, 3))
+    assertThat(checks).hasSize(3).allMatch(check -> check.severity() == Severity.WARNING);
+    assertThat(checks.subList(0, 2))
         .zipSatisfy(risks, (check, risk) -> assertThat(check.text()).startsWith(risk));
     assertThat(checks.getLast().text()).endsWith("such as staff:bob.");
     assertThat(HostCheck.run(config))
@@ -252,7 +253,7 @@ final class SeveralIssuersTest {
 
   /** In the order of the configuration. */
   private static Stream<RequiredSearch> meters(String name) {
-    return Stream.of(IssuerSettings.TOKENS, "silent", "staff")
+    return Stream.of("open", "silent", "staff")
         .map(issuer -> broker().metrics().registry().get(name).tag("issuer", issuer));
   }
 

@@ -97,7 +97,8 @@ class ExpiredCredentialsClusterTest {
             directory,
             nodes,
             ClusterClock.HOLD,
-            "tokens: {issuer: tests, audience: funes, jwks: keys.json, algorithms: [ES256]}");
+            "issuers: [{name: tests, issuer: tests, audience: funes, jwks: keys.json, algorithms: [ES256],"
+                + " prefix: none, allow-local-users: true, allow-super-users: true}]");
   }
 
   private void assertAcceptsOnlyWhatLasts(int node, int endedDays, int lastingDays)

@@ -55,7 +55,8 @@ public final class TokenTarget implements FuzzTarget {
     try {
       JWKSet keys = new JWKSet(new ECKeyGenerator(Curve.P_256).keyID("k").generate());
       Path file = Files.writeString(Path.of("keys.json"), keys.toString());
-      var settings = new TokenSettings(file, Set.of("ES256"), "funes", null, "sub");
+      var settings =
+          new TokenSettings(file, Set.of("ES256"), "funes", "https://login.example.net", "sub");
       return TokenIssuers.load(List.of(IssuerSettings.of(settings)), Set.of());
     } catch (JOSEException e) {
       throw new IOException(e);

@@ -224,6 +224,7 @@ class HttpSecurityTest {
             new JWTClaimsSet.Builder()
                 .subject(user)
                 .audience("funes")
+                .issuer("tests")
                 .expirationTime(expiry)
                 .build());
     token.sign(new ECDSASigner(key));
@@ -236,7 +237,7 @@ class HttpSecurityTest {
       Path file = Files.createTempFile("funes-keys", ".json");
       file.toFile().deleteOnExit();
       Files.writeString(file, new JWKSet(key).toString());
-      return new TokenSettings(file, Set.of("ES256"), "funes", null, "sub");
+      return new TokenSettings(file, Set.of("ES256"), "funes", "tests", "sub");
     } catch (IOException | JOSEException e) {
       throw new IllegalStateException(e);
     }

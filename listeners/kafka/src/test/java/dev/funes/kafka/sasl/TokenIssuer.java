@@ -25,6 +25,7 @@ import java.util.Set;
 /** Signs tokens with its newest key, and publishes its keys in a temporary JWKS file. */
 public final class TokenIssuer {
   private static final String AUDIENCE = "funes";
+  private static final String ISSUER = "tests";
 
   private final Path file;
   private final List<ECKey> keys = new ArrayList<>();
@@ -40,7 +41,7 @@ public final class TokenIssuer {
   }
 
   public TokenSettings settings() {
-    return new TokenSettings(file, Set.of("ES256"), AUDIENCE, null, "sub");
+    return new TokenSettings(file, Set.of("ES256"), AUDIENCE, ISSUER, "sub");
   }
 
   synchronized void addKey() {
@@ -59,7 +60,7 @@ public final class TokenIssuer {
 
   public synchronized String token(String user, Instant expiry) {
     ECKey key = keys.getLast();
-    var claims = new JWTClaimsSet.Builder().subject(user).audience(AUDIENCE);
+    var claims = new JWTClaimsSet.Builder().subject(user).audience(AUDIENCE).issuer(ISSUER);
     SignedJWT jwt =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
