@@ -19,7 +19,8 @@ import com.nimbusds.oauth2.sdk.token.AccessToken;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.oauth2.sdk.token.Tokens;
 import dev.funes.security.device.DeviceFlowException.Kind;
-import dev.funes.security.oidc.ProviderHttp;
+import dev.funes.security.oidc.OpenIdProvider;
+import dev.funes.security.token.ProviderHttp;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -88,7 +89,7 @@ public final class DeviceFlow {
   }
 
   DeviceFlow(String issuer, String clientId, HTTPRequestSender http, InstantSource clock) {
-    this.provider = new ProviderCalls(issuer, http);
+    this.provider = new ProviderCalls(new OpenIdProvider(issuer, http));
     this.client = new ClientID(clientId);
     this.clock = clock;
   }

@@ -4,61 +4,38 @@ import com.nimbusds.oauth2.sdk.ErrorObject;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.as.AuthorizationServerMetadata;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
-import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.funes.security.device.DeviceFlowException.Kind;
-import dev.funes.security.token.JwksUrl;
-import java.io.IOException;
+import dev.funes.security.oidc.OpenIdProvider;
+import dev.funes.security.oidc.OpenIdProvider.Parser;
+import dev.funes.security.oidc.ProviderException;
 import java.net.URI;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to one provider, and explains their failures. Thread-safe. */
-record ProviderCalls(String issuer, HTTPRequestSender http) {
-  private static final int TOO_MANY_REQUESTS = 429;
-
-  /** One of Nimbus' parsers. */
-  @FunctionalInterface
-  interface Parser<T> {
-    T parse(HTTPResponse response) throws ParseException;
-  }
-
+record ProviderCalls(OpenIdProvider provider) {
   AuthorizationServerMetadata discover() throws DeviceFlowException {
-    URI document = URI.create(issuer.replaceFirst("/$", "") + "/.well-known/openid-configuration");
-    HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, document));
-    var metadata =
-        parse(
-            "the discovery request",
-            response,
-            body -> AuthorizationServerMetadata.parse(body.getBody()));
-    if (!metadata.getIssuer().getValue().equals(issuer)) {
-      throw failure(Kind.INVALID, "names another issuer: " + metadata.getIssuer());
+    try {
+      return provider.discover(response -> AuthorizationServerMetadata.parse(response.getBody()));
+    } catch (ProviderException e) {
+      throw failure(e);
     }
-    return metadata;
   }
 
-  /** Checks that what is sent to a URL is as well protected as a request to the issuer. */
   URI checked(String name, @Nullable URI url) throws DeviceFlowException {
-    if (url == null) {
-      throw failure(Kind.INVALID, "has no " + name + ", which the device flow needs");
-    }
     try {
-      URI parsed = JwksUrl.parse(url.toASCIIString());
-      if ("https".equalsIgnoreCase(parsed.getScheme()) || issuer.startsWith("http:")) {
-        return parsed;
-      }
-    } catch (IllegalArgumentException _) {
-      // Reported below.
+      return provider.checked(name, url);
+    } catch (ProviderException e) {
+      throw failure(e);
     }
-    throw failure(Kind.INVALID, "has a " + name + " that is not an https URL");
   }
 
   HTTPResponse send(HTTPRequest request) throws DeviceFlowException {
-    request.setAccept("application/json");
     try {
-      return request.send(http);
-    } catch (IOException e) {
-      throw failure(Kind.UNAVAILABLE, String.valueOf(e.getMessage()));
+      return provider.send(request);
+    } catch (ProviderException e) {
+      throw failure(e);
     }
   }
 
@@ -77,12 +54,13 @@ record ProviderCalls(String issuer, HTTPRequestSender http) {
     if (response.indicatesSuccess()) {
       return;
     }
-    int status = response.getStatusCode();
-    if (status >= HTTPResponse.SC_SERVER_ERROR || status == TOO_MANY_REQUESTS) {
-      throw failure(Kind.UNAVAILABLE, "is unavailable (HTTP " + status + ")");
+    try {
+      OpenIdProvider.requireAvailable(response);
+    } catch (ProviderException e) {
+      throw failure(e);
     }
     ErrorObject error = ErrorObject.parse(response);
-    String code = Objects.requireNonNullElse(error.getCode(), "HTTP " + status);
+    String code = Objects.requireNonNullElse(error.getCode(), "HTTP " + response.getStatusCode());
     String description = error.getDescription() == null ? "" : " (" + error.getDescription() + ")";
     throw failure(Kind.INVALID, "rejected " + request + ": " + code + description);
   }
@@ -94,7 +72,12 @@ record ProviderCalls(String issuer, HTTPRequestSender http) {
         : Objects.requireNonNullElse(ErrorObject.parse(response).getCode(), "");
   }
 
+  private DeviceFlowException failure(ProviderException e) {
+    return failure(e.isOutage() ? Kind.UNAVAILABLE : Kind.INVALID, String.valueOf(e.getMessage()));
+  }
+
   DeviceFlowException failure(Kind kind, String problem) {
-    return new DeviceFlowException(kind, "the identity provider " + issuer + " " + problem);
+    return new DeviceFlowException(
+        kind, "the identity provider " + provider.issuer() + " " + problem);
   }
 }

@@ -22,6 +22,7 @@ import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.funes.security.token.ProviderHttp;
 import dev.funes.security.token.TokenIssuers;
 import dev.funes.time.ClusterTime;
 import java.io.IOException;
@@ -85,7 +86,7 @@ public final class OpenIdClient {
     this.clientId = new ClientID(settings.clientId());
     this.clock = clock;
     this.http = new ProviderHttp(settings.ca(), CALL_TIME_MAX);
-    this.discovery = new ProviderDiscovery(settings.issuer(), http);
+    this.discovery = new ProviderDiscovery(new OpenIdProvider(settings.issuer(), http));
     this.idTokens =
         new IdTokens(settings, issuers.named(settings.issuerName()).orElseThrow(), clock);
   }

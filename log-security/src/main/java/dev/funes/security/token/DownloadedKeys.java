@@ -32,7 +32,8 @@ final class DownloadedKeys implements KeySource {
   static final int WAITING_MAX = 1_024;
 
   private final KeySettings settings;
-  private final JwksClient client;
+  private final JwksUrl url;
+  private final Duration timeout;
   private final LongSupplier nanoTime;
   private volatile List<SigningKey> keys = List.of();
   private volatile @Nullable String problem;
@@ -51,9 +52,10 @@ final class DownloadedKeys implements KeySource {
   private long lastEndNanos;
 
   /** Downloads nothing before the first call of {@link #poll} or {@link #refresh}. */
-  DownloadedKeys(KeySettings settings, JwksClient client, LongSupplier nanoTime) {
+  DownloadedKeys(KeySettings settings, JwksUrl url, Duration timeout, LongSupplier nanoTime) {
     this.settings = settings;
-    this.client = client;
+    this.url = url;
+    this.timeout = timeout;
     this.nanoTime = nanoTime;
     this.lastEndNanos = nanoTime.getAsLong() - refreshNanos();
   }
@@ -100,10 +102,10 @@ final class DownloadedKeys implements KeySource {
 
   private void download() {
     try {
-      String downloaded = client.download();
-      use(downloaded, client.url().toString());
+      String downloaded = url.download(timeout);
+      use(downloaded, url.toString());
       if (problem != null) {
-        LOG.info("{} is available again", client.url());
+        LOG.info("{} is available again", url);
       }
       problem = null;
       synchronized (saving) {
@@ -113,7 +115,7 @@ final class DownloadedKeys implements KeySource {
       if (text == null && problem == null) {
         useSavedCopy();
       }
-      String found = client.url() + " " + e.getMessage();
+      String found = url + " " + e.getMessage();
       if (!found.equals(problem)) {
         LOG.warn("keeping the previous {} token keys: {}", keys.size(), found);
       }
@@ -164,6 +166,6 @@ final class DownloadedKeys implements KeySource {
   }
 
   private long refreshNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(client.url().refreshMillis());
+    return TimeUnit.MILLISECONDS.toNanos(url.refreshMillis());
   }
 }

@@ -2,11 +2,18 @@ package dev.funes.security.token;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +71,31 @@ public record JwksUrl(URI uri, @Nullable Path ca, long refreshMillis) {
             + "-"
             + UUID.nameUUIDFromBytes(uri.toString().getBytes(UTF_8))
             + ".json");
+  }
+
+  /** Returns the key set. Blocks. */
+  String download(Duration timeout) throws KeySetException {
+    HttpRequest request =
+        HttpRequest.newBuilder(uri)
+            .header("Accept", "application/jwk-set+json, application/json")
+            .build();
+    HttpResponse<byte[]> response;
+    try {
+      response =
+          new ProviderHttp(ca, timeout)
+              .send(request, BodyHandlers.ofByteArray(), KeySets.BYTES_MAX);
+    } catch (IOException e) {
+      throw new KeySetException(
+          e.getMessage() + (e.getCause() instanceof SSLException ? "; check jwks-ca" : ""));
+    }
+    if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+      boolean redirects = response.headers().firstValue("Location").isPresent();
+      throw new KeySetException(
+          "responded with HTTP "
+              + response.statusCode()
+              + (redirects ? "; configure the URL that it redirects to" : ""));
+    }
+    return KeySets.decode(response.body());
   }
 
   /** Omits the query, which may hold a secret. */

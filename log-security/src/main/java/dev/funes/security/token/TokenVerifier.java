@@ -83,7 +83,7 @@ public final class TokenVerifier {
     if (url.ca() != null) {
       var _ = Pem.certificates(url.ca());
     }
-    return new DownloadedKeys(keys, new JwksClient(url, DOWNLOAD_TIMEOUT), System::nanoTime);
+    return new DownloadedKeys(keys, url, DOWNLOAD_TIMEOUT, System::nanoTime);
   }
 
   /**
@@ -95,7 +95,7 @@ public final class TokenVerifier {
       return Optional.empty();
     }
     try {
-      String text = new JwksClient(url, DOWNLOAD_TIMEOUT).download();
+      String text = url.download(DOWNLOAD_TIMEOUT);
       if (KeySets.parse(text, url.toString(), keys).isEmpty()) {
         throw KeySets.noUsableKey(keys);
       }

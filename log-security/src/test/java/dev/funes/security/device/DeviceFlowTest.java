@@ -92,15 +92,18 @@ class DeviceFlowTest implements DeviceFlow.User {
     assertThat(events.getFirst()).isEqualTo("https://id.test/go A?[2J???B");
     assertFails(() -> logIn(TOKENS.replace("'a'", "'a\\u001bc'")), Kind.INVALID, "not a bearer");
     discovery = discovery.replace("'https://id.test',", "'https://id.test/\\u202e',");
-    assertFails(this::logIn, Kind.INVALID, "names another issuer: https://id.test/?");
+    assertFails(
+        this::logIn,
+        Kind.INVALID,
+        "names another issuer in its discovery document: https://id.test/?");
   }
 
   @Test
   void nothingIsSentWithoutTls() {
     code = code.replace("https:", "http:");
-    assertFails(this::logIn, Kind.INVALID, "verification_uri that is not an https URL");
+    assertFails(this::logIn, Kind.INVALID, "verification_uri must be an https URL");
     discovery = discovery.replace("https://id.test/token", "http://localhost/token");
-    assertFails(() -> flow.refresh("r"), Kind.INVALID, "token_endpoint that is not an https URL");
+    assertFails(() -> flow.refresh("r"), Kind.INVALID, "token_endpoint must be an https URL");
     assertThat(sent).doesNotContainKey("refresh_token");
   }
 
@@ -110,7 +113,7 @@ class DeviceFlowTest implements DeviceFlow.User {
     discovery = discovery.replace("device_authorization", "other");
     assertFails(this::logIn, Kind.INVALID, "has no device_authorization_endpoint");
     discovery = "200 <html>";
-    assertFails(this::logIn, Kind.INVALID, "invalid response to the discovery request");
+    assertFails(this::logIn, Kind.INVALID, "has an invalid discovery document");
   }
 
   @Test

@@ -108,7 +108,7 @@ final class DownloadedKeysTest {
 
   @Test
   void aResponseThatStallsTimesOut() {
-    assertThatThrownBy(new JwksClient(url("/stalled"), Duration.ofMillis(300))::download)
+    assertThatThrownBy(() -> url("/stalled").download(Duration.ofMillis(300)))
         .hasMessage("did not respond within 300 ms");
   }
 
@@ -145,7 +145,7 @@ final class DownloadedKeysTest {
   private DownloadedKeys open(String path) {
     JwksUrl url = url(path);
     var settings = new KeySettings(url.copyIn(directory, "staff"), url, Set.of("ES256"));
-    return new DownloadedKeys(settings, new JwksClient(url, Duration.ofSeconds(30)), nanos::get);
+    return new DownloadedKeys(settings, url, Duration.ofSeconds(30), nanos::get);
   }
 
   private JwksUrl url(String path) {

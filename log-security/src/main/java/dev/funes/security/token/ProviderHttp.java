@@ -1,4 +1,4 @@
-package dev.funes.security.oidc;
+package dev.funes.security.token;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequestSender;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -30,8 +31,8 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the SDK's requests, within limits of time and size that its own client lacks. It follows no
- * redirect. Thread-safe.
+ * Sends requests to an identity provider, within limits of time and size that the client of Nimbus'
+ * SDK lacks. It follows no redirect. Thread-safe.
  *
  * @param authorities those of the provider's certificate; none for those of the JVM
  */
@@ -44,11 +45,6 @@ public record ProviderHttp(Supplier<List<X509Certificate>> authorities, Duration
     this(() -> ca == null ? List.of() : Pem.certificates(ca), timeout);
   }
 
-  /**
-   * Blocks. Requests are rare, so each has its own connection and reads the CA file again.
-   *
-   * @throws IOException with a message that continues the provider's name
-   */
   @Override
   public HTTPResponse send(ReadOnlyHTTPRequest request) throws IOException {
     String body = request.getBody();
@@ -61,14 +57,21 @@ public record ProviderHttp(Supplier<List<X509Certificate>> authorities, Duration
         .getHeaderMap()
         .forEach((name, values) -> values.forEach(value -> builder.header(name, value)));
     builder.setHeader("Accept", "application/json");
+    return convert(send(builder.build(), BodyHandlers.ofString(), RESPONSE_BYTES_MAX));
+  }
+
+  /**
+   * Blocks. Requests are rare, so each has its own connection and reads the CA file again.
+   *
+   * @throws IOException with a message that continues the provider's name
+   */
+  <T> HttpResponse<T> send(HttpRequest request, BodyHandler<T> body, int bytesMax)
+      throws IOException {
     HttpClient client = newClient();
     try {
-      return convert(
-          client
-              .sendAsync(
-                  builder.build(),
-                  BodyHandlers.limiting(BodyHandlers.ofString(), RESPONSE_BYTES_MAX))
-              .get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+      return client
+          .sendAsync(request, BodyHandlers.limiting(body, bytesMax))
+          .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw explained(Objects.requireNonNullElse(e.getCause(), e));
     } catch (TimeoutException e) {
