@@ -57,6 +57,11 @@ public final class BrowserSecret {
     return encode(derive(purpose));
   }
 
+  /** Names the session of this secret. Neither the name nor the duration of a lookup reveals it. */
+  public String sessionId() {
+    return deriveText("id");
+  }
+
   private static String encode(byte[] bytes) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
   }

@@ -1,52 +1,34 @@
 package dev.funes.http.session;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.sso.SsoSessions;
+import dev.funes.http.web.HttpCaller;
+import dev.funes.http.web.WebRequest;
+import dev.funes.http.web.WebResponse;
 import dev.funes.security.Principal;
+import dev.funes.security.oidc.BrowserSecret;
+import dev.funes.security.oidc.SignOnException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The console sessions of one node. Those from a password or a token are in its memory, where a new
- * one displaces the oldest. Thread-safe.
+ * Finds, replaces and ends the console session of a browser, which its cookies name. One from a
+ * password or a token is in {@link MemorySessions}, and one from single sign-on in {@link
+ * SsoSessions}. Thread-safe, and its methods may block.
  */
 public final class ConsoleSessions {
-  static final Duration LIFETIME = Duration.ofHours(12);
-  static final int COUNT_MAX = 10_000;
-  static final int COUNT_PER_PRINCIPAL_MAX = 100;
-
-  private static final int SECRET_BYTES = 32;
-
-  private record Session(Principal principal, long endMillis) {}
-
   private final int nodeId;
-  private final InstantSource clock;
-  private final Predicate<Principal> isRevoked;
+  private final MemorySessions memory;
   private final @Nullable SsoSessions sso;
-  private final SecureRandom random = new SecureRandom();
 
-  /** Keyed by a hash, so that the duration of a lookup reveals nothing about a secret. */
-  private final SequencedMap<String, Session> sessions = new LinkedHashMap<>();
-
-  ConsoleSessions(
-      int nodeId, InstantSource clock, Predicate<Principal> isRevoked, @Nullable SsoSessions sso) {
+  private ConsoleSessions(int nodeId, MemorySessions memory, @Nullable SsoSessions sso) {
     this.nodeId = nodeId;
-    this.clock = clock;
-    this.isRevoked = isRevoked;
+    this.memory = memory;
     this.sso = sso;
   }
 
@@ -54,8 +36,7 @@ public final class ConsoleSessions {
     Broker broker = node.broker();
     return new ConsoleSessions(
         broker.topology().report().getNodeId(),
-        node.clock().steady(),
-        broker.authenticator()::isRevoked,
+        new MemorySessions(node.clock().steady(), broker.authenticator()::isRevoked),
         SsoSessions.of(node).orElse(null));
   }
 
@@ -76,47 +57,73 @@ public final class ConsoleSessions {
     return nodeId;
   }
 
-  /** Returns the secret of a new session. */
-  synchronized String open(Principal principal) {
-    List<String> own =
-        sessions.entrySet().stream()
-            .filter(each -> each.getValue().principal.name().equals(principal.name()))
-            .map(Map.Entry::getKey)
-            .toList();
-    if (own.size() >= COUNT_PER_PRINCIPAL_MAX) {
-      sessions.remove(own.getFirst());
-    } else if (sessions.size() >= COUNT_MAX) {
-      sessions.pollFirstEntry();
-    }
-    byte[] bytes = new byte[SECRET_BYTES];
-    random.nextBytes(bytes);
-    String secret = HexFormat.of().formatHex(bytes);
-    sessions.put(hash(secret), new Session(principal, clock.millis() + LIFETIME.toMillis()));
-    return secret;
+  /** True if the request has the cookie of a session, which may have ended. */
+  boolean hasCookie(List<Map.Entry<String, String>> headers) {
+    return SessionCookie.ofNode(nodeId, headers).isSent() || hasSsoCookie(headers);
   }
 
-  /** Returns null if the session does not exist or has ended. */
-  synchronized @Nullable Principal find(String secret) {
-    Session session = sessions.get(hash(secret));
-    if (session != null
-        && clock.millis() < session.endMillis
-        && !isRevoked.test(session.principal)) {
-      return session.principal;
+  boolean hasSsoCookie(List<Map.Entry<String, String>> headers) {
+    return ssoSecret(headers) != null;
+  }
+
+  /** Returns null unless a cookie belongs to a session that has not ended. */
+  @Nullable HttpCaller find(List<Map.Entry<String, String>> headers, BrokerConnection connection)
+      throws SignOnException {
+    BrowserSecret shared = ssoSecret(headers);
+    if (sso != null && shared != null && sso.find(shared, connection) instanceof Principal user) {
+      return new HttpCaller(connection, true, user, () -> sso.isRevoked(shared, user, connection));
     }
-    end(secret);
+    BrowserSecret own = SessionCookie.ofNode(nodeId, headers).secret().orElse(null);
+    if (own != null && memory.find(own) instanceof Principal user) {
+      return new HttpCaller(connection, true, user, () -> memory.find(own) == null);
+    }
     return null;
   }
 
-  synchronized void end(String secret) {
-    sessions.remove(hash(secret));
+  /** Replaces the request's sessions with one in this node's memory, and sets the cookies. */
+  WebResponse.Full logIn(WebRequest request, Principal principal, WebResponse.Full response) {
+    endReplaced(request);
+    return withCookies(
+        request,
+        response,
+        SessionCookie.ofNode(nodeId, request.headers())
+            .set(memory.open(principal), MemorySessions.LIFETIME));
   }
 
-  private static String hash(String secret) {
+  /**
+   * Ends the request's sessions, and clears the cookies. After a failure, the user can try again.
+   */
+  WebResponse.Full logOut(WebRequest request) throws SignOnException {
+    end(request);
+    return withCookies(
+        request, WebResponse.noContent(), SessionCookie.ofNode(nodeId, request.headers()).clear());
+  }
+
+  /** Ends the sessions of a request that has logged in again. */
+  void endReplaced(WebRequest request) {
     try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(digest.digest(secret.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("expected SHA-256 in every JDK", e);
+      end(request);
+    } catch (SignOnException _) {
+      // The new login must not fail for it, and the browser drops the only copy of the secret.
     }
+  }
+
+  private void end(WebRequest request) throws SignOnException {
+    SessionCookie.ofNode(nodeId, request.headers()).secret().ifPresent(memory::end);
+    if (sso != null && ssoSecret(request.headers()) instanceof BrowserSecret secret) {
+      sso.end(secret);
+    }
+  }
+
+  /** Sets this node's cookie, and clears that of single sign-on, which would take precedence. */
+  private WebResponse.Full withCookies(WebRequest request, WebResponse.Full response, String own) {
+    WebResponse.Full withOwn = response.withCookie(own);
+    return sso == null
+        ? withOwn
+        : withOwn.withCookie(SessionCookie.ofSso(sso.settings(), request.headers()).clear());
+  }
+
+  private @Nullable BrowserSecret ssoSecret(List<Map.Entry<String, String>> headers) {
+    return sso == null ? null : SessionCookie.ofSso(sso.settings(), headers).secret().orElse(null);
   }
 }

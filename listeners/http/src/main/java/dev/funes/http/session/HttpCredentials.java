@@ -1,17 +1,14 @@
 package dev.funes.http.session;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.ConnectionLogins;
-import dev.funes.http.sso.SsoSessions;
 import dev.funes.http.web.HttpCaller;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.WebRequest;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.security.Principal;
-import dev.funes.security.oidc.BrowserSecret;
 import dev.funes.security.oidc.SignOnException;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.ssl.SslHandler;
@@ -57,7 +54,7 @@ public final class HttpCredentials {
     if (ofSession != null) {
       return ofSession;
     }
-    if ((secret(headers) != null || ssoSecret(headers) != null) && !client.hasCertificate()) {
+    if (sessions.hasCookie(headers.entries()) && !client.hasCertificate()) {
       return caller(logins.reject(SessionRoutes.MECHANISM, "the session has ended; log in again"));
     }
     return caller(logins.ofCertificate(tls.engine().getSession()));
@@ -68,7 +65,9 @@ public final class HttpCredentials {
     HttpCaller unknown =
         new HttpCaller(client.connection(), client.tls() != null, null, () -> false);
     // A session of single sign-on can wait for the provider, which files and logins must not.
-    if (ssoSecret(headers) != null && client.tls() != null && !SessionRoutes.reportsCaller(route)) {
+    if (sessions.hasSsoCookie(headers.entries())
+        && client.tls() != null
+        && !SessionRoutes.reportsCaller(route)) {
       return unknown;
     }
     try {
@@ -94,40 +93,11 @@ public final class HttpCredentials {
 
   /** Returns null unless a cookie belongs to a session that has not ended. */
   private @Nullable HttpCaller ofSession(HttpHeaders headers) {
-    BrowserSecret ssoSecret = ssoSecret(headers);
-    HttpCaller shared = ssoSecret == null ? null : ofSso(sessions.sso().orElseThrow(), ssoSecret);
-    String secret = secret(headers);
-    if (shared != null || secret == null) {
-      return shared;
-    }
-    Principal principal = sessions.find(secret);
-    return principal == null
-        ? null
-        : new HttpCaller(client.connection(), true, principal, () -> sessions.find(secret) == null);
-  }
-
-  private @Nullable HttpCaller ofSso(SsoSessions sso, BrowserSecret secret) {
-    BrokerConnection connection = client.connection();
     try {
-      Principal principal = sso.find(secret, connection);
-      return principal == null
-          ? null
-          : new HttpCaller(
-              connection, true, principal, () -> sso.isRevoked(secret, principal, connection));
+      return sessions.find(headers.entries(), client.connection());
     } catch (SignOnException e) {
       throw SsoRoutes.problem(e);
     }
-  }
-
-  private @Nullable BrowserSecret ssoSecret(HttpHeaders headers) {
-    return sessions
-        .sso()
-        .flatMap(sso -> SessionCookie.ofSso(sso.settings(), headers.entries()).browserSecret())
-        .orElse(null);
-  }
-
-  private @Nullable String secret(HttpHeaders headers) {
-    return SessionCookie.ofNode(sessions.nodeId(), headers.entries()).secret().orElse(null);
   }
 
   private HttpCaller caller(CompletableFuture<Principal> login) {

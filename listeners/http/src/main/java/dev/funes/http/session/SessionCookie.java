@@ -48,8 +48,17 @@ final class SessionCookie {
     return new SessionCookie("login", port(settings), headers);
   }
 
+  /** True if the request has the cookie, whatever its value. */
+  boolean isSent() {
+    return value().isPresent();
+  }
+
   /** The secret that the request carries. */
-  Optional<String> secret() {
+  Optional<BrowserSecret> secret() {
+    return value().flatMap(BrowserSecret::parse);
+  }
+
+  private Optional<String> value() {
     return values(headers, "Cookie")
         .flatMap(header -> Stream.of(header.split(";")))
         .map(String::strip)
@@ -58,13 +67,9 @@ final class SessionCookie {
         .findFirst();
   }
 
-  Optional<BrowserSecret> browserSecret() {
-    return secret().flatMap(BrowserSecret::parse);
-  }
-
   /** The value of a Set-Cookie header. */
-  String set(String secret, Duration lifetime) {
-    return name + "=" + secret + ATTRIBUTES + Math.ceilDiv(lifetime.toMillis(), 1_000);
+  String set(BrowserSecret secret, Duration lifetime) {
+    return name + "=" + secret.text() + ATTRIBUTES + Math.ceilDiv(lifetime.toMillis(), 1_000);
   }
 
   String clear() {

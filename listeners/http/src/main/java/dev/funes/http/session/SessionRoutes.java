@@ -4,13 +4,11 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.NodeSecurity;
-import dev.funes.http.sso.SsoSessions;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.HttpRoute;
 import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
 import dev.funes.security.Principal;
-import dev.funes.security.oidc.BrowserSecret;
 import dev.funes.security.oidc.SignOnException;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,18 +69,7 @@ public final class SessionRoutes {
       throw HttpProblem.of(BrokerErrors.unauthenticated(HttpCredentials.TLS_ONLY));
     }
     Principal principal = verify(request, request.json(Login.class));
-    SessionCookie cookie = cookie(request);
-    cookie.secret().ifPresent(sessions::end);
-    WebResponse.Full response =
-        status(request, principal)
-            .withCookie(cookie.set(sessions.open(principal), ConsoleSessions.LIFETIME));
-    SsoSessions sso = sessions.sso().orElse(null);
-    if (sso == null) {
-      return response;
-    }
-    SessionCookie shared = SessionCookie.ofSso(sso.settings(), request.headers());
-    SsoRoutes.endReplaced(sso, shared);
-    return response.withCookie(shared.clear());
+    return sessions.logIn(request, principal, status(request, principal));
   }
 
   private Principal verify(WebRequest request, Login login) {
@@ -103,23 +90,11 @@ public final class SessionRoutes {
 
   private WebResponse logOut(WebRequest request) {
     request.allowQuery();
-    SessionCookie cookie = cookie(request);
-    cookie.secret().ifPresent(sessions::end);
-    WebResponse.Full response = WebResponse.noContent().withCookie(cookie.clear());
-    SsoSessions sso = sessions.sso().orElse(null);
-    if (sso == null) {
-      return response;
-    }
-    SessionCookie shared = SessionCookie.ofSso(sso.settings(), request.headers());
-    BrowserSecret secret = shared.browserSecret().orElse(null);
     try {
-      if (secret != null) {
-        sso.end(secret);
-      }
+      return sessions.logOut(request);
     } catch (SignOnException e) {
-      throw SsoRoutes.problem(e); // The browser keeps the cookie, so the user can try again.
+      throw SsoRoutes.problem(e);
     }
-    return response.withCookie(shared.clear());
   }
 
   private WebResponse.Full status(WebRequest request, @Nullable Principal principal) {
@@ -131,9 +106,5 @@ public final class SessionRoutes {
             secure && broker.nodeSecurity().filter(NodeSecurity::acceptsTokens).isPresent(),
             secure && sessions.sso().isPresent(),
             sessions.nodeId()));
-  }
-
-  private SessionCookie cookie(WebRequest request) {
-    return SessionCookie.ofNode(sessions.nodeId(), request.headers());
   }
 }

@@ -64,11 +64,11 @@ final class SsoRoutes {
     String consoleUrl = required("consoleUrl", request.json(Start.class).consoleUrl);
     SessionCookie cookie = SessionCookie.ofSsoLogins(sso.settings(), request.headers());
     // The logins of a browser share its secret, so that one in another tab can still finish.
-    BrowserSecret browser = cookie.browserSecret().orElseGet(BrowserSecret::random);
+    BrowserSecret browser = cookie.secret().orElseGet(BrowserSecret::random);
     try {
       String url = sso.start(browser, consoleUrl, request.caller().connection()).toString();
       return WebResponse.json(new Started(url))
-          .withCookie(cookie.set(browser.text(), OpenIdClient.LOGIN_TIME_MAX));
+          .withCookie(cookie.set(browser, OpenIdClient.LOGIN_TIME_MAX));
     } catch (SignOnException e) {
       throw problem(e);
     }
@@ -78,29 +78,16 @@ final class SsoRoutes {
     SsoSessions sso = overTls(request);
     String url = required("callbackUrl", request.json(Finish.class).callbackUrl);
     BrowserSecret browser =
-        SessionCookie.ofSsoLogins(sso.settings(), request.headers()).browserSecret().orElse(null);
+        SessionCookie.ofSsoLogins(sso.settings(), request.headers()).secret().orElse(null);
     try {
       SsoSessions.Opened opened = sso.open(browser, url, request.caller().connection());
-      SessionCookie own = SessionCookie.ofNode(sessions.nodeId(), request.headers());
-      own.secret().ifPresent(sessions::end);
+      sessions.endReplaced(request);
       SessionCookie cookie = SessionCookie.ofSso(sso.settings(), request.headers());
-      endReplaced(sso, cookie);
+
       return WebResponse.json(new Finished(opened.principal().name()))
-          .withCookie(cookie.set(opened.secret().text(), opened.lifetime()));
+          .withCookie(cookie.set(opened.secret(), opened.lifetime()));
     } catch (SignOnException e) {
       throw problem(e);
-    }
-  }
-
-  /** Ends the session of a cookie that the response replaces or clears. */
-  static void endReplaced(SsoSessions sso, SessionCookie cookie) {
-    BrowserSecret secret = cookie.browserSecret().orElse(null);
-    try {
-      if (secret != null) {
-        sso.end(secret);
-      }
-    } catch (SignOnException _) {
-      // The new login must not fail for it, and the browser drops the only copy of the secret.
     }
   }
 

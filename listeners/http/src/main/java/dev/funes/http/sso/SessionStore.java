@@ -8,7 +8,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.http.web.WebRequest;
 import dev.funes.security.oidc.BrowserSecret;
 import dev.funes.security.oidc.SignOnException;
@@ -44,10 +43,6 @@ final class SessionStore {
     this.codec = codec;
   }
 
-  void requireFeatureLevel() throws SignOnException {
-    var _ = await(catalog.requireFeatureLevel(FeatureLevel.CONSOLE_SESSIONS, "single sign-on"));
-  }
-
   /** Reads this node's copy, which may lag. */
   @Nullable Stored local(BrowserSecret secret) {
     return decode(secret, catalog.current().get(key(secret)));
@@ -64,7 +59,7 @@ final class SessionStore {
   }
 
   void add(BrowserSecret secret, SsoSession session, long nowMillis) throws SignOnException {
-    requireFeatureLevel();
+
     byte[] value = codec.encode(session, secret);
     CatalogEntry entry = new CatalogEntry(key(secret), 0, 0, 0, false, List.of(), value);
     CatalogChange room =
@@ -125,7 +120,7 @@ final class SessionStore {
   }
 
   private static CatalogKey key(BrowserSecret secret) {
-    return CatalogKind.CONSOLE_SESSION.key(secret.deriveText("id"));
+    return CatalogKind.CONSOLE_SESSION.key(secret.sessionId());
   }
 
   private static <T> T await(CompletableFuture<T> operation) throws SignOnException {

@@ -87,9 +87,7 @@ public final class SsoSessions {
   public URI start(BrowserSecret browser, String consoleUrl, BrokerConnection connection)
       throws SignOnException {
     try {
-      URI url = client.start(browser, consoleUrl);
-      store.requireFeatureLevel();
-      return url;
+      return client.start(browser, consoleUrl);
     } catch (SignOnException e) {
       logins.failed(connection, "", e);
       throw e;

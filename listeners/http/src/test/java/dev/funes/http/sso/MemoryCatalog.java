@@ -11,7 +11,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.CatalogUpdate;
-import dev.funes.cluster.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -19,7 +18,7 @@ import java.util.function.Consumer;
 /** A catalog without Raft, for puts and unconditional deletions. */
 final class MemoryCatalog implements CatalogApi {
   volatile boolean hasQuorum = true;
-  volatile int featureLevel = FeatureLevel.SUPPORTED;
+
   private volatile Catalog catalog = Catalog.EMPTY;
 
   @Override
@@ -39,7 +38,7 @@ final class MemoryCatalog implements CatalogApi {
 
   @Override
   public CompletableFuture<Void> requireFeatureLevel(int level, String entry) {
-    return level <= featureLevel ? completedFuture(null) : failure(entry + " needs level " + level);
+    return completedFuture(null);
   }
 
   @Override

@@ -334,13 +334,6 @@ class SsoSessionsTest {
     assertRejected(restarted(Set.of("corp:ada"), forbidding), session);
   }
 
-  @Test
-  void aLoginWaitsForTheFeatureLevel() {
-    catalog.featureLevel = 17;
-
-    assertThatThrownBy(this::logIn).hasMessageContaining("single sign-on needs level 18");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "issuer, https://other.example, names another issuer",

@@ -3,20 +3,21 @@ package dev.funes.http.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.security.Principal;
+import dev.funes.security.oidc.BrowserSecret;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ConsoleSessionsTest {
+class MemorySessionsTest {
   private Instant now = Instant.EPOCH;
-  private final ConsoleSessions sessions = new ConsoleSessions(1, () -> now, _ -> false, null);
+  private final MemorySessions sessions = new MemorySessions(() -> now, _ -> false);
 
   @Test
   void aSessionExpires() {
-    String secret = sessions.open(user("alice"));
+    BrowserSecret secret = sessions.open(user("alice"));
 
-    now = now.plus(ConsoleSessions.LIFETIME).minusMillis(1);
+    now = now.plus(MemorySessions.LIFETIME).minusMillis(1);
     assertThat(sessions.find(secret)).isEqualTo(user("alice"));
     now = now.plusMillis(1);
     assertThat(sessions.find(secret)).isNull();
@@ -24,9 +25,9 @@ class ConsoleSessionsTest {
 
   @Test
   void aUserWithTooManySessionsLosesOnlyItsOwnOldest() {
-    String bob = sessions.open(user("bob"));
-    List<String> alice =
-        IntStream.rangeClosed(0, ConsoleSessions.COUNT_PER_PRINCIPAL_MAX)
+    BrowserSecret bob = sessions.open(user("bob"));
+    List<BrowserSecret> alice =
+        IntStream.rangeClosed(0, MemorySessions.COUNT_PER_PRINCIPAL_MAX)
             .mapToObj(_ -> sessions.open(user("alice")))
             .toList();
 
