@@ -357,11 +357,6 @@ final class AuthorizedQueues implements QueueApi {
     }
 
     @Override
-    public boolean mayRead(Queue queue) {
-      return guard.allows(context, RequiredPermission.onTopic(Operation.READ, queue.getTopic()));
-    }
-
-    @Override
     public boolean isVisible(Queue queue) {
       return requirement(queue).missing() == null;
     }

@@ -81,10 +81,6 @@ public final class QueueMeters {
             sum("queue.leased.records", "Records that consumers hold", QueueFigures::getLeased),
             sum("queue.delayed.records", "Records that are not due", QueueFigures::getDelayed),
             sum("queue.dead.letters", "Dead letters that the queue keeps", QueueFigures::getDead),
-            sum(
-                "queue.hidden.records",
-                "Ready records that a full window hides from selectors",
-                QueueFigures::getHiddenFromSelectors),
             new Level(
                 gauges("queue.age.seconds", "Age of the oldest ready or leased record", Math::max),
                 false,

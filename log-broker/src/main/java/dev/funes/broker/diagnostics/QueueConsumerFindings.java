@@ -73,10 +73,6 @@ final class QueueConsumerFindings {
                     each -> each.getWait().getCause(),
                     () -> new EnumMap<>(Cause.class),
                     Collectors.toList()));
-    if (figures.getHiddenFromSelectors() > 0) {
-      explainsIdleness = true; // That finding is the cause: a match may be among those records.
-      waits.remove(Cause.NO_MATCH);
-    }
     waits.forEach((cause, partitions) -> report(cause, partitions, rate));
     reportWithheld();
     reportStandby();

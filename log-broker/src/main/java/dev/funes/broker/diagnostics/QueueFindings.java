@@ -51,8 +51,6 @@ final class QueueFindings {
     reportFailures();
     if (!isStream) {
       reportConsumers();
-      reportBlockingKeys();
-      reportHiddenRecords();
       consumers.reportWaits();
     }
     reportDeadLetters();
@@ -123,38 +121,6 @@ final class QueueFindings {
         ? "Start a consumer. If neither the queue nor its records are needed, run 'funes queue delete %s'."
             .formatted(argument)
         : "Start a consumer, unless clients poll the queue; they do not count as consumers.";
-  }
-
-  /**
-   * The key is record content, which needs more than DESCRIBE, so the finding does not quote it.
-   */
-  private void reportBlockingKeys() {
-    List<QueuePartition> blocked = partitions(QueuePartition::hasBlockingKey);
-    if (!blocked.isEmpty()) {
-      findings
-          .problem(
-              "blocking-key",
-              "The records of one key fill the window of %s, so records with other keys wait."
-                  .formatted(names(blocked)))
-          .advice(
-              "'funes queue describe %s' shows the key. Settle its oldest record, or use more distinct keys."
-                  .formatted(argument));
-    }
-  }
-
-  private void reportHiddenRecords() {
-    if (figures.getHiddenFromSelectors() > 0) {
-      findings
-          .problem(
-              "selector-window-full",
-              "Records that a selector cannot take fill the window of %s, so it does not reach %s."
-                  .formatted(
-                      names(partitions(each -> each.getFigures().getHiddenFromSelectors() > 0)),
-                      FindingPhrases.count(figures.getHiddenFromSelectors(), "later record")))
-          .advice(
-              "'funes queue peek %s' shows them. Consume them, or let them expire with 'funes queue alter %s --ttl DURATION'."
-                  .formatted(argument, argument));
-    }
   }
 
   private void reportDeadLetters() {

@@ -22,11 +22,6 @@ public interface QueueAccess {
     return true;
   }
 
-  /** False if a description must leave out record keys. */
-  default boolean mayRead(Queue queue) {
-    return true;
-  }
-
   /** False if a list must leave the queue out. */
   default boolean isVisible(Queue queue) {
     return true;

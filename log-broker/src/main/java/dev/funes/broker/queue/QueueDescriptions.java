@@ -2,7 +2,6 @@ package dev.funes.broker.queue;
 
 import static dev.funes.broker.DeadLetterSyntax.hasTarget;
 
-import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -174,15 +173,6 @@ final class QueueDescriptions {
     return holders.values().stream().limit(CONSUMERS_MAX).toList();
   }
 
-  /** Empties the blocking keys, which are record content. */
-  static DescribeQueueResponse withoutKeys(DescribeQueueResponse description) {
-    DescribeQueueResponse.Builder shown = description.toBuilder();
-    shown.getPartitionsBuilderList().stream()
-        .filter(QueuePartition.Builder::hasBlockingKey)
-        .forEach(partition -> partition.setBlockingKey(ByteString.EMPTY));
-    return shown.build();
-  }
-
   private static boolean isMissing(QueuePartition partition) {
     return partition.hasError() && !partition.hasFigures();
   }
@@ -225,7 +215,6 @@ final class QueueDescriptions {
         .setDeadTotal(a.getDeadTotal() + b.getDeadTotal())
         .setLostTotal(a.getLostTotal() + b.getLostTotal())
         .putAllDroppedTotal(dropped)
-        .setHiddenFromSelectors(a.getHiddenFromSelectors() + b.getHiddenFromSelectors())
         .setBehindTransaction(a.getBehindTransaction() + b.getBehindTransaction())
         .setRetainedBytes(a.getRetainedBytes() + b.getRetainedBytes())
         .build();

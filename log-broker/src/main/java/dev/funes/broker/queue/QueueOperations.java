@@ -10,8 +10,6 @@ import dev.funes.broker.QueueSink;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.HeapAdmission;
 import dev.funes.broker.routing.TopicResolver;
-import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterQueueResponse;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -113,11 +111,7 @@ final class QueueOperations implements QueueApi {
       RequestContext context, DescribeQueueRequest request) {
     return layout(request.getName(), 0, IntStream.empty())
         .thenCompose(layout -> node.descriptions.describe(List.of(layout), request))
-        .thenApply(List::getFirst)
-        .thenApply(found ->
-            rules.mayRead(found.getSummary().getQueue())
-                ? found
-                : QueueDescriptions.withoutKeys(found));
+        .thenApply(List::getFirst);
   }
 
   @Override
@@ -144,11 +138,6 @@ final class QueueOperations implements QueueApi {
         .thenCompose(layout -> {
           if (sink.leases()) {
             requireNoStream(layout);
-          }
-          if (!open.getSelector().isBlank()) {
-            node.routing
-                .features()
-                .requireApplied(FeatureLevel.QUEUE_SELECTORS, "a selector on a queue");
           }
           if (subscribe) {
             HeapAdmission.requireConsumer(node.routing.replica());
@@ -207,13 +196,6 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<SettleResponse> settle(RequestContext context, SettleRequest request) {
     QueueRequests.check(request);
     List<Settlement> settlements = request.getSettlementsList();
-    long delayMillisMax =
-        QueueTimeLimits.delayMillisMax(node.routing.replica().view().featureLevel());
-    for (Settlement each : settlements) {
-      if (each.getAction() == Settlement.Action.NACK && each.getMillis() > delayMillisMax) {
-        node.routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, "a delay above 7 days");
-      }
-    }
     return find(context, request.getQueue())
         .thenCompose(queue -> layout(queue, SettlementStaging.partitions(queue, settlements)))
         .thenCompose(layout -> node.settlements.settle(layout, settlements));
@@ -223,10 +205,7 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<SettleResponse> stage(
       RequestContext context, StageSettlementsRequest request) {
     QueueRequests.check(request);
-    return node.routing
-        .features()
-        .require(FeatureLevel.QUEUE_TRANSACTIONS, "a settlement in a transaction")
-        .thenCompose(_ -> find(context, request.getQueue()))
+    return find(context, request.getQueue())
         .thenCompose(queue ->
             layout(queue, SettlementStaging.partitions(queue, request.getSettlementsList())))
         .thenCompose(layout -> node.staging.stage(layout, request));
@@ -266,9 +245,6 @@ final class QueueOperations implements QueueApi {
   public CompletableFuture<PeekQueueResponse> peek(
       RequestContext context, PeekQueueRequest request) {
     QueueRequests.check(request);
-    if (request.getLeased()) {
-      node.routing.features().requireApplied(FeatureLevel.LEASE_LISTS, "a list of leased records");
-    }
     return readPage(
         context,
         request.getQueue(),

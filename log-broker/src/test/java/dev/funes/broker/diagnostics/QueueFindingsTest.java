@@ -27,7 +27,6 @@ final class QueueFindingsTest {
           summary {figures {dropped_total {key: "denied" value: 1}}} | OK | healthy rejected-copies
           summary {consumer_count: 1 figures {delayed: 2}} | OK | healthy not-due
           summary {queue {settings {delivery_rate: 0}} consumer_count: 1 figures {ready: 5}} | OK | paused
-          partitions {blocking_key: "secret"} | PROBLEM | blocking-key
           summary {incomplete: true figures {ready: 5}} partitions {error {}} | PROBLEM | partition-unavailable
           """)
   void findsTheCause(String description, String severity, String codes) throws IOException {
@@ -39,7 +38,6 @@ final class QueueFindingsTest {
     assertThat(explained.getFindingsList())
         .map(Finding::getCode)
         .containsExactly(codes.split(" ", -1));
-    assertThat(explained.toString()).doesNotContain("secret");
   }
 
   @ParameterizedTest

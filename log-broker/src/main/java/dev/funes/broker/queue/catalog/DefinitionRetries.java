@@ -5,9 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
-import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.FeatureLevel;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +16,6 @@ final class DefinitionRetries {
   /** The pauses between them add up to 6.5 s, which outlasts an election. */
   private static final int ATTEMPTS_MAX = 13;
 
-  private final Routing routing;
   private final CatalogApi catalog;
 
   /** One attempt at a change. The result is empty after a conflict with a concurrent change. */
@@ -26,8 +23,7 @@ final class DefinitionRetries {
     CompletableFuture<Optional<T>> make(Catalog current);
   }
 
-  DefinitionRetries(Routing routing, CatalogApi catalog) {
-    this.routing = routing;
+  DefinitionRetries(CatalogApi catalog) {
     this.catalog = catalog;
   }
 
@@ -36,19 +32,14 @@ final class DefinitionRetries {
    *     it. Its first attempt then needs no read barrier
    */
   <T> CompletableFuture<T> run(BooleanSupplier detectsStaleness, Attempt<T> attempt) {
-    return routing
-        .features()
-        .require(FeatureLevel.QUEUES, "a queue")
-        .thenCompose(_ -> attemptWithoutBarrier(detectsStaleness, attempt))
+    return attemptWithoutBarrier(detectsStaleness, attempt)
         .thenCompose(
             result -> result.isPresent() ? completedFuture(result.get()) : repeat(attempt, 1));
   }
 
   private <T> CompletableFuture<Optional<T>> attemptWithoutBarrier(
       BooleanSupplier detectsStaleness, Attempt<T> attempt) {
-    // What is stored depends on the feature level, and only the highest cannot be stale.
-    if (routing.replica().view().featureLevel() < FeatureLevel.SUPPORTED
-        || !detectsStaleness.getAsBoolean()) {
+    if (!detectsStaleness.getAsBoolean()) {
       return completedFuture(Optional.empty());
     }
     try {

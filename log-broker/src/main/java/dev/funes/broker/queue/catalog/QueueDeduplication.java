@@ -1,11 +1,10 @@
 package dev.funes.broker.queue.catalog;
 
 import dev.funes.cluster.DeduplicationWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 
-/** The defaults and limits of the settings that need {@link FeatureLevel#DEDUPLICATION}. */
+/** The defaults and limits of a queue's settings for deduplication. */
 public final class QueueDeduplication {
   static final QueueSettings DEFAULTS =
       QueueSettings.newBuilder().setDeduplicateMillis(0).setDeduplicateMessageId(false).build();

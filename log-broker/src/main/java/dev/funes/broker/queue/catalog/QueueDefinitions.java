@@ -20,10 +20,8 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Topic;
-import dev.funes.filter.Filter;
 import dev.funes.log.LogSettings;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.Author;
@@ -43,7 +41,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates, alters and deletes queues, from any node. It validates the requests, but does no
@@ -75,7 +72,7 @@ public final class QueueDefinitions {
     this.peers = peers;
     this.clock = clock;
     this.cache = QueueCache.of(catalog);
-    this.retries = new DefinitionRetries(routing, catalog);
+    this.retries = new DefinitionRetries(catalog);
   }
 
   /** Returns the queues of a topic in a catalog that no node serves, without their policies. */
@@ -144,11 +141,12 @@ public final class QueueDefinitions {
           requireStartOffsets(request, 0);
           int partitions = Math.max(1, request.getPartitionCount());
           TopicSuitability.requireForName(queue.getTopic(), partitions, Map.of());
+          // The client that declares a queue usually publishes and consumes through the same node.
+          NodeId leader = routing.replica().self();
           return store(
               queue,
               CatalogChange.CREATED_TOPIC,
-              change.createTopic(
-                  queue.getTopic(), partitions, topicSettings(queue), preferredLeader()));
+              change.createTopic(queue.getTopic(), partitions, topicSettings(queue), leader));
         });
   }
 
@@ -164,13 +162,6 @@ public final class QueueDefinitions {
     }
     Queue applied = cache.policies().applyTo(queue.toBuilder().setOwnsTopic(true).build());
     return StreamTopics.settings(applied.getSettings().getStream());
-  }
-
-  /** The client that declares a queue usually publishes and consumes through the same node. */
-  private @Nullable NodeId preferredLeader() {
-    return routing.replica().view().featureLevel() >= FeatureLevel.LOCAL_QUEUES
-        ? routing.replica().self()
-        : null;
   }
 
   private CompletableFuture<Optional<Queue>> attach(
@@ -221,48 +212,12 @@ public final class QueueDefinitions {
   }
 
   QueueSettings override(QueueSettings settings, QueueSettings given) {
-    QueueSettings merged = QueueRules.override(settings, given);
-    if (merged.hasStream()) {
-      routing.features().requireApplied(FeatureLevel.STREAMS, "a stream");
-    }
-    if (merged.getProtect()) {
-      routing.features().requireApplied(FeatureLevel.PROTECTION, "protection");
-    }
-    if (merged.getFair()) {
-      routing.features().requireApplied(FeatureLevel.PASSED_RECORDS, "a fair queue");
-    }
-    if (merged.getDeliveryRate() != QueueRules.NO_LIMIT) {
-      routing.features().requireApplied(FeatureLevel.DELIVERY_RATES, "a delivery rate");
-    }
-    RetrySettings.firstUsed(merged)
-        .ifPresent(
-            setting -> routing.features().requireApplied(FeatureLevel.DELAYED_RETRIES, setting));
-    if (QueueDeduplication.isUsed(merged)) {
-      routing.features().requireApplied(FeatureLevel.DEDUPLICATION, "deduplication");
-    }
-    if (merged.getKeepAtDeliveryLimit() || merged.getKeepUnroutable()) {
-      routing
-          .features()
-          .requireApplied(
-              FeatureLevel.DECLARED_ARGUMENTS,
-              merged.getKeepUnroutable() ? "keep_unroutable" : "keep_at_delivery_limit");
-    }
-    QueueRules.beyondLevel(merged, routing.replica().view().featureLevel())
-        .ifPresent(
-            setting -> routing.features().requireApplied(FeatureLevel.QUEUE_POLICIES, setting));
-    if (!given.getFilter().isEmpty() && Filter.compile(given.getFilter()).readsKeyJson()) {
-      routing
-          .features()
-          .requireApplied(FeatureLevel.KEY_FILTERS, "key_json in the filter of a queue");
-    }
-    return FilterSemantics.checked(merged, routing);
+    return FilterSemantics.checked(QueueRules.override(settings, given), routing);
   }
 
-  CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
-    return routing.replica().view().featureLevel() < FeatureLevel.TOPIC_CLAIMS
-        ? change
-        : change.put(
-            Catalog.claim(topicId, queue), CatalogChange.ANY, new byte[0], topicId, List.of());
+  static CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
+    return change.put(
+        Catalog.claim(topicId, queue), CatalogChange.ANY, new byte[0], topicId, List.of());
   }
 
   private static void requireStartOffsets(CreateQueueRequest request, int partitionCount) {
@@ -335,10 +290,7 @@ public final class QueueDefinitions {
                       QueueRules.withAttributes(before, request), request.getSettings(), author)
                   .setSettings(settings)
                   .build();
-          Queue after =
-              routing.replica().view().featureLevel() < FeatureLevel.EARLIER_DELAYS
-                  ? altered
-                  : QueueDelays.withEarlier(before, altered, clock.millis());
+          Queue after = QueueDelays.withEarlier(before, altered, clock.millis());
           QueueDeduplication.requireOwnTopic(after, after.getOwnsTopic());
           if (after.equals(before)) {
             return completedFuture(Optional.of(cache.policies().applyTo(before)));

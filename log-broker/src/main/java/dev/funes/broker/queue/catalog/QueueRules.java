@@ -6,7 +6,6 @@ import com.google.protobuf.UnknownFieldSet;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.QueueAttributes;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.cluster.TopicName;
 import dev.funes.filter.Filter;
@@ -19,7 +18,6 @@ import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The defaults and limits of a queue's definition. Checks throw {@link BrokerException}. */
@@ -43,7 +41,7 @@ public final class QueueRules {
   static final int ATTRIBUTES_MAX = 100;
   static final int ATTRIBUTE_BYTES_MAX = 16 << 10;
 
-  /** The defaults of the settings that need {@link FeatureLevel#QUEUE_POLICIES} or more. */
+  /** The defaults that a stored definition leaves out. They are part of the stored format. */
   private static final QueueSettings POLICY_DEFAULTS =
       RetrySettings.DEFAULTS.toBuilder()
           .setPriorityMax(0)
@@ -188,7 +186,6 @@ public final class QueueRules {
         "be at most %d (100 years), was %d".formatted(TTL_MILLIS_MAX, merged.getTtlMillis()));
     if (!given.getFilter().isEmpty()) {
       try {
-        // A stored filter must also compile on the nodes of earlier releases.
         require(
             !Filter.compile(given.getFilter()).readsSearchText(),
             "filter",
@@ -231,23 +228,7 @@ public final class QueueRules {
     requireUnchanged("fair", before.getFair() == after.getFair());
   }
 
-  /** Names a setting that a cluster at this level cannot store. */
-  static Optional<String> beyondLevel(QueueSettings settings, int level) {
-    if (settings.getLeaseMillis() > QueueTimeLimits.leaseMillisMax(level)) {
-      return Optional.of("lease_millis above 12 hours");
-    }
-    if (settings.getDelayMillis() > QueueTimeLimits.delayMillisMax(level)) {
-      return Optional.of("delay_millis above 7 days");
-    }
-    return level >= FeatureLevel.QUEUE_POLICIES
-        ? Optional.empty()
-        : POLICY_DEFAULTS.getAllFields().keySet().stream()
-            .filter(toStored(settings)::hasField)
-            .map(field -> field.getName())
-            .findFirst();
-  }
-
-  /** Leaves out the policies that have their defaults, so older builds know every stored field. */
+  /** Returns the stored form, which leaves out the policies that have their defaults. */
   public static QueueSettings toStored(QueueSettings settings) {
     QueueSettings.Builder stored = settings.toBuilder();
     POLICY_DEFAULTS

@@ -81,7 +81,7 @@ public record RestoredDefinitions(
               QueueCache.encode(queue),
               queue.getOwnsTopic());
       if (each.request().getTopicUse() == TopicUse.CLAIMS) {
-        change = definitions.withClaim(change, topic.topicId(), queue.getName());
+        change = QueueDefinitions.withClaim(change, topic.topicId(), queue.getName());
       }
     }
     return catalog

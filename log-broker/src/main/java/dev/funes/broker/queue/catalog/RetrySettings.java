@@ -1,11 +1,9 @@
 package dev.funes.broker.queue.catalog;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.QueueSettings;
-import java.util.Optional;
 
-/** The defaults and limits of the settings that need {@link FeatureLevel#DELAYED_RETRIES}. */
+/** The defaults and limits of the settings for retries and the number of dead letters. */
 final class RetrySettings {
   static final QueueSettings DEFAULTS =
       QueueSettings.newBuilder()
@@ -31,13 +29,5 @@ final class RetrySettings {
         "delayed_retry_min_millis",
         "be 1 or more if retries are delayed");
     QueueRules.requireLimit("dead_letters_max", settings.getDeadLettersMax(), 0);
-  }
-
-  /** Names one that does not have its default. */
-  static Optional<String> firstUsed(QueueSettings settings) {
-    return DEFAULTS.getAllFields().keySet().stream()
-        .filter(QueueRules.toStored(settings)::hasField)
-        .map(field -> field.getName())
-        .findFirst();
   }
 }

@@ -19,7 +19,6 @@ import java.util.function.ObjIntConsumer;
  * @param fetches runs the steps of queues without a filter
  * @param filters runs the other steps, so that an expensive filter delays only other filters
  * @param elapsedMillis a monotonic clock that omits long pauses of the process
- * @param trustsFutureTimestamps see {@link dev.funes.broker.FormerBehavior#TRUST_FUTURE_TIMESTAMPS}
  * @param deadLetters see {@link QueueEngine#watchDeadLetters}
  */
 record EngineContext(
@@ -30,7 +29,6 @@ record EngineContext(
     Function<Queue, ValueDecoder> decoder,
     Scheduler timer,
     ClusterTime clock,
-    boolean trustsFutureTimestamps,
     LongSupplier elapsedMillis,
     NodeMemory memory,
     ChangeJournal<ChangedQueue> changes,

@@ -135,7 +135,6 @@ final class FigureReader {
               .setCode(dev.funes.proto.v1.ErrorCode.UNAVAILABLE)
               .setMessage(snapshot.problem()));
     }
-    figures.setHiddenFromSelectors(Math.max(0, figures.getReady() - snapshot.selectable()));
     return partition.setFigures(figures);
   }
 

@@ -121,9 +121,7 @@ final class LoadedQueueState {
                 elapsedMillis,
                 new PhaseTimer(System::nanoTime, UNTIMED_READS),
                 window.capacity() / weight,
-                deliveries.capacity(),
-                context.replica().view().featureLevel(),
-                context.trustsFutureTimestamps()));
+                deliveries.capacity()));
     participant.stepped(machine, result.step());
     result.step().wakeIn(cache.endStep(elapsedMillis));
     deliveries.set(result.step().deliveryBytes());

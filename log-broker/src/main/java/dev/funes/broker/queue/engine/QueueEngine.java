@@ -42,7 +42,6 @@ import dev.funes.proto.v1.PeekQueueResponse;
 import dev.funes.proto.v1.PurgePartsRequest;
 import dev.funes.proto.v1.PurgeQueueResponse;
 import dev.funes.proto.v1.Queue;
-import dev.funes.proto.v1.QueuePartition;
 import dev.funes.proto.v1.QueueParts;
 import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.ReadDeadLettersRequest;
@@ -69,7 +68,6 @@ import dev.funes.transaction.TransactionEnd;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
@@ -116,7 +114,6 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
             decoder,
             timer,
             clock,
-            trustsFutureTimestamps,
             this::elapsedMillis,
             new NodeMemory(routing.replica().heapBudget().shared()),
             new ChangeJournal<>(),
@@ -312,10 +309,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
                                   leadership.awaitsConsumers(runner.queue())
                                       || runner.awaitsConsumers());
                       for (QueuePartitionFigures snapshot : described.partitions()) {
-                        QueuePartition.Builder partition = runner.figures().read(snapshot);
-                        Optional.ofNullable(described.blockingKeys().get(snapshot.partition()))
-                            .ifPresent(partition::setBlockingKey);
-                        response.addPartitions(partition);
+                        response.addPartitions(runner.figures().read(snapshot));
                       }
                       return response.build();
                     },

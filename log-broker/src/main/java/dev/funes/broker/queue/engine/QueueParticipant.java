@@ -4,7 +4,6 @@ import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.machine.QueueStateMachine;
 import dev.funes.broker.queue.engine.machine.TailDemand;
 import dev.funes.broker.queue.engine.step.QueueStep;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.propose.EntryBatcher;
 import dev.funes.replication.propose.EntryParticipant;
@@ -56,10 +55,7 @@ final class QueueParticipant implements EntryParticipant {
             && step.deliveryBytes() < EntryParticipants.ENTRY_BYTES_MAX
             && machine.queuedCalls() == 0
             && machine.waiters().calls().size() <= CALLS_MAX;
-    demand =
-        isShort && step.hasFeature(FeatureLevel.LEASES_WITH_APPENDS)
-            ? machine.waiters().demand()
-            : TailDemand.NONE;
+    demand = isShort ? machine.waiters().demand() : TailDemand.NONE;
   }
 
   /**

@@ -10,7 +10,7 @@ import dev.funes.proto.v1.DeadLetterPolicy.Action;
 import dev.funes.proto.v1.DelayedRetry;
 import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.QueueSettings;
-import java.util.Map;
+import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -161,29 +161,20 @@ class QueueRulesTest {
   }
 
   @Test
-  void onlySettingsThatLevel6LacksNeedLevel7AndAreStored() {
+  void policiesAreStoredOnlyIfTheyDifferFromTheirDefaults() {
     QueueSettings stored = QueueRules.toStored(QueueRules.DEFAULTS);
     assertThat(stored.getAllFields().keySet()).hasSize(9).allMatch(field -> field.getNumber() <= 9);
     assertThat(QueueRules.fromStored(stored)).isEqualTo(QueueRules.DEFAULTS);
-    assertThat(QueueRules.beyondLevel(QueueRules.DEFAULTS, 6)).isEmpty();
 
-    Map.of(
-            "priority_max",
+    List.of(
             settings().setPriorityMax(1),
-            "fair_priorities",
             settings().setFairPriorities(true),
-            "length_bytes_max",
             settings().setLengthBytesMax(0),
-            "overflow",
             settings().setOverflow(OverflowPolicy.OVERFLOW_POLICY_REJECT),
-            "lease_millis above 12 hours",
-            settings().setLeaseMillis(43_200_001),
-            "delay_millis above 7 days",
-            settings().setDelayMillis(604_800_001))
-        .forEach((name, given) -> {
+            settings().setLeaseMillis(QueueRules.LEASE_MILLIS_MAX),
+            settings().setDelayMillis(QueueRules.DELAY_MILLIS_MAX))
+        .forEach(given -> {
           QueueSettings all = QueueRules.override(QueueRules.DEFAULTS, given.build());
-          assertThat(QueueRules.beyondLevel(all, 6)).contains(name);
-          assertThat(QueueRules.beyondLevel(all, 7)).isEmpty();
           assertThat(QueueRules.fromStored(QueueRules.toStored(all))).isEqualTo(all);
         });
   }

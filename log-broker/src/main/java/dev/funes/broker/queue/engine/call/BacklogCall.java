@@ -4,7 +4,6 @@ import dev.funes.broker.queue.engine.machine.QueueCall;
 import dev.funes.broker.queue.engine.machine.QueueStateMachine;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.proto.v1.DescribePartsResponse;
-import java.util.Map;
 
 /** Describes only the partitions, for a node that decides whether a message fits. */
 public final class BacklogCall extends QueueCall<DescribeCall.Description> {
@@ -19,7 +18,6 @@ public final class BacklogCall extends QueueCall<DescribeCall.Description> {
         this,
         new DescribeCall.Description(
             machine.figures(),
-            Map.of(),
             DescribePartsResponse.Parts.newBuilder().setChanging(changing).build()));
     return true;
   }

@@ -1,7 +1,5 @@
 package dev.funes.broker.queue.engine.call;
 
-import com.google.protobuf.ByteString;
-import dev.funes.broker.queue.engine.log.QueuePartitionLog;
 import dev.funes.broker.queue.engine.machine.LeaseHolders;
 import dev.funes.broker.queue.engine.machine.QueueCall;
 import dev.funes.broker.queue.engine.machine.QueueStateMachine;
@@ -12,30 +10,21 @@ import dev.funes.broker.queue.engine.rows.SubscribedHolder;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.proto.v1.DescribePartsResponse;
 import dev.funes.proto.v1.QueueConsumerState;
-import dev.funes.record.LogRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Describes a queue's partitions in one Raft group. It reads only state in memory, and the key that
- * blocks a partition.
- */
+/** Describes a queue's partitions in one Raft group. It reads only state in memory. */
 public final class DescribeCall extends QueueCall<DescribeCall.Description> {
   static final int CONSUMERS_MAX = 1_000;
-  private static final int KEY_BYTES_MAX = 1_024;
 
   /**
    * The result.
    *
-   * @param blockingKeys by partition
    * @param consumers the response without its partitions
    */
   public record Description(
-      List<QueuePartitionFigures> partitions,
-      Map<Integer, ByteString> blockingKeys,
-      DescribePartsResponse.Parts consumers) {}
+      List<QueuePartitionFigures> partitions, DescribePartsResponse.Parts consumers) {}
 
   private final boolean consumerDetails;
 
@@ -56,17 +45,11 @@ public final class DescribeCall extends QueueCall<DescribeCall.Description> {
             .setConsumerCount(holders.subscribers().size())
             .setUnusedMillis(holders.unusedMillis(step.elapsedMillis()));
     Map<String, Integer> leased = new HashMap<>();
-    Map<Integer, ByteString> blockingKeys = new HashMap<>();
     for (QueuePartitionState state : machine.partitions()) {
       state
           .window()
           .leasedByHolder()
           .forEach((holder, count) -> leased.merge(holder, count, Integer::sum));
-      byte[] key = blockingKey(step, state);
-      if (key != null) {
-        blockingKeys.put(
-            state.partition(), ByteString.copyFrom(key, 0, Math.min(key.length, KEY_BYTES_MAX)));
-      }
     }
     holders.subscribers().stream()
         .limit(CONSUMERS_MAX)
@@ -81,7 +64,7 @@ public final class DescribeCall extends QueueCall<DescribeCall.Description> {
       HolderDescriptions.addTo(consumers, machine, leased);
       consumers.putAllWaits(WaitCauses.of(machine, step));
     }
-    machine.respond(this, new Description(machine.figures(), blockingKeys, consumers.build()));
+    machine.respond(this, new Description(machine.figures(), consumers.build()));
     return true;
   }
 
@@ -89,21 +72,5 @@ public final class DescribeCall extends QueueCall<DescribeCall.Description> {
   @Override
   public boolean needsLeadership() {
     return false;
-  }
-
-  private static byte @Nullable [] blockingKey(QueueStep step, QueuePartitionState state) {
-    if (step.passesRecords()
-        || state.window().firstEligible(0) != null
-        || state.window().capacity(step) > 0) {
-      return null;
-    }
-    long offset = state.window().keys().firstOfLongest();
-    try {
-      LogRecord record =
-          offset < 0 ? null : state.log().recordAt(offset, QueuePartitionLog.Cursor.BEHIND);
-      return record == null ? null : record.key();
-    } catch (QueuePartitionLog.UnreadableException e) {
-      return null;
-    }
   }
 }

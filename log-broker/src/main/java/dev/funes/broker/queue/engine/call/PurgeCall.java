@@ -83,7 +83,7 @@ public final class PurgeCall extends QueueCall<PurgeQueueResponse> {
   private boolean scanTails(QueueStateMachine machine, QueueStep step) {
     if (scans.isEmpty()) {
       for (QueuePartitionState state : machine.partitions(partitions)) {
-        scans.put(state, new TailScan(step, state));
+        scans.put(state, new TailScan(state));
         state.cursor().pause(true);
       }
     }

@@ -10,7 +10,6 @@ import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.rows.WaitingRow;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordRules;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.QueueRecordState.State;
 import dev.funes.record.LogRecord;
@@ -151,7 +150,7 @@ record RecordInspector(QueueStep step, QueuePartitionState partition) {
     if (!QueueFilterCheck.wouldAdmit(step, partition, record)) {
       return filtered();
     }
-    if (!step.hasFeature(FeatureLevel.DROP_COUNTS) || partition.mayHaveDropped(record.offset())) {
+    if (partition.mayHaveDropped(record.offset())) {
       return state(
           State.DONE, "acknowledged, dropped or forwarded; the queue does not store which");
     }

@@ -11,7 +11,6 @@ import dev.funes.broker.queue.engine.rows.DropReason;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.window.CancelledRows;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.QueueRecordState;
 import dev.funes.proto.v1.RemovalMatch.Outcome;
@@ -35,9 +34,6 @@ public final class RemoveCall extends QueueCall<RemoveMessagesResponse> {
 
   @Override
   public boolean run(QueueStateMachine machine, QueueStep step) {
-    if (!step.hasFeature(FeatureLevel.MESSAGE_REMOVAL)) {
-      return giveUp(BrokerErrors.unavailable("the leader has not applied the feature level"));
-    }
     while (response.getMatchesCount() < request.getPositionsCount()) {
       if (!step.hasBudget()) {
         return false;

@@ -4,7 +4,6 @@ import dev.funes.broker.queue.engine.log.QueuePartitionLog;
 import dev.funes.broker.queue.engine.partition.QueuePartitionState;
 import dev.funes.broker.queue.engine.rows.PurgedTail;
 import dev.funes.broker.queue.engine.step.QueueStep;
-import dev.funes.cluster.FeatureLevel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -25,10 +24,10 @@ final class TailScan {
   private long offset;
   private long committed;
 
-  TailScan(QueueStep step, QueuePartitionState state) {
+  TailScan(QueuePartitionState state) {
     this.log = state.log();
 
-    this.to = step.hasFeature(FeatureLevel.DROP_COUNTS) ? log.uncommittedEnd() : 0;
+    this.to = log.uncommittedEnd();
     this.from = Math.max(state.next(), log.end());
     this.offset = from;
   }

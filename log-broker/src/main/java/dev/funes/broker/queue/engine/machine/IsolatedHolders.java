@@ -8,7 +8,6 @@ import dev.funes.broker.queue.engine.partition.QueuePartitionState;
 import dev.funes.broker.queue.engine.rows.HolderNames;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.step.QueueStep;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Holding;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -213,8 +212,6 @@ public final class IsolatedHolders {
   }
 
   private static LastAttempts attempts(QueueStep step) {
-    return step.hasFeature(FeatureLevel.LAST_ATTEMPTS)
-        ? new LastAttempts(step.rules().settings().getDeliveriesMax())
-        : LastAttempts.NONE;
+    return new LastAttempts(step.rules().settings().getDeliveriesMax());
   }
 }

@@ -8,7 +8,6 @@ import dev.funes.broker.queue.engine.partition.LeaseGrant;
 import dev.funes.broker.queue.engine.partition.QueuePartitionState;
 import dev.funes.broker.queue.engine.rows.HolderNames;
 import dev.funes.broker.queue.engine.step.QueueStep;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Holding;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -169,25 +168,23 @@ public final class LeaseCall extends QueueCall<LeaseRecordsResponse> {
     LeaseGrant grant =
         new LeaseGrant(
             step.rules().queue().getQueueId(),
-            storedHolder(step),
+            storedHolder(),
             step.nowMillis() + leaseMillis(step),
             (int) Math.min(recordsMax, recordsMax()),
             bytesMax,
             request.getRecordBytesMax() > 0 ? request.getRecordBytesMax() : Integer.MAX_VALUE,
             request.getBatchKeys());
-    if (request.getTrackFirstDelivery() && step.hasFeature(FeatureLevel.FIRST_DELIVERIES)) {
+    if (request.getTrackFirstDelivery()) {
       grant.trackFirstDeliveries();
     }
     return grant;
   }
 
-  private String storedHolder(QueueStep step) {
-    if (request.getTransferLease() && step.hasFeature(FeatureLevel.TRANSFER_LEASES)) {
+  private String storedHolder() {
+    if (request.getTransferLease()) {
       return HolderNames.TRANSFER;
     }
-    return request.getSharedLease() && step.hasFeature(FeatureLevel.SHARED_LEASES)
-        ? HolderNames.SHARED
-        : holder();
+    return request.getSharedLease() ? HolderNames.SHARED : holder();
   }
 
   /** Adds the count to the prepared response, if the caller has asked for it. */

@@ -70,10 +70,6 @@ public final class WaitCauses {
           step.deliveryBytes() == 0 || ordersKeys || idle.stream().anyMatch(LeaseCall::isSelective);
       return searches ? of(Cause.SEARCHING) : null;
     }
-    boolean isFull = state.window().capacity(step) == 0;
-    if (isFull && !step.passesRecords()) {
-      return of(Cause.WINDOW_FULL);
-    }
     QueueWait ofKey = ordersKeys ? behindKey(state, idle) : null;
     if (ofKey != null) {
       return ofKey;
@@ -81,6 +77,7 @@ public final class WaitCauses {
     if (idle.stream().allMatch(LeaseCall::isSelective)) {
       return of(Cause.NO_MATCH);
     }
+    boolean isFull = state.window().capacity(step) == 0;
     return isFull && step.deliveryBytes() == 0 ? of(Cause.WINDOW_FULL) : null;
   }
 

@@ -39,7 +39,6 @@ public final class LeaseCursor {
   /** Null unless the queue has had a selector lately. */
   private @Nullable SelectorCandidates candidates;
 
-  private boolean hidesRecords;
   private @Nullable String problem;
   private long retryMillis;
   private long surveyRetryMillis = Long.MIN_VALUE;
@@ -153,7 +152,6 @@ public final class LeaseCursor {
     leasedInStep = false;
     if (candidates != null) {
       candidates.endStep(step);
-      hidesRecords &= state.window().roomAhead(step) <= 0;
     }
     return step.rules().hasLengthLimit()
         || (step.rules().hasPriorities() ? scan.awaitsAppend(step) : base.unread().head() == null);
@@ -193,7 +191,7 @@ public final class LeaseCursor {
 
   /** In a fair queue, searches behind the backlogs of keys for the records of other keys. */
   public void passBacklogs(QueueStep step, int recordsMax) {
-    if (step.rules().settings().getFair() && step.passesRecords()) {
+    if (step.rules().settings().getFair()) {
       var _ =
           guarded(
               step,
@@ -233,11 +231,6 @@ public final class LeaseCursor {
     grant.endPartition();
   }
 
-  /** True if a selector has found no match in a full window that may not pass records. */
-  boolean hidesRecords() {
-    return hidesRecords;
-  }
-
   public boolean hasMatch(QueueStep step, ActiveSelector selector, String holder) {
     return guarded(
         step, () -> !scan.delaysLeases(step) && search(selector).hasRecord(step, holder));
@@ -275,13 +268,11 @@ public final class LeaseCursor {
         return records;
       }
     }
-    hidesRecords |= best == null && !step.passesRecords() && state.window().roomAhead(step) <= 0;
     return 0;
   }
 
   public void endSelection() {
     candidates = null;
-    hidesRecords = false;
     state.window().setListener(null);
     state.passed().setListener(null);
   }

@@ -77,7 +77,7 @@ final class LevelCursor {
       needsRoom = true;
     }
     if (needsRoom && !state.window().hasRoom(step)) {
-      awaitsRoom = step.passesRecords();
+      awaitsRoom = true;
       return NONE;
     }
     return range == null ? NONE : range.place();
@@ -172,7 +172,7 @@ final class LevelCursor {
       return unread.readAhead(step) >= 0 ? 1 : unread.passAhead(step, before);
     }
     boolean fits = window.roomAhead(step) > 0;
-    if (!(fits || (step.passesRecords() && !window.mustShrink(step))) || !step.hasBudget()) {
+    if ((!fits && window.mustShrink(step)) || !step.hasBudget()) {
       return 0;
     }
     UnsettledRange due = state.waiting().takeDue(level, 1).getFirst().ready();
@@ -267,9 +267,6 @@ final class LevelCursor {
   /** Also true if the budget ends before that is known. */
   private boolean hasRecordBefore(QueueStep step, long offset) {
     boolean found = unread.position(step) < offset && unread.searchBefore(step, offset);
-    if (!step.passesRecords() && state.window().capacity(step) == 0) {
-      return false;
-    }
     return state.waiting().hasDue(level)
         || (unread.position(step) < offset
             && (found || state.window().mustShrink(step) || !step.hasBudget()));

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param startOffset the lowest offset that is not settled
  * @param heldOffset the lowest offset that the stored state needs
  * @param purgedAhead the unread records that have been purged or cancelled
- * @param selectable the most ready records that selectors reach, which only an earlier feature
- *     level limits
  * @param problem why the log cannot be read
  */
 public record QueuePartitionFigures(
@@ -37,7 +35,6 @@ public record QueuePartitionFigures(
     long startOffset,
     long heldOffset,
     long purgedAhead,
-    long selectable,
     OffsetGaps offsetGaps,
     @Nullable String problem,
     String forwardingProblem) {
@@ -70,7 +67,6 @@ public record QueuePartitionFigures(
         unsettled,
         Math.min(Math.min(unsettled, state.dead().lowestOffset()), storedFirstUnread),
         state.purged().tail().remaining() + state.cancelled().ahead(),
-        state.cursor().hidesRecords() ? window.ready() : Long.MAX_VALUE,
         state.log().offsetGaps(),
         state.cursor().problem(),
         state.dead().forwardingProblem());

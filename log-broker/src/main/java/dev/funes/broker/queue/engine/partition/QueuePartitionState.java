@@ -21,7 +21,6 @@ import dev.funes.broker.queue.engine.window.PassedRecords;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
 import dev.funes.broker.queue.engine.window.WaitingRows;
 import dev.funes.broker.queue.engine.window.WindowEviction;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.proto.v1.Queue;
 import dev.funes.record.LogRecord;
@@ -322,8 +321,7 @@ public final class QueuePartitionState {
   void delayFirst(QueueStep step, UnsettledRange range, long dueMillis) {
     if (range.key() == 0 || !step.rules().keepsLogOrder()) {
       addWaiting(range, dueMillis);
-    } else if (step.passesRecords()
-        && (window.size() >= UnsettledWindow.SMALL_RECORDS_MAX || window.roomAhead(step) <= 0)) {
+    } else if (window.size() >= UnsettledWindow.SMALL_RECORDS_MAX || window.roomAhead(step) <= 0) {
       passed.pass(range.delayed(dueMillis));
     } else {
       step.countWindowRecord();
@@ -338,7 +336,7 @@ public final class QueuePartitionState {
    * during the hold therefore stays in the window, whose deadlines move with the step.
    */
   void delay(QueueStep step, UnsettledRange range, long dueMillis) {
-    if (range.key() != 0 || (step.time().isHeld() && step.passesRecords())) {
+    if (range.key() != 0 || step.time().isHeld()) {
       window.add(range.delayed(dueMillis));
     } else {
       addWaiting(range, dueMillis);
@@ -420,11 +418,7 @@ public final class QueuePartitionState {
     purged.store();
     QueueProgress progress = progress();
     if (priorities.store() || !progress.equals(stored)) {
-      QueueProgress written =
-          step.hasFeature(FeatureLevel.DROP_COUNTS)
-              ? progress
-              : progress.withProgress(next, Map.of());
-      rows.put(RowKeys.of(partition, RowKeys.PROGRESS), RowValues.of(written));
+      rows.put(RowKeys.of(partition, RowKeys.PROGRESS), RowValues.of(progress));
       stored = progress;
       storedMillis = step.elapsedMillis();
     }

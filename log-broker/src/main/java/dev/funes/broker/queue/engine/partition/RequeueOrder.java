@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine.partition;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordRules;
-import dev.funes.cluster.FeatureLevel;
 
 /**
  * Decides where a record goes whose delivery has failed. It returns to the front, unless that would
@@ -58,8 +57,7 @@ public final class RequeueOrder {
   private static boolean yieldsKey(QueueStep step, UnsettledRange range) {
     return range.key() != 0
         && step.rules().settings().getOrderedByKey()
-        && !step.rules().queue().getInternal()
-        && step.hasFeature(FeatureLevel.DECLARED_ARGUMENTS);
+        && !step.rules().queue().getInternal();
   }
 
   private static long overtakingEnd(QueuePartitionState state) {

@@ -10,7 +10,6 @@ import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordExpiry;
 import dev.funes.broker.queue.engine.step.RecordRules;
 import dev.funes.broker.queue.engine.step.UnreadDelays;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterReason;
 import dev.funes.record.LogRecord;
 import java.util.Objects;
@@ -135,7 +134,7 @@ final class UnreadCursor {
         UnsettledRange next = first.range();
         if (run != null && next.equals(run.slice(run.to(), run.to() + 1)) && next.key() == 0) {
           run = run.slice(run.from(), pass(step).to());
-        } else if (run == null && mayPass(step, next.key())) {
+        } else if (run == null && mayPass(step)) {
           run = pass(step);
         } else {
           break;
@@ -221,18 +220,15 @@ final class UnreadCursor {
       state.window().add(pass(step));
       return true;
     }
-    if (toDisk && mayPass(step, key)) {
+    if (toDisk && mayPass(step)) {
       state.passed().pass(pass(step));
       return true;
     }
     return false;
   }
 
-  private boolean mayPass(QueueStep step, long key) {
-    return !state.waiting().hasDue(level)
-        && (step.passesRecords()
-            ? !state.window().mustShrink(step)
-            : step.hasFeature(FeatureLevel.QUEUE_POLICIES) && isTaken(key));
+  private boolean mayPass(QueueStep step) {
+    return !state.waiting().hasDue(level) && !state.window().mustShrink(step);
   }
 
   private boolean mayWaitInWindow(QueueStep step, long key) {

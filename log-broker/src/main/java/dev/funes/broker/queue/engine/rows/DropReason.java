@@ -21,18 +21,15 @@ public enum DropReason {
   DEAD_LETTER_DISCARDED,
   DEAD_LETTER_UNROUTABLE,
   DEAD_LETTER_CYCLE,
-  // The gateway reports the following ones.
+  // The gateway reports the reasons from here to QUEUE_FULL.
   TOO_LARGE,
   MISSING_KEY,
   SCHEMA_MISMATCH,
   DENIED,
   UNROUTABLE,
   UNDELIVERABLE,
-  // Only a queue with settings of feature level 7 has it.
   QUEUE_FULL,
-  // Only a queue with settings of feature level 13 has it.
   DEAD_LETTER_LIMIT,
-  // From feature level 18 on.
   CANCELLED;
 
   /** The reason for a record that the queue's policy does not keep as a dead letter. */

@@ -45,6 +45,7 @@ public final class Lane {
     }
   }
 
+  /** Nothing reads the value of an entry. In a key's lane, it may be a copy of the row's. */
   private static final byte[] PRESENT = {1};
 
   private final RowDraft rows;
@@ -79,10 +80,9 @@ public final class Lane {
     return lowest == null || lowest.order() >= order ? lowest : scan(key(new Entry(order, 0)));
   }
 
-  /** An entry of a key's lane repeats the value of its row, as feature level 7 expects. */
-  public void add(Entry entry, byte[] rowValue) {
+  public void add(Entry entry) {
     byte[] key = key(entry);
-    rows.put(key, kind == Kind.KEY ? rowValue : PRESENT);
+    rows.put(key, PRESENT);
     if ((isKnown && first == null) || Arrays.compareUnsigned(key, bound) < 0) {
       bound = key;
       first = entry;

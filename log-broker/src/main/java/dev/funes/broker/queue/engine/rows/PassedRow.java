@@ -21,7 +21,7 @@ public record PassedRow(UnsettledRange range, long taker) {
     return range.to() - 1;
   }
 
-  /** True for an undelivered record behind its key, which is all that feature level 7 passes. */
+  /** True for an undelivered record behind its key. */
   boolean isBlocked() {
     return taker == NO_TAKER
         && range.key() != 0

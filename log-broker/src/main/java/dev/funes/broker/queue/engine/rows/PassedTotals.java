@@ -8,7 +8,7 @@ import java.util.Map;
  * @param ready the number of ready records
  * @param readyBytes the size of their values
  * @param keyedUnleased the number of records with a key and without a lease
- * @param readyByLevel empty if all rows are ready records with a key, of one priority level
+ * @param readyByLevel empty in the {@linkplain #blocked short form}
  */
 public record PassedTotals(
     long ready,
@@ -20,8 +20,8 @@ public record PassedTotals(
     Map<Integer, Long> readyByLevel) {
   public static final PassedTotals NONE = blocked(0, 0);
 
-  /** The totals of feature level 7, which passes only records that wait for their key. */
-  public static PassedTotals blocked(long records, long bytes) {
+  /** The stored short form: all rows are ready records with a key, of one priority level. */
+  static PassedTotals blocked(long records, long bytes) {
     return new PassedTotals(records, bytes, records, 0, records, 0, Map.of());
   }
 }

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The values of passed rows and their totals, which are a stored format. Whatever feature level 7
- * can express has its layout, so a partition needs a later level only once it passes other records.
+ * The values of passed rows and their totals, which are a stored format. A {@linkplain
+ * PassedRow#isBlocked blocked} record has the shorter layout of a waiting row, because backlogs
+ * consist of those.
  */
 public final class PassedValues {
   /** The taker, and then the value of a range. It follows the layouts of {@link RowValues}. */
@@ -45,23 +46,20 @@ public final class PassedValues {
   /** The counts by level run to the end of the value. */
   @SuppressWarnings("ByteBufferBackingArray") // The writer allocates the buffer.
   public static byte[] of(PassedTotals totals) {
-    boolean isShort = totals.equals(PassedTotals.blocked(totals.ready(), totals.readyBytes()));
     ByteBuffer out =
-        RowValues.writer(
-                (isShort ? 2 : 6) * Long.BYTES + totals.readyByLevel().size() * (1 + Long.BYTES))
+        RowValues.writer(6 * Long.BYTES + totals.readyByLevel().size() * (1 + Long.BYTES))
             .putLong(totals.ready())
-            .putLong(totals.readyBytes());
-    if (!isShort) {
-      out.putLong(totals.rows())
-          .putLong(totals.delayed())
-          .putLong(totals.keyedUnleased())
-          .putLong(totals.keyedLeased());
-      new TreeMap<>(totals.readyByLevel())
-          .forEach((level, count) -> out.put(level.byteValue()).putLong(count));
-    }
+            .putLong(totals.readyBytes())
+            .putLong(totals.rows())
+            .putLong(totals.delayed())
+            .putLong(totals.keyedUnleased())
+            .putLong(totals.keyedLeased());
+    new TreeMap<>(totals.readyByLevel())
+        .forEach((level, count) -> out.put(level.byteValue()).putLong(count));
     return out.array();
   }
 
+  /** Also reads the short form, which ends after the ready records and their size. */
   public static PassedTotals totals(byte[] value) {
     ByteBuffer in = RowValues.reader(value);
     long ready = in.getLong();

@@ -20,19 +20,17 @@ import java.util.TreeMap;
 public final class RowValues {
   private static final byte LAYOUT = 1;
 
-  /**
-   * Like {@link #LAYOUT}, after the {@link RecordTraits}. Only queues of feature level 7 have any.
-   */
+  /** Like {@link #LAYOUT}, after the {@link RecordTraits}. */
   private static final byte LAYOUT_WITH_TRAITS = 2;
 
-  /** The traits end with the time of the first delivery. Only from feature level 18 on. */
+  /** The traits end with the time of the first delivery. */
   private static final byte LAYOUT_WITH_FIRST_DELIVERY = 4;
 
   private static final int TRAITS_BYTES = 1 + Integer.BYTES;
 
   private static final int REDRIVEN = 1;
 
-  /** The number of uncounted deliveries follows the flags. Only from feature level 13 on. */
+  /** The number of uncounted deliveries follows the flags. */
   private static final int HAS_UNCOUNTED = 2;
 
   private RowValues() {}

@@ -4,7 +4,6 @@ import dev.funes.broker.queue.engine.log.QueuePartitionLog;
 import dev.funes.broker.queue.engine.log.RecordSizes;
 import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.broker.queue.engine.rows.RowKeys;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.record.LogRecord;
 import dev.funes.time.Moment;
 
@@ -44,9 +43,7 @@ public final class QueueStep {
       long elapsedMillis,
       PhaseTimer phaseTimer,
       long windowCapacity,
-      long deliveryCapacity,
-      int featureLevel,
-      boolean trustsFutureTimestamps) {}
+      long deliveryCapacity) {}
 
   private final Inputs inputs;
   private final RecordRules rules;
@@ -80,20 +77,11 @@ public final class QueueStep {
 
   /** True if a record with this timestamp counts its times from its arrival instead. */
   public boolean distrusts(long timestampMillis) {
-    return !inputs.trustsFutureTimestamps() && time().isAhead(timestampMillis);
+    return time().isAhead(timestampMillis);
   }
 
   public long elapsedMillis() {
     return inputs.elapsedMillis();
-  }
-
-  public boolean hasFeature(int level) {
-    return inputs.featureLevel() >= level;
-  }
-
-  /** True if any record may be passed over. Otherwise, a full window stops its partition. */
-  public boolean passesRecords() {
-    return hasFeature(FeatureLevel.PASSED_RECORDS);
   }
 
   public RecordRules rules() {

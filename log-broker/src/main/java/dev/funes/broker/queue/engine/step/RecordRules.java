@@ -53,7 +53,7 @@ public final class RecordRules {
   private final int partitionLeasesMax;
   private @Nullable Filter filter;
 
-  /** The queue must have every setting of feature level 6. */
+  /** The queue must have every setting that a stored definition has. */
   public RecordRules(
       Queue queue, Function<Queue, ValueDecoder> decoder, Supplier<SelectorLanguage> language) {
     this.decoder = decoder;
@@ -204,6 +204,11 @@ public final class RecordRules {
   /** True if dead letters wait for their target without a limit on their age or number. */
   public boolean keepsUntilForwarded() {
     return queue().hasDeadLetterTopic() || (settings.getKeepUnroutable() && hasDeadLetterTarget());
+  }
+
+  /** When a record expires if its timestamp is right. See {@link RecordTimes}. */
+  public long stampedExpiryMillis(LogRecord record) {
+    return expiry(record, RecordStamps.of(record)).millis();
   }
 
   /** The time to live starts when the record's delay ends. A router leaves both to its targets. */

@@ -6,7 +6,6 @@ import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.broker.queue.engine.step.PhaseTimer;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordRules;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.Queue;
 import dev.funes.time.Moment;
@@ -23,11 +22,8 @@ record OfflineSteps(RecordRules rules, RowDraft rows) {
     return new QueuePartitionState(rules.queue(), partition, new UnopenedLog(), rows);
   }
 
-  /** It trusts every timestamp, because only the log knows when a record arrived. */
   QueueStep at(Moment time) {
-    var inputs =
-        new QueueStep.Inputs(
-            time, 0, new PhaseTimer(() -> 0, 0), 0, 0, FeatureLevel.RESTORED_STATE, true);
+    var inputs = new QueueStep.Inputs(time, 0, new PhaseTimer(() -> 0, 0), 0, 0);
     return new QueueStep(inputs, rules, rows);
   }
 }

@@ -72,7 +72,8 @@ public final class StateExport {
    */
   public boolean dropsBetween(LogRecord record, long producerId, long fromMillis, long toMillis) {
     QueueStep step = steps.at(Moment.at(toMillis));
-    long expiryMillis = state.times().expiry(step, record).millis();
+    // Only the log knows when a record arrived, so even a timestamp in the future counts.
+    long expiryMillis = step.rules().stampedExpiryMillis(record);
     return expiryMillis > fromMillis
         && expiryMillis <= toMillis
         && !step.rules().keepsDeadLetters(DeadLetterReason.DEAD_LETTER_REASON_EXPIRED)

@@ -6,7 +6,6 @@ import dev.funes.broker.queue.engine.rows.HolderNames;
 import dev.funes.broker.queue.engine.rows.PassedRow;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,15 +208,6 @@ public final class KeyOrder {
     if (byKey.isEmpty()) {
       byKey = Map.of();
     }
-  }
-
-  /** Returns the first offset of the key with the most records, or -1 if no key has several. */
-  public long firstOfLongest() {
-    return byKey.values().stream()
-        .filter(records -> records.size() > 1)
-        .max(Comparator.comparingInt(KeyRecords::size))
-        .map(records -> requireNonNull(records.after(-1)).from())
-        .orElse(-1L);
   }
 
   private void indexFollower(KeyRecords records, boolean adds) {

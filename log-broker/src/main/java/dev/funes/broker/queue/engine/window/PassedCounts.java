@@ -47,7 +47,7 @@ public final class PassedCounts {
     keyedUnleased = stored.keyedUnleased();
     keyedLeased = stored.keyedLeased();
     readyByLevel.putAll(stored.readyByLevel());
-    if (ready > 0 && readyByLevel.isEmpty()) {
+    if (ready > 0 && readyByLevel.isEmpty()) { // The short form does not name the level.
       PassedRow any = PassedValues.row(scan(RowKeys.PASSED, 1).getFirst());
       readyByLevel.put(any.range().traits().level(), ready);
     }
@@ -135,16 +135,8 @@ public final class PassedCounts {
     }
     changedHolders.clear();
     PassedTotals totals =
-        rows == ready && ready == keyedUnleased && leased + delayed == 0 && readyByLevel.size() <= 1
-            ? PassedTotals.blocked(ready, readyBytes)
-            : new PassedTotals(
-                ready,
-                readyBytes,
-                rows,
-                delayed,
-                keyedUnleased,
-                keyedLeased,
-                Map.copyOf(readyByLevel));
+        new PassedTotals(
+            ready, readyBytes, rows, delayed, keyedUnleased, keyedLeased, Map.copyOf(readyByLevel));
     if (!totals.equals(stored)) {
       store(
           RowKeys.of(partition, RowKeys.PASSED_TOTALS), rows == 0 ? null : PassedValues.of(totals));

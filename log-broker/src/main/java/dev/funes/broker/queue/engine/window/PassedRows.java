@@ -109,9 +109,8 @@ final class PassedRows {
   }
 
   void add(PassedRow row) {
-    byte[] value = PassedValues.of(row);
-    byOffset.add(row.last(), value);
-    forEachLane(row, (lane, entry) -> lane.add(entry, value));
+    byOffset.add(row.last(), PassedValues.of(row));
+    forEachLane(row, Lane::add);
     counts.count(row.range(), 1);
   }
 

@@ -8,7 +8,6 @@ import dev.funes.broker.queue.engine.rows.RowValues;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordRules;
-import dev.funes.cluster.FeatureLevel;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnsettledWindow {
   public static final int RECORDS_MAX = 150_000;
 
-  /** The limit below feature level 7, and while the node has only its reserve left. */
+  /** The limit while the node has only its reserve left. */
   public static final int SMALL_RECORDS_MAX = 10_000;
 
   /** A window may have this many records even when the node's windows are full. */
@@ -118,7 +117,7 @@ public final class UnsettledWindow {
   public int capacity(QueueStep step) {
     long capacity =
         Math.min(SMALL_RECORDS_MAX - size, Math.max(RECORDS_MIN - size, step.windowCapacity(0)));
-    if (size > SMALL_RECORDS_MAX / 2 && step.hasFeature(FeatureLevel.QUEUE_POLICIES)) {
+    if (size > SMALL_RECORDS_MAX / 2) {
       capacity =
           Math.max(
               capacity,
@@ -129,8 +128,7 @@ public final class UnsettledWindow {
 
   /** How many more ready records may be read ahead. They leave room for the leases of others. */
   public int roomAhead(QueueStep step) {
-    int spared = step.hasFeature(FeatureLevel.QUEUE_POLICIES) ? RECORDS_MIN / 2 : 0;
-    return Math.min(SMALL_RECORDS_MAX - ready, capacity(step) - spared);
+    return Math.min(SMALL_RECORDS_MAX - ready, capacity(step) - RECORDS_MIN / 2);
   }
 
   /** True if a consumer may add a record. Otherwise, the end of the step makes room. */
@@ -140,17 +138,17 @@ public final class UnsettledWindow {
 
   /** Like {@link #hasRoom}, for work that must leave some room to consumers. */
   public boolean hasBackgroundRoom(QueueStep step) {
-    return capacity(step) > (step.passesRecords() ? RECORDS_MIN / 4 : 0) || askForRoom(step);
+    return capacity(step) > RECORDS_MIN / 4 || askForRoom(step);
   }
 
   /** True if a record may be added that no consumer waits for. */
   public boolean hasSpareRoom(QueueStep step) {
-    return capacity(step) > (step.passesRecords() ? RECORDS_MIN / 2 : 0);
+    return capacity(step) > RECORDS_MIN / 2;
   }
 
   /** True if work that may bring passed records back must wait until the step has made room. */
   public boolean mustShrink(QueueStep step) {
-    return step.passesRecords() && !hasBackgroundRoom(step);
+    return !hasBackgroundRoom(step);
   }
 
   /** How many passed records should return at once. */
@@ -165,17 +163,15 @@ public final class UnsettledWindow {
 
   /** Ends a step. Returns true if the window must shrink. */
   boolean takeCrowding(QueueStep step) {
-    boolean shrinks = refusals > 0 || (hasGrown && step.passesRecords() && capacity(step) == 0);
+    boolean shrinks = refusals > 0 || (hasGrown && capacity(step) == 0);
     refusals = 0;
     hasGrown = false;
     return shrinks;
   }
 
   private boolean askForRoom(QueueStep step) {
-    if (step.passesRecords()) {
-      refusals++;
-      step.postpone(0);
-    }
+    refusals++;
+    step.postpone(0);
     return false;
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.queue.engine.call.CountDelayedCall;
 import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.record.MessageHeaders;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +13,6 @@ final class CountDelayedCallTest {
   @ValueSource(booleans = {false, true})
   void delayedRecordsBehindAReadyOneCountOnceUntilTheyAreDue(boolean fair) {
     QueueFixture test = new QueueFixture(1, settings -> settings.setFair(fair));
-    test.featureLevel = FeatureLevel.SUPPORTED;
     test.append(2, "a");
     test.append(20, "a", MessageHeaders.DELIVER_AT, test.now + 1_000);
     assertThat(delayed(test)).isEqualTo(20);

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.QueueAttributes;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.LeaseRecordsResponse;
@@ -191,7 +190,6 @@ final class DeliveryRateTest {
       default -> leader.selector = "eu";
     }
     leader.queue.queue = queue.build();
-    leader.queue.featureLevel = FeatureLevel.SUPPORTED;
     leader.load();
     for (int i = 0; i < 40; i++) {
       leader.queue.append(10, "key-" + i % 4, "id", "eu", MessageHeaders.PRIORITY, i % 3);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.Settlement;
@@ -99,7 +98,6 @@ final class FairTurnsTest {
                     .setFair(true)
                     .setOrderedByKey(kind.equals("ordered"))
                     .setPriorityMax(kind.equals("priorities") ? 9 : 0));
-    queue.featureLevel = FeatureLevel.SUPPORTED;
     if (kind.equals("groups")) {
       queue.setAttribute(QueueAttributes.MESSAGE_GROUPS, "true");
     }

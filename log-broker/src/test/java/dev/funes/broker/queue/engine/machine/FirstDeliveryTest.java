@@ -2,7 +2,6 @@ package dev.funes.broker.queue.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.Settlement;
@@ -14,7 +13,6 @@ final class FirstDeliveryTest {
 
   @Test
   void theTimeSurvivesExpiryADelayOtherConsumersAndAChangeOfLeader() {
-    test.featureLevel = FeatureLevel.FIRST_DELIVERIES;
     test.append(2, null);
     long first = test.now;
     assertThat(receive(1)).map(Delivery::getFirstDeliveryMillis).containsExactly(first);
@@ -31,15 +29,6 @@ final class FirstDeliveryTest {
     test.reload();
     test.pass(QueueFixture.LEASE_MILLIS);
     assertThat(receive(2)).map(Delivery::getFirstDeliveryMillis).containsExactly(first, second);
-  }
-
-  @Test
-  void anEarlierLevelDoesNotStoreIt() {
-    test.featureLevel = FeatureLevel.FIRST_DELIVERIES - 1;
-    test.append(1, null);
-
-    assertThat(receive(1)).hasSize(1).noneMatch(Delivery::hasFirstDeliveryMillis);
-    assertThat(test.rows.values()).allMatch(value -> value[0] == 1);
   }
 
   private List<Delivery> receive(int records) {

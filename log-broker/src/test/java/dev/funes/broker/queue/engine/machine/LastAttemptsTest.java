@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine.machine;
 import static dev.funes.broker.queue.engine.machine.QueueFixture.offsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Holding;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -38,14 +37,6 @@ final class LastAttemptsTest {
   void aFirstDeliveryIsNeverAlone() {
     create(1, 1);
     test.append(10, null);
-
-    assertThat(test.lease("a", 100)).hasSize(10);
-  }
-
-  @Test
-  void belowItsFeatureLevelNothingIsAlone() {
-    failOnce(10);
-    test.featureLevel = FeatureLevel.LAST_ATTEMPTS - 1;
 
     assertThat(test.lease("a", 100)).hasSize(10);
   }
@@ -196,7 +187,6 @@ final class LastAttemptsTest {
 
   private void create(int partitions, int deliveriesMax) {
     test = new QueueFixture(partitions, settings -> settings.setDeliveriesMax(deliveriesMax));
-    test.featureLevel = FeatureLevel.LAST_ATTEMPTS;
   }
 
   /** Leaves records in partition 0 that have one attempt left. */

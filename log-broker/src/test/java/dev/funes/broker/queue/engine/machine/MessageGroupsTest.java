@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.Settlement;
@@ -20,7 +19,6 @@ final class MessageGroupsTest {
 
   @BeforeEach
   void addGroups() {
-    test.featureLevel = FeatureLevel.SUPPORTED;
     test.queue =
         test.queue.toBuilder().putAttributes(QueueAttributes.MESSAGE_GROUPS, "true").build();
     test.reload();

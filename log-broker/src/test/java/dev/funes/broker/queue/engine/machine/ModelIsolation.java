@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import java.util.HashMap;
 import java.util.List;
@@ -27,14 +26,14 @@ final class ModelIsolation {
   /** Must precede the model's own bookkeeping of the response. */
   void check(String holder, List<Delivery> response) {
     int limit = test.queue.getSettings().getDeliveriesMax();
-    boolean isolates = limit > 0 && test.featureLevel >= FeatureLevel.LAST_ATTEMPTS;
+    boolean isolates = limit > 0;
     if (!holder.isEmpty() && !response.isEmpty()) {
       checkHolder(holder, response.getFirst().getAlone());
     }
     for (Delivery delivery : response) {
       assertThat(!delivery.getAlone() || (isolates && response.size() == 1)).isTrue();
-      if (limit > 0) {
-        checkCount(delivery, limit, isolates && !holder.isEmpty());
+      if (isolates) {
+        checkCount(delivery, limit, !holder.isEmpty());
       }
       UnsettledRange range = range(delivery);
       if (isolates && range != null && range.counted() == limit && !delivery.getAlone()) {
@@ -60,11 +59,10 @@ final class ModelIsolation {
 
   private void checkCount(Delivery delivery, int limit, boolean mayExcuse) {
     UnsettledRange range = range(delivery);
-    boolean isolates = test.featureLevel >= FeatureLevel.LAST_ATTEMPTS;
-    int uncounted = range != null ? range.uncounted() : isolates ? limit : 0;
-    assertThat(uncounted).isBetween(0, isolates ? limit : 0);
+    int uncounted = range != null ? range.uncounted() : limit;
+    assertThat(uncounted).isBetween(0, limit);
     assertThat(delivery.getDeliveryCount()).isBetween(1, limit + uncounted);
-    if (isolates && !mayExcuse && range != null && range.counted() > Math.max(1, limit - 2)) {
+    if (!mayExcuse && range != null && range.counted() > Math.max(1, limit - 2)) {
       assertThat(delivery.getAlone()).as("a last attempt without a holder is alone").isTrue();
     }
   }

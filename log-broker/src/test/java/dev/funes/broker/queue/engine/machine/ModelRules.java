@@ -69,8 +69,7 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
           .forEach(range -> LongStream.range(range.from(), range.to()).forEach(offsets::add));
       assertThat(offsets).hasSize(state.window().size());
       // A step may bring back what keys need before it makes room.
-      assertThat(test.windowCapacity > 0 || offsets.size() <= (test.last.passesRecords() ? 64 : 16))
-          .isTrue();
+      assertThat(test.windowCapacity > 0 || offsets.size() <= 64).isTrue();
       List<UnsettledRange> passed = checkPassed(state, copy);
       passed.forEach(range -> LongStream.range(range.from(), range.to()).forEach(offsets::add));
       stored(state, RowKeys.WAITING).forEach(offsets::add);
@@ -90,7 +89,7 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
     }
   }
 
-  /** The counts match the passed rows, and an earlier feature level can read what it stores. */
+  /** The counts match the passed rows. */
   private List<UnsettledRange> checkPassed(QueuePartitionState state, QueuePartitionState copy) {
     List<UnsettledRange> passed = copy.passed().from(0, Integer.MAX_VALUE);
     assertThat(stored(state, RowKeys.PASSED).count()).isEqualTo(passed.size());
@@ -107,13 +106,6 @@ record ModelRules(QueueFixture test, List<ModelRecord> records, boolean batches)
                   .toList());
     }
     assertThat(copy.window().leasedByHolder()).isEqualTo(state.window().leasedByHolder());
-    if (!test.last.passesRecords()) {
-      assertThat(stored(state, RowKeys.LANE)).isEmpty();
-      assertThat(stored(state, RowKeys.PASSED_BY_KEY).count()).isEqualTo(passed.size());
-      for (UnsettledRange blocked : passed) {
-        assertThat(copy.window().keys().after(blocked.key(), -1).from()).isLessThan(blocked.from());
-      }
-    }
     return passed;
   }
 

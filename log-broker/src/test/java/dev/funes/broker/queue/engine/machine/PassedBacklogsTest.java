@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -31,7 +30,6 @@ final class PassedBacklogsTest {
 
   @BeforeEach
   void addGroups() {
-    queue.featureLevel = FeatureLevel.SUPPORTED;
     queue.windowCapacity = QueueStep.NODE_RESERVE_RECORDS; // Keeps the window small.
     queue.setAttribute(QueueAttributes.MESSAGE_GROUPS, QueueAttributes.STICKY);
   }

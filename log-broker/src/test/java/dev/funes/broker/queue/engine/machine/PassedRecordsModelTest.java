@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.QueueAttributes;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -94,7 +93,6 @@ final class PassedRecordsModelTest {
     if (order == Order.OVERTAKING) {
       queue.setAttribute(QueueAttributes.OVERTAKING, "true");
     }
-    queue.featureLevel = FeatureLevel.SUPPORTED;
     queue.windowCapacity = 0;
     queue.nanos =
         new LongSupplier() {

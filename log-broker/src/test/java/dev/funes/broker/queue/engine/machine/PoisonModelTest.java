@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine.machine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.QueueAttributes;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.Settlement.Action;
@@ -94,7 +93,6 @@ final class PoisonModelTest {
             PARTITIONS,
             settings ->
                 settings.setDeliveriesMax(limit).setOrderedByKey(kind == 0).setFair(kind == 2));
-    test.featureLevel = FeatureLevel.SUPPORTED;
     test.windowCapacity = random.nextBoolean() ? 0 : test.windowCapacity;
     if (kind == 1) {
       test.queue =

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.broker.queue.engine.call.PurgeCall;
 import dev.funes.broker.queue.engine.rows.RowKeys;
-import dev.funes.cluster.FeatureLevel;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -63,14 +62,6 @@ final class PurgedTailTest {
       test.log().transactional.add(test.log().append(test.now, null).offset());
     }
     assertRejected("more than 4096 open transactions");
-  }
-
-  @Test
-  void noTailIsStoredBelowItsFeatureLevel() {
-    test.featureLevel = FeatureLevel.DROP_COUNTS - 1;
-
-    assertThat(test.call(new PurgeCall(false)).getCount()).isZero();
-    assertThat(test.get(RowKeys.of(0, RowKeys.PURGED))).isNull();
   }
 
   private void assertRejected(String why) {

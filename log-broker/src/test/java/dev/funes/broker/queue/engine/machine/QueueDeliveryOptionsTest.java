@@ -110,13 +110,18 @@ class QueueDeliveryOptionsTest {
   }
 
   @Test
-  void unacknowledgedRecordsStopAQueueOnlyAtTheLargeWindow() {
+  void unacknowledgedRecordsMoveToDiskOnlyAtTheLargeWindow() {
     QueueFixture test = new QueueFixture(1, settings -> settings);
     test.append(150_001, null);
     for (int i = 0; i < 15; i++) {
+      assertThat(test.machine.partition(0).window().size()).isEqualTo(i * 10_000);
       assertThat(test.lease("a", 10_000)).hasSize(10_000);
     }
-    assertThat(test.lease("b", 1)).isEmpty();
+
+    assertThat(offsets(test.lease("b", 1))).containsExactly(150_000L);
+    assertThat(test.machine.partition(0).window().size())
+        .isLessThanOrEqualTo(UnsettledWindow.RECORDS_MAX);
+    assertThat(test.figures().leased()).isEqualTo(150_001);
   }
 
   @Test

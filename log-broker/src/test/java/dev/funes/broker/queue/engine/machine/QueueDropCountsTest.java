@@ -21,7 +21,6 @@ import dev.funes.broker.queue.engine.call.PurgeCall;
 import dev.funes.broker.queue.engine.call.RedriveCall;
 import dev.funes.broker.queue.engine.rows.DropReason;
 import dev.funes.broker.queue.engine.window.DeadRows;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.RedrivePartsRequest;
@@ -182,16 +181,6 @@ final class QueueDropCountsTest {
     test.call(new PurgeCall(false));
 
     assertDropped(Map.of(PURGED, 3L, COMPACTED, 2L));
-  }
-
-  @Test
-  void countsAreNotStoredBelowTheirFeatureLevel() {
-    test.featureLevel = FeatureLevel.DROP_COUNTS - 1;
-    test.append(2, null);
-    test.call(new PurgeCall(false));
-
-    assertThat(test.figures().progress().dropped()).isEqualTo(Map.of(PURGED, 2L));
-    assertDropped(Map.of());
   }
 
   /** Checks what the next leader would report. */

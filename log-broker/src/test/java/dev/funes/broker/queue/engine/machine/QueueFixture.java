@@ -11,7 +11,6 @@ import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.broker.queue.engine.rows.StoredRows;
 import dev.funes.broker.queue.engine.step.PhaseTimer;
 import dev.funes.broker.queue.engine.step.QueueStep;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.filter.ValueDecoder;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.Delivery;
@@ -59,8 +58,6 @@ public final class QueueFixture implements StoredRows {
   private long steppedMillis;
   LongSupplier nanos = () -> 0;
   long windowCapacity = Long.MAX_VALUE / 2;
-  boolean trustsFutureTimestamps;
-  int featureLevel = FeatureLevel.QUEUE_POLICIES;
   int writes;
   long stepBytesMax;
   public QueueStep last;
@@ -125,9 +122,7 @@ public final class QueueFixture implements StoredRows {
                 elapsed(),
                 new PhaseTimer(nanos, 0),
                 windowCapacity,
-                Long.MAX_VALUE,
-                featureLevel,
-                trustsFutureTimestamps));
+                Long.MAX_VALUE));
     last = result.step();
     return result.changes();
   }
@@ -159,7 +154,6 @@ public final class QueueFixture implements StoredRows {
     var copy = new QueueFixture(0, settings -> settings);
     copy.queue = queue;
     copy.now = now;
-    copy.featureLevel = FeatureLevel.SUPPORTED;
     copy.windowCapacity = windowCapacity;
     logs.forEach(log -> copy.logs.add(log.copy()));
     return copy;

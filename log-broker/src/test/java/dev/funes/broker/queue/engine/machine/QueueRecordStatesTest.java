@@ -3,7 +3,6 @@ package dev.funes.broker.queue.engine.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import dev.funes.broker.queue.engine.DeadLetterNotices;
 import dev.funes.broker.queue.engine.call.DescribeCall;
 import dev.funes.broker.queue.engine.call.PurgeCall;
@@ -12,7 +11,6 @@ import dev.funes.broker.queue.engine.step.QueueStep;
 import dev.funes.broker.queue.engine.step.RecordRules;
 import dev.funes.broker.queue.engine.window.DeadRows;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.DeadLetterReason;
@@ -83,7 +81,6 @@ final class QueueRecordStatesTest {
   @Test
   void anInterruptedTransferDoesNotUseUpADelivery() {
     test = new QueueFixture(1, settings -> settings.setDeliveriesMax(1));
-    test.featureLevel = FeatureLevel.TRANSFER_LEASES;
     test.append(1, null);
     var transfer = LeaseRecordsRequest.newBuilder().setRecordsMax(1).setTransferLease(true);
     assertThat(test.call(new LeaseCall(transfer.build())).getDeliveriesList()).hasSize(1);
@@ -193,26 +190,14 @@ final class QueueRecordStatesTest {
   }
 
   @Test
-  void aKeyThatFillsTheWindowIsNamed() {
-    test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
-    test.featureLevel = FeatureLevel.QUEUE_POLICIES - 1;
-    test.append(UnsettledWindow.SMALL_RECORDS_MAX + 5, "hot");
-    test.append(1, "cold");
-    assertThat(test.lease("", 10)).hasSize(1);
-    assertThat(test.lease("", 10)).isEmpty();
-    assertThat(test.machine.partition(0).window().size())
-        .isEqualTo(UnsettledWindow.SMALL_RECORDS_MAX);
-    assertThat(test.call(new DescribeCall()).blockingKeys())
-        .containsEntry(0, ByteString.copyFromUtf8("hot"));
-  }
-
-  @Test
-  void aFullWindowLeasesNothingAndLargeSettlementsTakeSeveralSteps() {
+  void aFullWindowMakesRoomAndLargeSettlementsTakeSeveralSteps() {
     test.windowCapacity = QueueStep.NODE_RESERVE_RECORDS;
     test.append(UnsettledWindow.SMALL_RECORDS_MAX + 5, null);
     List<Delivery> leased = test.lease("a", 2 * UnsettledWindow.SMALL_RECORDS_MAX);
     assertThat(leased).hasSize(UnsettledWindow.SMALL_RECORDS_MAX);
-    assertThat(test.lease("b", 1)).isEmpty();
+    assertThat(test.lease("b", 1)).hasSize(1);
+    assertThat(test.machine.partition(0).window().size())
+        .isLessThanOrEqualTo(UnsettledWindow.SMALL_RECORDS_MAX);
     String reason = "x".repeat(1_024);
     SettleCall rejects =
         new SettleCall(
@@ -221,7 +206,7 @@ final class QueueRecordStatesTest {
                 .toList());
     assertThat(test.call(rejects).getResultsList()).containsOnly(SETTLED);
     assertThat(test.stepBytesMax).isLessThan(STEP_BYTES_MAX);
-    assertThat(test.lease("b", 10)).hasSize(5);
+    assertThat(test.lease("b", 10)).hasSize(4);
   }
 
   @Test

@@ -54,19 +54,16 @@ class QueueSelectorsTest {
   }
 
   @Test
-  void aFullWindowIsReportedUntilItsRecordsExpire() {
+  void aMatchIsFoundBehindAFullWindow() {
     queue.append(1, null, "id", "lasting");
     queue.append(
         UnsettledWindow.SMALL_RECORDS_MAX, null, MessageHeaders.EXPIRES_AT, queue.now + 3_000);
     queue.append(1, null, "id", "x");
     var waiting = queue.submit(new LeaseCall(request("a", "x", 1).setWaitMillis(9_000).build()));
     queue.run();
-    assertThat(waiting).isNotDone();
-    assertThat(queue.figures().selectable()).isEqualTo(UnsettledWindow.SMALL_RECORDS_MAX);
 
-    queue.pass(3_000);
-    assertThat(waiting.resultNow().getDeliveriesCount()).isOne();
-    assertThat(queue.figures().selectable()).isEqualTo(Long.MAX_VALUE);
+    assertThat(offsets(waiting.resultNow().getDeliveriesList()))
+        .containsExactly(UnsettledWindow.SMALL_RECORDS_MAX + 1L);
   }
 
   @Test

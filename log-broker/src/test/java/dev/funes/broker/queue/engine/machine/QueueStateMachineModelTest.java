@@ -11,7 +11,6 @@ import dev.funes.broker.queue.engine.rows.LevelSpans;
 import dev.funes.broker.queue.engine.rows.RowKeys;
 import dev.funes.broker.queue.engine.rows.WaitingRow;
 import dev.funes.broker.queue.engine.step.RecordRules;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.QueueSettings;
@@ -99,13 +98,11 @@ final class QueueStateMachineModelTest {
                     .setTtlMillis(chance(4) ? 4_000 * random.nextInt(3) : -1)
                     .setLengthMax(chance(4) ? 10 : -1)
                     .setFilter(chance(15) ? "key != 'k0'" : ""));
-    test.featureLevel = !isFair && chance(4) ? test.featureLevel : FeatureLevel.SUPPORTED;
     if (kind >= 2 && chance(2)) {
       test.queue = test.queue.toBuilder().putAttributes(QueueAttributes.QUORUM, "true").build();
       test.reload();
     }
     if (kind >= 2 && chance(2)) {
-      test.featureLevel = FeatureLevel.SUPPORTED;
       test.queue =
           test.queue.toBuilder().putAttributes(QueueAttributes.MESSAGE_GROUPS, "true").build();
       test.reload();
@@ -166,7 +163,7 @@ final class QueueStateMachineModelTest {
       IntStream.range(0, 1 + random.nextInt(4)).forEach(_ -> append(partition));
     } else if (pick < 48) {
       lease(holder, random.nextInt(8), chance(2) ? 0 : 700);
-    } else if (pick < 53 && test.featureLevel >= FeatureLevel.MESSAGE_REMOVAL) {
+    } else if (pick < 53) {
       remove(partition, log);
     } else if (pick < 75 && !received.isEmpty()) {
       int from = Math.max(0, received.size() - 1 - random.nextInt(chance(5) ? received.size() : 8));

@@ -2,7 +2,6 @@ package dev.funes.broker.queue.engine.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.SettleResponse.Result;
@@ -19,7 +18,6 @@ class ReceiptValidityTest {
 
   @BeforeEach
   void append() {
-    queue.featureLevel = FeatureLevel.SHARED_LEASES;
     queue.append(1, null);
   }
 
@@ -46,16 +44,6 @@ class ReceiptValidityTest {
       assertThat(settle(first, action, Validity.ACROSS_SHARED_LEASES)).isEqualTo(Result.LEASE_LOST);
     }
     assertThat(queue.figures().leased()).isEqualTo(1);
-  }
-
-  @Test
-  void noLeaseIsSharedBelowTheFeatureLevel() {
-    queue.featureLevel = FeatureLevel.SHARED_LEASES - 1;
-    Delivery first = expired();
-    leaseShared();
-
-    assertThat(settle(first, Action.ACK, Validity.ACROSS_SHARED_LEASES))
-        .isEqualTo(Result.LEASE_LOST);
   }
 
   @Test

@@ -14,21 +14,18 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.broker.queue.engine.call.PurgeCall;
 import dev.funes.broker.queue.engine.rows.DropReason;
 import dev.funes.broker.queue.engine.window.CancelledRows;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
-import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.RemovalMatch;
 import dev.funes.proto.v1.SettleResponse;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class RemoveCallTest {
-  private QueueFixture test = fixture(settings -> settings);
+  private QueueFixture test = new QueueFixture(1, settings -> settings);
 
   @Test
   void unreadDelayedAndRequeuedRecordsStayRemovedAfterALeaderChange() {
@@ -73,7 +70,7 @@ final class RemoveCallTest {
 
   @Test
   void aWaitingConsumerGetsTheRecordThatTheRemovedOneBlocked() {
-    test = fixture(settings -> settings.setOrderedByKey(true));
+    test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
     test.append(1, "k", MessageHeaders.DELIVER_AT, test.now + 60_000);
     test.append(1, "k");
     var waiting = test.submit(QueueFixture.leaseCall("", 1, 1, 10_000));
@@ -87,7 +84,7 @@ final class RemoveCallTest {
 
   @Test
   void aRemovedRecordMakesRoomBelowTheLengthLimit() {
-    test = fixture(settings -> settings.setLengthMax(3).setLengthBytesMax(24));
+    test = new QueueFixture(1, settings -> settings.setLengthMax(3).setLengthBytesMax(24));
     test.append(3, null);
     test.run();
 
@@ -159,21 +156,6 @@ final class RemoveCallTest {
         .isInstanceOfSatisfying(
             BrokerException.class,
             e -> assertThat(e.error().code()).isEqualTo(ErrorCode.UNKNOWN_OUTCOME));
-  }
-
-  @Test
-  void nothingIsRemovedBelowTheFeatureLevel() {
-    test.featureLevel = FeatureLevel.MESSAGE_REMOVAL - 1;
-    test.append(1, null);
-
-    assertThatThrownBy(() -> remove(0)).hasMessageContaining("feature level");
-    assertThat(offsets(test.lease("", 10))).containsExactly(0L);
-  }
-
-  private static QueueFixture fixture(UnaryOperator<QueueSettings.Builder> settings) {
-    QueueFixture fixture = new QueueFixture(1, settings);
-    fixture.featureLevel = FeatureLevel.SUPPORTED;
-    return fixture;
   }
 
   private List<RemovalMatch.Outcome> remove(long... offsets) {

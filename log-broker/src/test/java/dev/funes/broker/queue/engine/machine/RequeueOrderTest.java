@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.partition.RequeueOrder;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.Settlement;
@@ -127,6 +126,5 @@ class RequeueOrderTest {
 
   private void ordered() {
     test = new QueueFixture(1, settings -> settings.setOrderedByKey(true));
-    test.featureLevel = FeatureLevel.SUPPORTED;
   }
 }

@@ -6,7 +6,6 @@ import dev.funes.broker.queue.engine.call.PurgeCall;
 import dev.funes.broker.queue.engine.call.RedriveCall;
 import dev.funes.broker.queue.engine.call.StageCall;
 import dev.funes.broker.queue.engine.transfer.StateExport;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
@@ -119,7 +118,6 @@ final class RestoreModelTest {
         queue.setAttribute(QueueAttributes.OVERTAKING, "true");
       }
     }
-    queue.featureLevel = FeatureLevel.SUPPORTED;
     queue.windowCapacity = chance(2) ? 0 : queue.windowCapacity;
     endBudgetsAnywhere();
   }

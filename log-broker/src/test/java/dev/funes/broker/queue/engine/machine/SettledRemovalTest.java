@@ -12,7 +12,6 @@ import dev.funes.broker.queue.engine.partition.QueuePartitionFigures;
 import dev.funes.broker.queue.engine.rows.DropReason;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
 import dev.funes.broker.retention.PartitionNeeds;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.RedrivePartsRequest;
@@ -47,7 +46,6 @@ final class SettledRemovalTest {
 
     QueueFixture add(UnaryOperator<QueueSettings.Builder> settings) {
       QueueFixture queue = new QueueFixture(0, settings);
-      queue.featureLevel = FeatureLevel.SUPPORTED;
       queue.logs.add(log);
       queue.reload();
       queues.add(queue);

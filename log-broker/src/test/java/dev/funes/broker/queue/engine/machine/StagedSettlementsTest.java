@@ -10,7 +10,6 @@ import dev.funes.broker.queue.engine.call.CloseSlotCall;
 import dev.funes.broker.queue.engine.call.PurgeCall;
 import dev.funes.broker.queue.engine.call.StageCall;
 import dev.funes.broker.queue.engine.partition.StagedSettlements;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.HolderRenewal;
 import dev.funes.proto.v1.SettlePartsRequest;
@@ -48,7 +47,6 @@ class StagedSettlementsTest {
 
   @Test
   void aDecisionReachesTheLeasesThatDoNotFitTheWindow() {
-    queue.featureLevel = FeatureLevel.SUPPORTED;
     queue.windowCapacity = 0;
     queue.append(100, null);
     List<Delivery> leased = new ArrayList<>();

@@ -7,7 +7,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.queue.engine.rows.RowDraft;
 import dev.funes.broker.queue.engine.transfer.StateImport;
 import dev.funes.broker.queue.engine.window.DeadRows;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetter;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.QueueStateEntry;
@@ -31,7 +30,6 @@ final class StateImportTest {
 
   @Test
   void aStateOfManyPagesArrivesWhole() {
-    queue.featureLevel = FeatureLevel.SUPPORTED;
     queue.append(30_000, null);
     List<Delivery> leased = new ArrayList<>();
     while (leased.size() < 30_000) {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.call.DescribeCall;
 import dev.funes.broker.queue.engine.call.LeasedRecordsCall;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.DescribePartsResponse;
 import dev.funes.proto.v1.HolderRenewal;
@@ -143,7 +142,6 @@ final class WaitCausesTest {
 
   private void start(UnaryOperator<QueueSettings.Builder> settings) {
     test = new QueueFixture(1, settings);
-    test.featureLevel = FeatureLevel.PASSED_RECORDS;
   }
 
   private void subscribe(String holder) {

@@ -9,7 +9,6 @@ import static dev.funes.record.MessageHeaders.EXPIRES_AT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.broker.queue.engine.rows.WaitingRow;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.LeaseRecordsRequest;
 import dev.funes.proto.v1.QueueSettings;
@@ -189,7 +188,6 @@ final class WrongClocksTest {
   @CsvSource({"true, 600000", "false, 600000", "true, 0"})
   void aRetryThatBeginsDuringAHoldKeepsItsDelay(boolean isJumpAccepted, long holdMillis) {
     QueueFixture queue = queue(settings -> settings);
-    queue.featureLevel = FeatureLevel.PASSED_RECORDS;
     queue.heldMillis = DAYS_20;
     queue.holdMillis = holdMillis; // 0 in a new cluster, until its nodes have compared clocks
     queue.append(1, null);
@@ -207,7 +205,6 @@ final class WrongClocksTest {
   @Test
   void retriesThatBeginDuringAHoldDoNotFillTheWindow() {
     QueueFixture queue = queue(settings -> settings);
-    queue.featureLevel = FeatureLevel.PASSED_RECORDS;
     queue.windowCapacity = 0;
     queue.heldMillis = DAYS_20;
     queue.holdMillis = HOLD;
@@ -240,15 +237,6 @@ final class WrongClocksTest {
 
     assertDueIn(queue, 1_000, 0);
     assertDueIn(queue, 2_000, 1);
-  }
-
-  @Test
-  void theFormerBehaviorCountsTheDelayFromATimestampInTheFuture() {
-    QueueFixture queue = queue(settings -> settings.setDelayMillis(1_000));
-    queue.trustsFutureTimestamps = true;
-    queue.log().append(queue.now + HOUR, null);
-
-    assertDueIn(queue, HOUR + 1_000, 0);
   }
 
   @Test

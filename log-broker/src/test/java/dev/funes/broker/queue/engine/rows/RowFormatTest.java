@@ -92,8 +92,9 @@ final class RowFormatTest {
     assertBytes(RowKeys.of(1, RowKeys.PASSED, 2), "00000001 62 0000000000000002");
     assertBytes(laneKey(Lane.Kind.KEY, -2, 3, 3), "00000001 6b fffffffffffffffe 0000000000000003");
     assertBytes(RowKeys.of(1, RowKeys.PASSED_TOTALS), "00000001 6e");
-    assertBytes(
-        PassedValues.of(PassedTotals.blocked(1, 2)), "01 0000000000000001 0000000000000002");
+    assertThat(PassedValues.totals(HEX.parseHex("01" + "0000000000000001" + "0000000000000002")))
+        .as("the short form")
+        .isEqualTo(new PassedTotals(1, 2, 1, 0, 1, 0, Map.of()));
 
     WaitingRow waiting = new WaitingRow(10, 1, 2, 0, 3, true, new RecordTraits(255, 4));
     assertBytes(
@@ -184,7 +185,7 @@ final class RowFormatTest {
 
   private static byte[] laneKey(Lane.Kind kind, long id, long order, long last) {
     RowDraft draft = new RowDraft(new QueueFixture(0, settings -> settings));
-    new Lane(draft, 1, kind, id).add(new Lane.Entry(order, last), new byte[] {1});
+    new Lane(draft, 1, kind, id).add(new Lane.Entry(order, last));
     return draft.take().puts().getFirst().key();
   }
 
