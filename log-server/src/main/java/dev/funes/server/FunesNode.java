@@ -221,7 +221,7 @@ public final class FunesNode implements AutoCloseable {
                   config.initialRebalanceDelayMillis(),
                   config.objectStore(),
                   config.blockFilterBytesMax(),
-                  config.formerBehaviors(),
+                  java.util.Set.of(),
                   config.protectedNames()));
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(

@@ -1,6 +1,5 @@
 package dev.funes.server;
 
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.NodeSecurity;
 import dev.funes.broker.ProtectedNames;
@@ -22,8 +21,8 @@ import dev.funes.server.config.ConfigPaths;
 import dev.funes.server.config.ConfigSection;
 import dev.funes.server.config.ConfigVariables;
 import dev.funes.server.config.ConfiguredNodes;
-import dev.funes.server.config.FormerBehaviorsSetting;
 import dev.funes.server.config.ProtectedNamesSetting;
+import dev.funes.server.config.RemovedSettings;
 import dev.funes.server.config.StoreSection;
 import dev.funes.server.grpc.ApiAddresses;
 import dev.funes.server.grpc.ApiLimits;
@@ -35,7 +34,6 @@ import dev.funes.transaction.TransactionLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +69,6 @@ import org.jspecify.annotations.Nullable;
  * @param blockFilterBytesMax the size of the cache with which selective reads skip records
  * @param newClusterNeedsAllNodes whether a founder waits until every listed node has confirmed that
  *     it is empty
- * @param formerBehaviors those of earlier versions that the node keeps
  * @param protectedNames the topics and queues that are protected by their names
  * @param objectHeapBytesMax limits the estimated heap of definitions, segments and clients
  * @param clockHoldMillis how long expiry ignores a jump of most clocks
@@ -99,7 +96,6 @@ public record NodeConfig(
     QueueRetention queueRetention,
     long blockFilterBytesMax,
     boolean newClusterNeedsAllNodes,
-    Set<FormerBehavior> formerBehaviors,
     ProtectedNames protectedNames,
     long objectHeapBytesMax,
     long clockHoldMillis) {
@@ -159,7 +155,6 @@ public record NodeConfig(
         QueueRetention.DEFAULTS,
         BLOCK_FILTER_BYTES,
         false,
-        Set.of(),
         ProtectedNames.NONE,
         HeapCaps.OF_PROCESS.objectBytes(),
         CLOCK_HOLD_MILLIS);
@@ -306,7 +301,7 @@ public record NodeConfig(
             Placement.REPLICATION_FACTOR_MAX,
             Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodes.size()));
     boolean needsAllNodes = top.flag("new-cluster-needs-all-nodes", true);
-    Set<FormerBehavior> formerBehaviors = FormerBehaviorsSetting.read(top);
+    RemovedSettings.rejectKey(top, "former-behaviors");
     ProtectedNames protectedNames = ProtectedNamesSetting.read(top);
     boolean joins = top.flag("join", false) || join;
     if (joins && nodes.size() == 1) {
@@ -377,7 +372,6 @@ public record NodeConfig(
         new QueueRetention(keepsConsumed),
         blockFilterBytesMax,
         needsAllNodes,
-        formerBehaviors,
         protectedNames,
         objectHeapBytesMax,
         clockHoldMillis);

@@ -53,21 +53,22 @@ class StompAccessTest {
   }
 
   @Test
-  void anOlderDurableSubscriptionInTheDefaultHostKeepsDelivering() throws Exception {
+  void aBindingWithoutArgumentsInTheDefaultHostIsResumedThere() throws Exception {
     NODE.close(topic(ADMIN, "old.prod", "kept").subscribe(older("admin", "kept")));
     topic(ADMIN, "old.prod", "kept").send("backlog");
     NODE.manage("PUT", "vhosts/old.prod", Map.of());
 
-    StompAccess back = topic(ADMIN, "old.prod", "kept").subscribe(DURABLE);
-    back.awaitMessage("backlog");
-    back.send("moved");
-    assertReceives(back, "backlog", "moved");
+    StompAccess moved = topic(ADMIN, "old.prod", "kept").subscribe(DURABLE);
+    moved.send("moved");
+    assertReceives(moved, "moved");
+    StompAccess back = topic(ADMIN, "/", "kept").subscribe(DURABLE);
+    assertReceives(back, "backlog");
 
     back.acknowledgeAll();
     String queue = older("admin", "kept").get("x-queue-name");
     assertThat(NODE.admin.queues().describe(queue).summary().figures().ackedTotal()).isOne();
     back.deleteSubscription();
-    assertThat(NODE.manage("GET", "queues", Map.of()).findValuesAsText("name"))
+    assertThat(NODE.manage("GET", "queues/%2F", Map.of()).findValuesAsText("name"))
         .doesNotContain(queue);
   }
 
@@ -140,7 +141,7 @@ class StompAccessTest {
         .hasMessageContaining("ACCESS_DENIED");
   }
 
-  /** The headers that leave the queue and binding of a subscription from feature level 12. */
+  /** The headers that leave the queue of a subscription, and a binding without arguments. */
   private static Map<String, String> older(String user, String key) {
     byte[] identity = String.join("\0", user, "0", "/topic/" + key).getBytes(UTF_8);
     return Map.of(

@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.QueueSettings;
 import jakarta.jms.JMSException;
 import jakarta.jms.MessageConsumer;
 import jakarta.jms.Queue;
 import jakarta.jms.Session;
+import jakarta.jms.Topic;
 import jakarta.jms.TransactionRolledBackException;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +129,26 @@ class JmsFailuresTest {
   }
 
   @Test
+  void aQueueDeliversAMessageMoreThanTenTimesOnceItsLimitIsLifted() throws Exception {
+    send(session, queue, "poison");
+    liftLimit(queue.getQueueName());
+    Session worker = jms.transacted();
+
+    rollBackTwelveTimes(worker, worker.createConsumer(queue));
+  }
+
+  @Test
+  void aDurableSubscriptionKeepsItsLiftedLimitWhenItsConsumerReturns() throws Exception {
+    Topic topic = session.createTopic(Amqp.name());
+    Session worker = jms.connect("jms.clientID=worker").createSession(Session.SESSION_TRANSACTED);
+    worker.createDurableConsumer(topic, "retries").close();
+    liftLimit("jms-subscription-durable.worker.retries");
+    send(session, topic, "poison");
+
+    rollBackTwelveTimes(worker, worker.createDurableConsumer(topic, "retries"));
+  }
+
+  @Test
   void doctorNamesAnOlderQueueThatDiscardsDeadLetters() throws Exception {
     try (Admin admin = admin()) {
       String older =
@@ -162,6 +184,22 @@ class JmsFailuresTest {
       assertThatThrownBy(first::commit).isInstanceOf(TransactionRolledBackException.class);
       assertThat(BROKER.channel().messageCount(results.getQueueName())).isOne();
       expect(session.createConsumer(results), "second");
+    }
+  }
+
+  private static void liftLimit(String queue) {
+    try (Admin admin = admin()) {
+      admin
+          .queues()
+          .alter(queue, QueueSettings.DEFAULTS.withDeliveriesMax(QueueSettings.UNLIMITED));
+    }
+  }
+
+  private static void rollBackTwelveTimes(Session worker, MessageConsumer consumer)
+      throws JMSException {
+    for (int delivery = 1; delivery <= 12; delivery++) {
+      assertThat(next(consumer).getIntProperty("JMSXDeliveryCount")).isEqualTo(delivery);
+      worker.rollback();
     }
   }
 

@@ -44,8 +44,8 @@ public final class ConfigPaths {
   /**
    * The absolute directory under a key, with {@code {id}} and a leading {@code ~} replaced.
    *
-   * <p>A directory that exists under the literal name is always used. Version 0.1.0 took every path
-   * literally, and a node that overlooked its data would start empty.
+   * <p>A directory that exists under the literal name is always used, because a node that
+   * overlooked its data would start empty.
    */
   public Path directory(ConfigSection section, String key, int nodeId) {
     String text = section.text(key).replace("{id}", Integer.toString(nodeId));

@@ -48,16 +48,9 @@ public final class ListenerSettings {
               IS_URL_PREFIX,
               "URLs such as https://app.example.com/hooks/, without a wildcard or query"),
           option("amqp", "ignore-x-delay", "report-rabbitmq", "atomic-transactions"),
-          option(
-              "stomp",
-              "ignore-x-delay",
-              "ignore-selector",
-              "select-older-virtual-hosts",
-              "atomic-transactions"),
-          option("http", "report-stream-queue"),
+          option("stomp", "ignore-x-delay", "ignore-selector", "atomic-transactions"),
           option("aws", "accept-unenforced-attributes"),
-          option(
-              "mqtt", "discard-denied", "ignore-colons-in-username", "select-older-virtual-hosts"),
+          option("mqtt", "discard-denied", "ignore-colons-in-username"),
           new Setting(
               "mqtt",
               "certificate-virtual-hosts",
@@ -70,6 +63,7 @@ public final class ListenerSettings {
 
   /** Returns the settings of the listener that a node's entry has, by name. */
   static Map<String, List<String>> read(ConfigSection node, String listener) {
+    RemovedSettings.rejectNames(node, listener + "-options");
     Map<String, List<String>> settings = new HashMap<>();
     for (Setting setting : ALL) {
       if (setting.listener.equals(listener) && node.has(setting.key())) {

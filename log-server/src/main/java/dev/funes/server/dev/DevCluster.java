@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -324,7 +323,6 @@ public final class DevCluster implements AutoCloseable {
         QueueRetention.DEFAULTS,
         NodeConfig.BLOCK_FILTER_BYTES,
         /* newClusterNeedsAllNodes= */ true,
-        Set.of(),
         ProtectedNames.NONE,
         HeapCaps.OF_PROCESS.objectBytes(),
         NodeConfig.CLOCK_HOLD_MILLIS);

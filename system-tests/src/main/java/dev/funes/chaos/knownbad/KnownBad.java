@@ -95,7 +95,7 @@ public enum KnownBad {
               "decide",
               new ReturnsNew("dev.funes.identity.Verdict$Run")))),
 
-  /** Commits as {@code non-atomic-jms-commits} does. */
+  /** Stores the messages and then the acknowledgements. Every failed commit counts as in doubt. */
   NO_ATOMIC_COMMIT(
       "a JMS commit stores its messages and acknowledgements separately",
       "C28",
@@ -103,8 +103,7 @@ public enum KnownBad {
           new ClassPatch(
               "listener-amqp-",
               "dev/funes/amqp/v1/link/OpenTransaction",
-              "run",
-              KnownBad::keepFormerBehavior))),
+              Map.of("run", new ReplaysWithoutCommit(), "explain", KnownBad::mayHaveEffects)))),
 
   /** Takes every stored id for an expired one. */
   FORGOTTEN_IDS(
@@ -235,10 +234,10 @@ public enum KnownBad {
     }
   }
 
-  /** Each call of keeps() returns true. */
-  private static void keepFormerBehavior(CodeBuilder builder, CodeElement element) {
+  /** Each call of getAsBoolean() returns true. */
+  private static void mayHaveEffects(CodeBuilder builder, CodeElement element) {
     builder.with(element);
-    if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("keeps")) {
+    if (element instanceof InvokeInstruction invoke && invoke.name().equalsString("getAsBoolean")) {
       builder.pop().iconst_1();
     }
   }
@@ -286,6 +285,35 @@ public enum KnownBad {
       } else {
         builder.lreturn();
       }
+    }
+  }
+
+  /** The body only returns {@code replay(connection.gateway())}. */
+  private record ReplaysWithoutCommit() implements CodeTransform {
+    @Override
+    public void accept(CodeBuilder builder, CodeElement element) {
+      // Nothing of the old body stays.
+    }
+
+    @Override
+    public void atEnd(CodeBuilder builder) {
+      ClassDesc self = ClassDesc.of("dev.funes.amqp.v1.link.OpenTransaction");
+      ClassDesc connection = ClassDesc.of("dev.funes.amqp.v1.link.ConnectionContext");
+      builder
+          .aload(0)
+          .dup()
+          .getfield(self, "connection", connection)
+          .invokevirtual(
+              connection,
+              "gateway",
+              MethodTypeDesc.of(ClassDesc.of("dev.funes.gateway.GatewayClient")))
+          .invokevirtual(
+              self,
+              "replay",
+              MethodTypeDesc.of(
+                  ClassDesc.of("java.util.concurrent.CompletableFuture"),
+                  ClassDesc.of("dev.funes.gateway.MessageOperations")))
+          .areturn();
     }
   }
 

@@ -108,7 +108,7 @@ final class PublishTarget implements LinkTarget {
           AmqpError.PRECONDITION_FAILED,
           "a message needs the property 'to' if its link has no target address");
     }
-    JmsDestination named = JmsDestination.of(connection, to, DestinationKind.of(message));
+    JmsDestination named = JmsDestination.of(to, DestinationKind.of(message));
     return OlderAddresses.routesBySubject(to)
         ? named.withKey(Objects.requireNonNullElse(message.subject(), ""))
         : named;

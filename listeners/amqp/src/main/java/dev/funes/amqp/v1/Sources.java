@@ -89,8 +89,7 @@ final class Sources {
               sink);
     }
     String address = Objects.toString(source.getAddress(), "");
-    JmsDestination from =
-        JmsDestination.of(connection, address, DestinationKind.of(source.getCapabilities()));
+    JmsDestination from = JmsDestination.of(address, DestinationKind.of(source.getCapabilities()));
     if (from.isTopic() || (OlderAddresses.isSubscription(address) && !from.node().isQueue())) {
       return TopicSource.open(connection, sender, from.node(), priority, sink);
     }

@@ -45,21 +45,17 @@ final class Targets {
     } else if (target.isDynamic()) {
       QueueArguments arguments =
           kind == DestinationKind.TEMPORARY_QUEUE
-              ? JmsDestination.exclusiveArguments(connection)
+              ? JmsDestination.exclusiveArguments()
               : QueueArguments.NONE;
       return DynamicQueue.create(connection, arguments, target.getDynamicNodeProperties())
           .thenApply(queue -> {
             target.setAddress(queue.address().toString());
             return new PublishTarget(
-                connection,
-                JmsDestination.of(connection, target.getAddress(), kind),
-                queue::delete);
+                connection, JmsDestination.of(target.getAddress(), kind), queue::delete);
           });
     }
     JmsDestination to =
-        target.getAddress() == null
-            ? null
-            : JmsDestination.of(connection, target.getAddress(), kind);
+        target.getAddress() == null ? null : JmsDestination.of(target.getAddress(), kind);
     var publisher = new PublishTarget(connection, to, () -> ConnectionContext.DONE);
     if (to != null && OlderAddresses.routesBySubject(target.getAddress())) {
       return completedFuture(publisher.routingBySubject());

@@ -4,7 +4,6 @@ import static dev.funes.http.management.ManagementRoutes.object;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.funes.cluster.BuildInfo;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.http.management.QueueRates.Measured;
 import dev.funes.proto.v1.Node;
 import dev.funes.security.UserTag;
@@ -22,7 +21,7 @@ record OverviewResource(QueueRates rates) {
     routes.list(
         "nodes",
         call -> call.cluster().getNodesList().stream().map(OverviewResource::node).toList());
-    routes.list("feature-flags", OverviewResource::featureFlags);
+    routes.list("feature-flags", _ -> featureFlags());
     for (String path :
         List.of(
             "global-parameters",
@@ -102,26 +101,16 @@ record OverviewResource(QueueRates rates) {
         .put("disk_free_alarm", node.getDiskShort());
   }
 
-  /**
-   * NServiceBus requires stream_queue without using streams, so an operator can have it reported at
-   * any level.
-   */
-  private static List<ObjectNode> featureFlags(ManagementCall call) {
-    boolean streams =
-        call.node().broker().view().featureLevel() >= FeatureLevel.STREAMS
-            || call.node()
-                .address("http")
-                .filter(address -> address.hasOption("report-stream-queue"))
-                .isPresent();
+  private static List<ObjectNode> featureFlags() {
     return List.of(
-        flag("quorum_queue", true, "Every stored queue is replicated"),
-        flag("stream_queue", streams, "Streams for AMQP and STOMP clients"));
+        flag("quorum_queue", "Every stored queue is replicated"),
+        flag("stream_queue", "Streams for AMQP and STOMP clients"));
   }
 
-  private static ObjectNode flag(String name, boolean enabled, String description) {
+  private static ObjectNode flag(String name, String description) {
     return object()
         .put("name", name)
-        .put("state", enabled ? "enabled" : "disabled")
+        .put("state", "enabled")
         .put("desc", description)
         .put("doc_url", "")
         .put("stability", "stable")

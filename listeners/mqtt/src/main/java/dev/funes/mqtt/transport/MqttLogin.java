@@ -5,11 +5,8 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
-import dev.funes.gateway.OlderVirtualHosts;
 import dev.funes.gateway.TopicSession;
 import dev.funes.listener.AcceptedClient;
 import dev.funes.listener.ClientLogin;
@@ -83,19 +80,9 @@ final class MqttLogin {
   }
 
   private String virtualHost(Principal principal, Name name) {
-    MqttSettings settings = server.settings();
-    boolean isCertified = principal.kind() == Principal.Kind.CERTIFICATE;
-    String mapped = isCertified ? settings.certificateHosts().get(principal.name()) : null;
-    if (mapped != null) {
-      return mapped;
-    }
-    // Earlier releases accepted any user name from these clients.
-    boolean stays =
-        (isCertified || client.tls() == null)
-            && !settings.selectsOlderHosts()
-            && !name.virtualHost.equals(settings.virtualHost())
-            && OlderVirtualHosts.staysInDefault(server.broker(), principal, name.virtualHost);
-    return stays ? settings.virtualHost() : name.virtualHost;
+    return principal.kind() == Principal.Kind.CERTIFICATE
+        ? server.settings().certificateHosts().getOrDefault(principal.name(), name.virtualHost)
+        : name.virtualHost;
   }
 
   private CompletableFuture<Name> parse(String login) {
@@ -119,11 +106,12 @@ final class MqttLogin {
   }
 
   private boolean isInUse(String virtualHost) {
-    ClusterView view = server.broker().view();
-    return view.featureLevel() >= FeatureLevel.SESSION_HOSTS
-        && (virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)
-            || server.broker().catalog().current().get(CatalogKind.VIRTUAL_HOST, virtualHost)
-                != null
-            || view.topic(ResourceNames.exchangeTopic(virtualHost, TopicSession.EXCHANGE)) != null);
+    return virtualHost.equals(ResourceNames.DEFAULT_VIRTUAL_HOST)
+        || server.broker().catalog().current().get(CatalogKind.VIRTUAL_HOST, virtualHost) != null
+        || server
+                .broker()
+                .view()
+                .topic(ResourceNames.exchangeTopic(virtualHost, TopicSession.EXCHANGE))
+            != null;
   }
 }

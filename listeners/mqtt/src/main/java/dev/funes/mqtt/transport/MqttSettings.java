@@ -2,7 +2,6 @@ package dev.funes.mqtt.transport;
 
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.gateway.OlderVirtualHosts;
 import dev.funes.mqtt.session.DiscardRule;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +17,6 @@ public record MqttSettings(
     String virtualHost,
     Map<String, String> certificateHosts,
     boolean ignoresColons,
-    boolean selectsOlderHosts,
     DiscardRule discards) {
   static MqttSettings of(ListenerAddress address) {
     Map<String, String> certificateHosts = new HashMap<>();
@@ -32,7 +30,6 @@ public record MqttSettings(
             .orElse(ResourceNames.DEFAULT_VIRTUAL_HOST),
         Map.copyOf(certificateHosts),
         address.hasOption("ignore-colons-in-username"),
-        address.hasOption(OlderVirtualHosts.OPTION),
         address.hasOption("discard-denied") ? DiscardRule.DENIED : DiscardRule.UNACKNOWLEDGED);
   }
 }

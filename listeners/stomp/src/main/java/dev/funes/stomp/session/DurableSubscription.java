@@ -6,7 +6,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.funes.broker.Broker;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.GatewayCaller;
 import dev.funes.gateway.HostAdmission;
 import dev.funes.proto.v1.Binding;
@@ -32,8 +31,7 @@ import java.util.stream.Stream;
  * the virtual host. Thread-safe.
  *
  * <p>The author of the binding is the owner, and its argument is a hash of the owner, the id and
- * the destination. A binding from before feature level {@value FeatureLevel#SESSION_HOSTS} has
- * none, and is recognized by the name of its queue.
+ * the destination. A stored binding without arguments is recognized by the name of its queue.
  */
 final class DurableSubscription {
   private static final String ARGUMENT = "x-stomp-subscription";
@@ -60,9 +58,6 @@ final class DurableSubscription {
   }
 
   CompletableFuture<SubscriptionQueue> find() {
-    if (broker.view().featureLevel() < FeatureLevel.SESSION_HOSTS) {
-      return completedFuture(SubscriptionQueue.named(queueOf(user)));
-    }
     Optional<SubscriptionQueue> known = own(broker.catalog().current());
     return known.isPresent()
         ? completedFuture(known.get())
@@ -70,12 +65,6 @@ final class DurableSubscription {
             .catalog()
             .sync()
             .thenApply(catalog -> own(catalog).orElseGet(() -> acquire(catalog)));
-  }
-
-  /** Returns the user's queue if its binding has no arguments, and the user may read it. */
-  Optional<String> legacyQueue() {
-    return Optional.of(queueOf(user))
-        .filter(queue -> isBound(broker.catalog().current(), Map.of()) && mayRead(queue));
   }
 
   private Optional<SubscriptionQueue> own(Catalog catalog) {

@@ -1,6 +1,5 @@
 package dev.funes.stomp.session;
 
-import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.HeldMessages;
 import dev.funes.gateway.Message;
@@ -10,13 +9,11 @@ import dev.funes.stomp.frame.StompVersion;
 import dev.funes.stomp.message.HeaderMapping;
 import dev.funes.stomp.message.StompDestination;
 import io.netty.handler.codec.stomp.StompCommand;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 
 /** Sends the MESSAGE frames of a connection, and applies its ACK and NACK frames. */
 final class StompDeliveries {
@@ -111,20 +108,17 @@ final class StompDeliveries {
       if (subscriber == null) {
         return FrameProgress.DONE;
       }
-      List<CompletableFuture<Void>> settled = new ArrayList<>(1);
-      for (StompSubscriber<?> source : subscriber.sources) {
-        List<Long> covered = source.coveredBy(delivery);
-        if (!covered.isEmpty()) {
-          covered.forEach(unacked::remove);
-          context.meters().count(event, covered.size());
-          var release = source.release(covered, disposition);
-          settled.add(
-              source instanceof QueueSubscriber && disposition.removes()
-                  ? release.apply(target)
-                  : later.apply(() -> release.apply(context.gateway())));
-        }
+      List<Long> covered = subscriber.coveredBy(delivery);
+      if (covered.isEmpty()) {
+        return FrameProgress.DONE;
       }
-      return FrameProgress.pipelined(Futures.all(settled));
+      covered.forEach(unacked::remove);
+      context.meters().count(event, covered.size());
+      var release = subscriber.release(covered, disposition);
+      return FrameProgress.pipelined(
+          subscriber instanceof QueueSubscriber && disposition.removes()
+              ? release.apply(target)
+              : later.apply(() -> release.apply(context.gateway())));
     };
   }
 

@@ -6,7 +6,6 @@ import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.StompRejections;
 import io.netty.handler.codec.stomp.StompCommand;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Executes the frames of a connected client. Only the event loop calls it. */
 public final class StompSession {
@@ -16,11 +15,10 @@ public final class StompSession {
   private final StompSends sends;
   private final StompTransactions transactions;
 
-  /** The former host is null unless the name of the virtual host looks like an address. */
-  public StompSession(SessionContext context, GatewayCaller caller, @Nullable FormerHost former) {
+  public StompSession(SessionContext context, GatewayCaller caller) {
     this.context = context;
     this.deliveries = new StompDeliveries(context);
-    this.subscriptions = new StompSubscriptions(context, deliveries, caller, former);
+    this.subscriptions = new StompSubscriptions(context, deliveries, caller);
     this.sends = new StompSends(context, subscriptions);
     this.transactions = new StompTransactions(context, this::prepare);
   }
@@ -67,11 +65,11 @@ public final class StompSession {
   /** Discards open transactions, and requeues unacknowledged messages. Never fails. */
   public CompletableFuture<Void> close() {
     context.output().stopDeliveries();
-    CompletableFuture<Void> ended = subscriptions.close();
+    subscriptions.close();
     transactions.clear();
     // First, so that a commit is rolled back instead of missing its acknowledgements.
     CompletableFuture<Void> closed = context.gateway().close();
     deliveries.clear();
-    return closed.thenCompose(_ -> ended);
+    return closed;
   }
 }

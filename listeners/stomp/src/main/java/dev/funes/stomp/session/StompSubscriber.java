@@ -95,9 +95,6 @@ abstract class StompSubscriber<T> {
   /** What settles each unacknowledged message, by the number of its delivery, in order. */
   private final Map<Long, T> unacked = new LinkedHashMap<>();
 
-  /** All sources of the subscription. Only a queue in the {@link FormerHost} adds a second one. */
-  List<StompSubscriber<?>> sources = List.of(this);
-
   StompSubscriber(SessionContext context, Options options) {
     this.context = context;
     this.options = options;
@@ -119,10 +116,7 @@ abstract class StompSubscriber<T> {
     unacked.put(delivery, message);
   }
 
-  /**
-   * Returns the deliveries of this source that an ACK or NACK of this unacknowledged one applies
-   * to.
-   */
+  /** Returns the deliveries that an ACK or NACK of this unacknowledged one applies to. */
   final List<Long> coveredBy(long delivery) {
     return options.mode() == AckMode.CLIENT
         ? unacked.keySet().stream().takeWhile(earlier -> earlier <= delivery).toList()

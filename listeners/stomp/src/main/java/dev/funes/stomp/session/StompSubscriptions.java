@@ -18,9 +18,7 @@ import dev.funes.stomp.frame.StompRejections;
 import dev.funes.stomp.frame.StompVersion;
 import dev.funes.stomp.message.QueueHeaders;
 import dev.funes.stomp.message.StompDestination;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -35,21 +33,14 @@ final class StompSubscriptions {
   /**
    * One subscription.
    *
-   * @param durableQueues the queues that outlive it; empty unless it is a durable one
+   * @param durableQueue the queue that outlives it; null unless it is a durable one
    */
-  private record Entry(StompSubscriber<?> subscriber, List<DurableQueue> durableQueues) {}
-
-  private record DurableQueue(GatewayClient client, String name) {
-    CompletableFuture<Long> delete() {
-      return client.deleteQueue(name, false, false);
-    }
-  }
+  private record Entry(StompSubscriber<?> subscriber, @Nullable String durableQueue) {}
 
   private final SessionContext context;
   private final GatewayClient gateway;
   private final StompDeliveries deliveries;
   private final GatewayCaller caller;
-  private final @Nullable FormerHost former;
   private final Map<String, Entry> byId = new HashMap<>();
 
   /** The addresses of temporary queues, by the id of their subscription. */
@@ -57,16 +48,11 @@ final class StompSubscriptions {
 
   private boolean closed;
 
-  StompSubscriptions(
-      SessionContext context,
-      StompDeliveries deliveries,
-      GatewayCaller caller,
-      @Nullable FormerHost former) {
+  StompSubscriptions(SessionContext context, StompDeliveries deliveries, GatewayCaller caller) {
     this.context = context;
     this.gateway = context.gateway();
     this.deliveries = deliveries;
     this.caller = caller;
-    this.former = former;
   }
 
   CompletableFuture<?> subscribe(ClientFrame frame) {
@@ -103,11 +89,10 @@ final class StompSubscriptions {
     }
     replyAddresses.remove(id);
     context.meters().subscriptions.decrementAndGet();
-    CompletableFuture<Void> cancelled =
-        Futures.all(entry.subscriber().sources.stream().map(StompSubscriber::cancel).toList());
-    return deletesQueue
-        ? cancelled.thenCompose(
-            _ -> Futures.all(entry.durableQueues().stream().map(DurableQueue::delete).toList()))
+    CompletableFuture<Void> cancelled = entry.subscriber().cancel();
+    String queue = entry.durableQueue();
+    return deletesQueue && queue != null
+        ? cancelled.thenCompose(_ -> gateway.deleteQueue(queue, false, false))
         : cancelled;
   }
 
@@ -133,11 +118,11 @@ final class StompSubscriptions {
   }
 
   void resume() {
-    byId.values().forEach(entry -> entry.subscriber().sources.forEach(StompSubscriber::resume));
+    byId.values().forEach(entry -> entry.subscriber().resume());
   }
 
   void tick() {
-    byId.values().forEach(entry -> entry.subscriber().sources.forEach(StompSubscriber::tick));
+    byId.values().forEach(entry -> entry.subscriber().tick());
   }
 
   long heapBytes() {
@@ -145,11 +130,10 @@ final class StompSubscriptions {
   }
 
   /** Call this before closing the gateway client, which ends the subscriptions. */
-  CompletableFuture<Void> close() {
+  void close() {
     closed = true;
     context.meters().subscriptions.addAndGet(-byId.size());
     byId.clear();
-    return former == null ? SessionContext.DONE : former.close();
   }
 
   /** With this destination, the headers of streams have no effect on other queues. */
@@ -193,8 +177,7 @@ final class StompSubscriptions {
     if (isDurable(frame) && frame.header(QUEUE_NAME) == null) {
       return new DurableSubscription(caller, options)
           .find()
-          .thenComposeAsync(queue -> consumeNamed(frame, options, queue), context.loop())
-          .thenComposeAsync(_ -> resumeInFormerHost(options), context.loop());
+          .thenComposeAsync(queue -> consumeNamed(frame, options, queue), context.loop());
     }
     if (options.destination().type() == StompDestination.Type.TOPIC && arguments.isEmpty()) {
       return add(new TopicSubscriber(context, options, deliveries), null).start();
@@ -218,25 +201,6 @@ final class StompSubscriptions {
         options,
         durable ? queue.name() : null,
         () -> queue.declareAndBind(gateway, spec, options.destination()));
-  }
-
-  private CompletableFuture<?> resumeInFormerHost(StompSubscriber.Options options) {
-    Entry entry = byId.get(options.id());
-    String queue = former == null ? null : former.queueOf(options).orElse(null);
-    if (former == null || queue == null || entry == null) {
-      return SessionContext.DONE;
-    }
-    return former
-        .client()
-        .thenComposeAsync(
-            client -> {
-              var second = new QueueSubscriber(context, client, options, deliveries);
-              second.sources = List.of(entry.subscriber(), second);
-              entry.subscriber().sources = second.sources;
-              entry.durableQueues().add(new DurableQueue(client, queue));
-              return second.start(client.subscribe(queue, options.consumer(), second));
-            },
-            context.loop());
   }
 
   /** Uses an existing queue as it is, unless the client has asked for particular settings. */
@@ -268,11 +232,7 @@ final class StompSubscriptions {
     }
     String id = subscriber.options.id();
     GatewayLimits.require("the subscriptions of a connection", byId.size() + 1L, COUNT_MAX);
-    var entry = new Entry(subscriber, new ArrayList<>());
-    if (durableQueue != null) {
-      entry.durableQueues().add(new DurableQueue(gateway, durableQueue));
-    }
-    if (byId.putIfAbsent(id, entry) != null) {
+    if (byId.putIfAbsent(id, new Entry(subscriber, durableQueue)) != null) {
       throw StompRejections.invalid(
           "the subscription " + StompRejections.quoted(id) + " already exists");
     }

@@ -4,11 +4,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.host.VirtualHosts;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
-import dev.funes.gateway.OlderVirtualHosts;
+import dev.funes.gateway.HostAdmission;
 import dev.funes.listener.HostAuthority;
 import dev.funes.listener.KnownHosts;
+import dev.funes.security.Grantee;
 import dev.funes.security.Principal;
 import java.util.concurrent.CompletableFuture;
 
@@ -18,19 +18,17 @@ import java.util.concurrent.CompletableFuture;
  * from all other clients. Thread-safe.
  */
 final class HostSelector {
-  static final String DEFAULT = "/";
+  private static final String DEFAULT = "/";
 
   private final Broker broker;
   private final KnownHosts nodeNames;
-  private final boolean selectsOlderHosts;
 
   /** False until the first read barrier: a restarted node may not know all virtual hosts yet. */
   private volatile boolean caughtUp;
 
-  HostSelector(Broker broker, KnownHosts nodeNames, boolean selectsOlderHosts) {
+  HostSelector(Broker broker, KnownHosts nodeNames) {
     this.broker = broker;
     this.nodeNames = nodeNames;
-    this.selectsOlderHosts = selectsOlderHosts;
   }
 
   CompletableFuture<String> select(String host, Principal user) {
@@ -38,14 +36,11 @@ final class HostSelector {
       return completedFuture(host);
     }
     // A virtual host that is named like the node must not capture the clients of the default one.
-    if (host.isEmpty() || (isNodeName(host) && OlderVirtualHosts.mayUseDefault(broker, user))) {
+    if (host.isEmpty() || (isNodeName(host) && mayUseDefault(user))) {
       return completedFuture(DEFAULT);
     }
     if (caughtUp) {
-      boolean selects =
-          isProvisioned(host, user)
-              && (selectsOlderHosts || !OlderVirtualHosts.staysInDefault(broker, user, host));
-      return completedFuture(selects ? host : DEFAULT);
+      return completedFuture(isProvisioned(host, user) ? host : DEFAULT);
     }
     return BrokerCalls.retryIdempotent(broker.catalog()::sync)
         .thenCompose(_ -> {
@@ -54,7 +49,7 @@ final class HostSelector {
         });
   }
 
-  boolean mayBeAddress(String host) {
+  private boolean mayBeAddress(String host) {
     return host.isEmpty() || host.contains(".") || host.contains(":") || isNodeName(host);
   }
 
@@ -62,10 +57,12 @@ final class HostSelector {
     return HostAuthority.parse(host).filter(nodeNames::contains).isPresent();
   }
 
-  /** Below the feature level, older nodes would send the same client to the default one. */
+  private boolean mayUseDefault(Principal user) {
+    return user.isUnrestricted() || HostAdmission.admits(broker, Grantee.of(user), DEFAULT);
+  }
+
   private boolean isProvisioned(String host, Principal user) {
-    return broker.view().featureLevel() >= FeatureLevel.SESSION_HOSTS
-        && (VirtualHosts.isStored(broker.catalog().current(), host)
-            || broker.view().security().account(user.name()).permission(host, null) != null);
+    return VirtualHosts.isStored(broker.catalog().current(), host)
+        || broker.view().security().account(user.name()).permission(host, null) != null;
   }
 }

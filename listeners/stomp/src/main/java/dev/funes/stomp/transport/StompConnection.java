@@ -17,7 +17,6 @@ import dev.funes.security.Principal;
 import dev.funes.stomp.frame.ClientFrame;
 import dev.funes.stomp.frame.FrameReader;
 import dev.funes.stomp.frame.FrameWriter;
-import dev.funes.stomp.session.FormerHost;
 import dev.funes.stomp.session.FrameProgress;
 import dev.funes.stomp.session.SessionContext;
 import dev.funes.stomp.session.StompSession;
@@ -170,11 +169,6 @@ final class StompConnection extends ProtocolConnection {
                 .thenAcceptAsync(gateway -> open(gateway, user, host, agreed), this));
   }
 
-  private GatewayCaller caller(Principal user, String virtualHost) {
-    return new GatewayCaller(
-        server.broker(), RequestContext.ofClient(user, client.connection()), virtualHost);
-  }
-
   private void open(
       GatewayClient gateway, Principal user, String virtualHost, NegotiatedTerms agreed) {
     if (ending) {
@@ -202,10 +196,8 @@ final class StompConnection extends ProtocolConnection {
                 server.ignoresSelector(),
                 server.commitsAtomically(),
                 server.holding()),
-            caller(user, virtualHost),
-            server.hosts().mayBeAddress(virtualHost)
-                ? new FormerHost(server.gateway(), caller(user, HostSelector.DEFAULT))
-                : null);
+            new GatewayCaller(
+                server.broker(), RequestContext.ofClient(user, client.connection()), virtualHost));
     input.use(agreed.version());
     output.use(agreed.version());
     silence.reset();

@@ -8,7 +8,6 @@ import dev.funes.gateway.AtomicCommit;
 import dev.funes.gateway.Gateway;
 import dev.funes.gateway.HoldingLimits;
 import dev.funes.gateway.MessageTimes;
-import dev.funes.gateway.OlderVirtualHosts;
 import dev.funes.listener.KnownHosts;
 import dev.funes.listener.ProtocolServer;
 import dev.funes.listener.WebSockets;
@@ -41,10 +40,7 @@ public record StompServer(
             node.broker(),
             node.component(Gateway.class),
             node.clock(),
-            new HostSelector(
-                node.broker(),
-                new KnownHosts(address),
-                address.hasOption(OlderVirtualHosts.OPTION)),
+            new HostSelector(node.broker(), new KnownHosts(address)),
             meters,
             address.hasOption(MessageTimes.IGNORE_DELAY_OPTION),
             address.hasOption("ignore-selector"),

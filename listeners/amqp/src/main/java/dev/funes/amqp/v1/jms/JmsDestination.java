@@ -3,7 +3,6 @@ package dev.funes.amqp.v1.jms;
 import dev.funes.amqp.v1.link.ConnectionContext;
 import dev.funes.amqp.v1.link.NodeAddress;
 import dev.funes.amqp.v1.link.Publication;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.gateway.DeclarationArguments;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.QueueArguments;
@@ -30,13 +29,7 @@ public record JmsDestination(
 
   private static final long PRIORITY_MAX = 9;
 
-  public static JmsDestination of(
-      ConnectionContext connection, String address, DestinationKind kind) {
-    return of(
-        address, kind, connection.caller().broker().keeps(FormerBehavior.REJECT_MISSING_QUEUES));
-  }
-
-  static JmsDestination of(String address, DestinationKind kind, boolean rejectsMissingQueues) {
+  public static JmsDestination of(String address, DestinationKind kind) {
     NodeAddress node = OlderAddresses.parse(address).orElseGet(() -> NodeAddress.parse(address));
     boolean isBare = !address.startsWith("/");
     // A client takes a reply address of another protocol for a topic if the request came from one.
@@ -44,9 +37,6 @@ public record JmsDestination(
         && (isBare || !node.isQueue())) {
       return new JmsDestination(
           isBare ? new NodeAddress(TopicSession.EXCHANGE, address) : node, true, false, false);
-    }
-    if (rejectsMissingQueues) {
-      return new JmsDestination(node, false, isBare && kind == DestinationKind.QUEUE, false);
     }
     boolean isTemporary =
         node.isQueue()
@@ -89,33 +79,28 @@ public record JmsDestination(
                     && GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
                 ? connection
                     .gateway()
-                    .declareQueue(storedQueue(connection, node.routingKey(), true, Map.of()))
+                    .declareQueue(storedQueue(node.routingKey(), true, Map.of()))
                     .thenCompose(_ -> operation.get())
                 : CompletableFuture.failedFuture(failure));
   }
 
   /** Returns the arguments of a subscriber's exclusive queue, or of a temporary queue. */
-  public static QueueArguments exclusiveArguments(ConnectionContext connection) {
-    return connection.caller().broker().keeps(FormerBehavior.UNLIMITED_JMS_REDELIVERIES)
-        ? QueueArguments.NONE
-        : new DeclarationArguments(
-                new HashMap<>(Map.of(DeclarationArguments.JMS_DELIVERY_LIMIT, true)), "a JMS queue")
-            .ofQueue();
+  public static QueueArguments exclusiveArguments() {
+    return new DeclarationArguments(
+            new HashMap<>(Map.of(DeclarationArguments.JMS_DELIVERY_LIMIT, true)), "a JMS queue")
+        .ofQueue();
   }
 
   /**
    * Describes a queue with the priorities, groups and dead letters of JMS. Unless it is durable, it
    * ends with its consumers.
    */
-  static QueueSpec storedQueue(
-      ConnectionContext connection, String name, boolean durable, Map<String, Object> arguments) {
+  static QueueSpec storedQueue(String name, boolean durable, Map<String, Object> arguments) {
     Map<String, Object> all = new LinkedHashMap<>(arguments);
     all.put(DeclarationArguments.MAX_PRIORITY, PRIORITY_MAX);
     all.put(DeclarationArguments.JMS_GROUPS, true);
     all.put(DeclarationArguments.JMS_STICKY_GROUPS, true);
-    if (!connection.caller().broker().keeps(FormerBehavior.UNLIMITED_JMS_QUEUES)) {
-      all.put(DeclarationArguments.JMS_DEAD_LETTERS, true);
-    }
+    all.put(DeclarationArguments.JMS_DEAD_LETTERS, true);
     return new QueueSpec(
         name, durable, false, !durable, new DeclarationArguments(all, "a JMS queue").ofQueue());
   }

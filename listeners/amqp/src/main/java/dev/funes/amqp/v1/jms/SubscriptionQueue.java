@@ -5,7 +5,6 @@ import dev.funes.amqp.v1.link.ConnectionContext;
 import dev.funes.amqp.v1.link.NodeAddress;
 import dev.funes.broker.Retry;
 import dev.funes.broker.host.HostIntent;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.ConsumerOptions;
@@ -150,18 +149,11 @@ record SubscriptionQueue(ConnectionContext connection, String name, Lifetime lif
     if (lifetime == Lifetime.CONSUMER) {
       return connection
           .gateway()
-          .declareQueue(
-              new QueueSpec(name, false, true, true, JmsDestination.exclusiveArguments(connection)))
+          .declareQueue(new QueueSpec(name, false, true, true, JmsDestination.exclusiveArguments()))
           .thenApply(_ -> false);
     }
-    int level = wanted.shared() ? FeatureLevel.MESSAGE_GROUPS : FeatureLevel.DECLARED_ARGUMENTS;
-    if (connection.caller().broker().view().featureLevel() < level) {
-      throw Amqp10Exception.unsupported(
-          (wanted.shared() ? "shared" : "durable") + " subscriptions below feature level " + level);
-    }
     QueueSpec spec =
-        JmsDestination.storedQueue(
-            connection, name, lifetime == Lifetime.UNSUBSCRIBE, wanted.arguments());
+        JmsDestination.storedQueue(name, lifetime == Lifetime.UNSUBSCRIBE, wanted.arguments());
     spec.arguments().table().requireStorable();
     CompletableFuture<Boolean> locked =
         wanted.shared() ? CompletableFuture.completedFuture(false) : lock();

@@ -3,7 +3,6 @@ package dev.funes.amqp.v1.link;
 import static java.util.Objects.requireNonNull;
 
 import dev.funes.amqp.channel.ChannelSettlements;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.Disposition;
 import dev.funes.gateway.HeldMessages;
@@ -171,8 +170,7 @@ final class ConsumerOutcomes {
     return link.sender.getCredit() > 0
         && !link.sender.isDraining()
         && client != null
-        && QPID_JMS.equals(client.get(PRODUCT))
-        && !link.connection.caller().broker().keeps(FormerBehavior.UNLIMITED_JMS_REDELIVERIES);
+        && QPID_JMS.equals(client.get(PRODUCT));
   }
 
   /** A client that leaves the delivery unsettled is notified once its outcome is committed. */

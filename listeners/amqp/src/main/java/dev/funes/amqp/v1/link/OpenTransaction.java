@@ -1,11 +1,8 @@
 package dev.funes.amqp.v1.link;
 
 import dev.funes.amqp.v1.message.InboundMessage;
-import dev.funes.broker.Broker;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.quota.TransactionReplay;
 import dev.funes.broker.quota.UncommittedMessages;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.AtomicCommit;
 import dev.funes.gateway.GatewayException;
@@ -41,7 +38,6 @@ public final class OpenTransaction {
   private CompletableFuture<Void> accepted = ConnectionContext.DONE;
   private final List<Runnable> rollBackActions = new ArrayList<>();
   private BooleanSupplier mayHaveEffects = () -> false;
-  private boolean isAtomic;
   private long countedBytes;
 
   public OpenTransaction(ConnectionContext connection) {
@@ -129,20 +125,11 @@ public final class OpenTransaction {
   }
 
   private CompletableFuture<Void> run() {
-    Broker broker = connection.caller().broker();
-    isAtomic =
-        broker.view().featureLevel() >= FeatureLevel.QUEUE_TRANSACTIONS
-            && !broker.keeps(FormerBehavior.NON_ATOMIC_JMS_COMMITS);
-    if (!isAtomic) {
-      mayHaveEffects = () -> true;
-      return replay(connection.gateway());
-    }
     AtomicCommit commit = connection.gateway().newCommit();
     mayHaveEffects = commit::mayHaveEffects;
     return commit.run(this::replay);
   }
 
-  /** Messages come first, so that a commit which is not atomic can repeat input but not lose it. */
   private CompletableFuture<Void> replay(MessageOperations target) {
     return TransactionReplay.run(messages, connection.loop(), stored -> publish(target, stored))
         .thenComposeAsync(_ -> unlessFailed(() -> end(target, true)), connection.loop());
@@ -181,10 +168,7 @@ public final class OpenTransaction {
     return mayHaveEffects.getAsBoolean()
         ? new Amqp10Exception(
             TransactionErrors.TRANSACTION_ROLLBACK,
-            (isAtomic
-                    ? "the commit may or may not have taken effect: "
-                    : "the commit failed, and some of its messages may have been stored: ")
-                + error.getMessage())
+            "the commit may or may not have taken effect: " + error.getMessage())
         : new Amqp10Exception(
             error.toError().getCondition(),
             "the transaction was rolled back: " + error.getMessage());

@@ -8,20 +8,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class JmsDestinationTest {
   @ParameterizedTest
   @CsvSource({
-    "jobs, QUEUE, true, true, false",
-    "jobs, UNSPECIFIED, false, true, false",
-    "jobs, UNSPECIFIED, true, false, false",
-    "/queues/amq.gen-a, TEMPORARY_QUEUE, false, false, true",
-    "/queues/amq.gen-a, TEMPORARY_QUEUE, true, false, false",
-    "/queues/amq.gen-a, UNSPECIFIED, false, false, false"
+    "jobs, QUEUE, true, false",
+    "jobs, UNSPECIFIED, true, false",
+    "/queues/jobs, QUEUE, false, false",
+    "/queues/jobs, UNSPECIFIED, false, false",
+    "/queues/amq.gen-a, TEMPORARY_QUEUE, false, true",
+    "/queues/amq.gen-a, UNSPECIFIED, false, false"
   })
   void aMissingQueueIsCreatedIgnoredOrRejected(
-      String address,
-      DestinationKind kind,
-      boolean formerBehavior,
-      boolean created,
-      boolean ignored) {
-    JmsDestination destination = JmsDestination.of(address, kind, formerBehavior);
+      String address, DestinationKind kind, boolean created, boolean ignored) {
+    JmsDestination destination = JmsDestination.of(address, kind);
 
     assertThat(destination.isCreatedOnUse()).isEqualTo(created);
     assertThat(destination.isReply()).isEqualTo(ignored);
