@@ -26,6 +26,12 @@ public final class QueueAttributes {
   /** See {@link #hasOvertaking}. */
   public static final String OVERTAKING = "gateway.overtaking";
 
+  /**
+   * Marks the queue of a shared MQTT subscription that may have members of which no row exists. It
+   * is not deleted when the last known one leaves.
+   */
+  public static final String UNLISTED_MEMBERS = "gateway.unlisted-members";
+
   /** The attribute with the Kafka share group that the queue was created for. */
   public static final String SHARE_GROUP = "kafka.share-group";
 
