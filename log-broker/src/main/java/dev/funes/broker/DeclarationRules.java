@@ -46,7 +46,7 @@ public interface DeclarationRules {
   /** Returns the request that an AMQP client's declaration would cause. */
   CreateQueueRequest queue(String virtualHost, Map<String, ?> declaration);
 
-  /** Like {@link #queue}, with the defaults that applied when the queue was created. */
+  /** Like {@link #queue}, with the {@link KeptSettings} of an existing queue. */
   CreateQueueRequest redeclaration(Queue queue, String virtualHost, Map<String, ?> declaration);
 
   /** Fails as an AMQP client's declaration of this existing queue would. */

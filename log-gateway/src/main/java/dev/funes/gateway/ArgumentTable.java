@@ -45,8 +45,8 @@ public final class ArgumentTable {
   }
 
   /**
-   * Like {@link #of}, for a declaration that may store nothing. Arguments had no limits before
-   * feature level 11, and clients keep declaring what they created then.
+   * Like {@link #of}, for a declaration that may store nothing. One that repeats a queue without a
+   * stored table may have any size.
    */
   static ArgumentTable ofAnySize(Map<String, ? extends @Nullable Object> values) {
     if (values.isEmpty()) {

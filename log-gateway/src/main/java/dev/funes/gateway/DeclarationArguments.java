@@ -130,8 +130,7 @@ public final class DeclarationArguments {
   }
 
   /**
-   * Makes the checks that apply only to a queue that stores its arguments, which one from before
-   * feature level 11 does not. Throws INVALID or LIMIT.
+   * Makes the checks that apply only to a queue that stores its arguments. Throws INVALID or LIMIT.
    */
   public static void requireStorable(ArgumentTable table, String subject) {
     table.requireStorable();

@@ -6,7 +6,6 @@ import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.broker.exchange.DeadLetterNames.ClientName;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.gateway.GatewayException.Setting;
 import dev.funes.proto.v1.CreateQueueRequest;
@@ -14,6 +13,7 @@ import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -38,14 +38,11 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   private static final String ARGUMENTS = QueueAttributes.ARGUMENTS;
   private static final String OWNER = PREFIX + "owner";
 
-  /** Marks a queue whose arguments for delayed retries took effect when it was declared. */
+  // These mark the arguments that took effect. A node that is not upgraded yet derives a queue's
+  // settings without those that have no mark.
   private static final String RETRIES = PREFIX + "delayed-retries";
-
-  /** Marks a queue whose {@link DeliveryArguments} took effect when it was declared. */
-  private static final String DELIVERY = PREFIX + "delivery-arguments";
-
-  /** Like {@link #RETRIES}, for a classic queue. Earlier levels set that one without an effect. */
   private static final String CLASSIC_RETRIES = PREFIX + "classic-retries";
+  private static final String DELIVERY = PREFIX + "delivery-arguments";
 
   private static final Pattern OWNER_FORMAT = Pattern.compile("([0-9]{1,9})/([^/]+)/([0-9]{1,9})");
 
@@ -62,55 +59,57 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   }
 
   /** Returns the request that creates a queue. The owner is used only if it is exclusive. */
-  public static CreateQueueRequest request(
-      String virtualHost, QueueSpec spec, Owner owner, int featureLevel) {
-    boolean hasPolicies = featureLevel >= FeatureLevel.QUEUE_POLICIES;
+  public static CreateQueueRequest request(String virtualHost, QueueSpec spec, Owner owner) {
     QueueArguments arguments = spec.arguments();
-
     CreateQueueRequest.Builder request =
         CreateQueueRequest.newBuilder()
             .setName(ResourceNames.queue(virtualHost, spec.name()))
-            .setSettings(DeclaredSettings.of(virtualHost, arguments, featureLevel))
+            .setSettings(DeclaredSettings.of(virtualHost, arguments))
             .setClaimTopic(true)
-            .putAttributes(VIRTUAL_HOST, virtualHost)
-            .putAttributes(NAME, spec.name());
-    settings(spec).forEach((setting, value) -> request.putAttributes(attribute(setting), value));
-    if (hasPolicies) { // Also 30 minutes, which then apply instead of the node's timeout.
-      arguments
-          .leaseMillis()
-          .ifPresent(
-              millis -> request.putAttributes(attribute(Setting.LEASE), Long.toString(millis)));
+            .putAllAttributes(attributes(virtualHost, spec));
+    DeclarationArguments.requireStorable(
+        arguments.table(), GatewayException.subject("queue", virtualHost, spec.name()));
+    request.putAttributes(ARGUMENTS, arguments.table().toString());
+    if (arguments.quorum()) {
+      request.putAttributes(QueueAttributes.QUORUM, "true");
     }
-    if (featureLevel >= FeatureLevel.DECLARED_ARGUMENTS) {
-      DeclarationArguments.requireStorable(
-          arguments.table(), GatewayException.subject("queue", virtualHost, spec.name()));
-      request.putAttributes(ARGUMENTS, arguments.table().toString());
-      if (arguments.quorum()) {
-        request.putAttributes(QueueAttributes.QUORUM, "true");
-      }
-    }
-    if (featureLevel >= FeatureLevel.DELAYED_RETRIES && RetryArguments.areIn(arguments.table())) {
+    if (RetryArguments.areIn(arguments.table())) {
       request.putAttributes(RETRIES, "true");
     }
-    if (featureLevel >= FeatureLevel.CLASSIC_RETRIES && arguments.hasClassicRetries()) {
+    if (arguments.hasClassicRetries()) {
       request.putAttributes(CLASSIC_RETRIES, "true");
     }
-    if (featureLevel >= FeatureLevel.DELIVERY_RATES && DeliveryArguments.areIn(arguments.table())) {
+    if (DeliveryArguments.areIn(arguments.table())) {
       request.putAttributes(DELIVERY, "true");
     }
-    if (featureLevel >= FeatureLevel.MESSAGE_GROUPS && arguments.keepsGroups()) {
+    if (arguments.keepsGroups()) {
       Object sticky = arguments.table().values().get(DeclarationArguments.JMS_STICKY_GROUPS);
-      request.putAttributes(
-          QueueAttributes.MESSAGE_GROUPS,
-          Objects.equals(sticky, true) ? QueueAttributes.STICKY : "true");
-      if (featureLevel >= FeatureLevel.PASSED_RECORDS) {
-        request.putAttributes(QueueAttributes.OVERTAKING, "true");
-      }
+      request
+          .putAttributes(
+              QueueAttributes.MESSAGE_GROUPS,
+              Objects.equals(sticky, true) ? QueueAttributes.STICKY : "true")
+          .putAttributes(QueueAttributes.OVERTAKING, "true");
     }
     if (spec.exclusive()) {
       request.putAttributes(OWNER, owner.node() + "/" + owner.incarnation() + "/" + owner.client());
     }
     return request.build();
+  }
+
+  /**
+   * Returns the attributes of a declaration without its table. A queue that has only these accepts
+   * a declaration with any type and dead-letter strategy.
+   */
+  public static Map<String, String> attributes(String virtualHost, QueueSpec spec) {
+    Map<String, String> attributes = new LinkedHashMap<>();
+    attributes.put(VIRTUAL_HOST, virtualHost);
+    attributes.put(NAME, spec.name());
+    settings(spec).forEach((setting, value) -> attributes.put(attribute(setting), value));
+    // Also 30 minutes, which then apply instead of the node's timeout.
+    spec.arguments()
+        .leaseMillis()
+        .ifPresent(millis -> attributes.put(attribute(Setting.LEASE), Long.toString(millis)));
+    return attributes;
   }
 
   /** Returns the settings of a declaration as text. Equivalent declarations give equal results. */
@@ -179,35 +178,11 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
     return expected;
   }
 
-  /** The arguments as they were declared. Empty for a queue from before feature level 11. */
+  /** The arguments as they were declared. Empty for a queue that stores no table. */
   public Optional<ArgumentTable> storedArguments() {
     return isNative
         ? Optional.empty()
         : ArgumentTable.parse(queue.getAttributesOrDefault(ARGUMENTS, ""));
-  }
-
-  /** The level at which this queue's arguments give its settings, so that an upgrade keeps them. */
-  public int featureLevel(int clusterLevel) {
-    QueueSettings own = Policies.removeFrom(queue).getSettings();
-    boolean usesRetries =
-        queue.containsAttributes(RETRIES)
-            || own.getUnlimitedNacks()
-            || own.getDelayedRetryMinMillis() > 0;
-    if (!usesRetries && storedArguments().filter(RetryArguments::areIn).isPresent()) {
-      return Math.min(clusterLevel, FeatureLevel.DELAYED_RETRIES - 1);
-    }
-    if (!queue.containsAttributes(CLASSIC_RETRIES)
-        && !queue.containsAttributes(QueueAttributes.QUORUM)
-        && storedArguments().filter(RetryArguments::areOn).isPresent()) {
-      return Math.min(clusterLevel, FeatureLevel.CLASSIC_RETRIES - 1);
-    }
-    if (!queue.containsAttributes(DELIVERY)
-        && storedArguments().filter(DeliveryArguments::areIn).isPresent()) {
-      return Math.min(clusterLevel, FeatureLevel.DELIVERY_RATES - 1);
-    }
-    return storedArguments().isPresent()
-        ? clusterLevel
-        : Math.min(clusterLevel, FeatureLevel.DECLARED_ARGUMENTS - 1);
   }
 
   /** True for the type that was declared, or for a native queue with that type's priorities. */
@@ -278,11 +253,6 @@ public record DeclaredQueue(Queue queue, String virtualHost, String name, boolea
   }
 
   private Optional<String> declared(Setting setting) {
-    // Earlier releases stored this argument only in the table.
-    if (setting == Setting.FAIR
-        && storedArguments().filter(DeliveryArguments::isFair).isPresent()) {
-      return Optional.of("true");
-    }
     return Optional.ofNullable(isNative ? null : queue.getAttributesMap().get(attribute(setting)));
   }
 

@@ -3,7 +3,6 @@ package dev.funes.gateway;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.DeadLetterNames;
 import dev.funes.broker.queue.catalog.QueueRules;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.QueueSettings;
 import java.util.Map;
@@ -14,17 +13,10 @@ public final class DeclaredSettings {
 
   private DeclaredSettings() {}
 
-  /**
-   * Returns the settings that the arguments give. Those that are absent have their defaults.
-   *
-   * @param featureLevel the cluster's for a new queue, and otherwise {@link
-   *     DeclaredQueue#featureLevel}
-   */
-  public static QueueSettings of(String virtualHost, QueueArguments arguments, int featureLevel) {
-    boolean hasQuorumRules = featureLevel >= FeatureLevel.DECLARED_ARGUMENTS;
-    boolean isQuorum = hasQuorumRules && arguments.quorum();
+  /** Returns the settings that the arguments give. Those that are absent have their defaults. */
+  public static QueueSettings of(String virtualHost, QueueArguments arguments) {
     long lease = arguments.leaseMillis().orElse(DeclaredQueue.LEASE_MILLIS);
-    long deliveries = arguments.deliveriesMax().orElse(defaultDeliveries(arguments, isQuorum));
+    long deliveries = arguments.deliveriesMax().orElse(defaultDeliveries(arguments));
     QueueSettings.Builder settings =
         QueueSettings.newBuilder()
             .setLeaseMillis(
@@ -32,7 +24,7 @@ public final class DeclaredSettings {
             .setDeliveriesMax((int) Math.min(deliveries, Integer.MAX_VALUE))
             .setSingleActiveConsumer(arguments.singleActiveConsumer())
             .setDeadLetters(deadLetters(virtualHost, arguments));
-    if (featureLevel >= FeatureLevel.DELIVERY_RATES && DeliveryArguments.areIn(arguments.table())) {
+    if (DeliveryArguments.areIn(arguments.table())) {
       settings.mergeFrom(DeliveryArguments.settings(arguments));
     }
     if (arguments.isStream()) {
@@ -46,19 +38,18 @@ public final class DeclaredSettings {
     }
     if (arguments.priorityMax() > 0) {
       settings.setPriorityMax(arguments.priorityMax());
-    } else if (arguments.quorum() && featureLevel >= FeatureLevel.QUEUE_POLICIES) {
+    } else if (arguments.quorum()) {
       settings.setFairPriorities(true);
     }
-    if (isQuorum) {
-      settings.setKeepAtDeliveryLimit(true);
-    }
-    if (hasQuorumRules && arguments.deadLettersAtLeastOnce()) {
+    if (arguments.deadLettersAtLeastOnce()) {
       settings.setKeepUnroutable(true);
     }
-    if (isQuorum && featureLevel >= FeatureLevel.DELAYED_RETRIES) {
-      settings.mergeFrom(RetryArguments.take(arguments.table().values()));
-    } else if (featureLevel >= FeatureLevel.CLASSIC_RETRIES && arguments.hasClassicRetries()) {
-      // Every nack still counts, as it did while these arguments had no effect.
+    if (arguments.quorum()) {
+      settings
+          .mergeFrom(RetryArguments.take(arguments.table().values()))
+          .setKeepAtDeliveryLimit(true);
+    } else if (arguments.hasClassicRetries()) {
+      // Every nack counts in a classic queue.
       settings
           .mergeFrom(RetryArguments.take(arguments.table().values()))
           .clearUnlimitedNacks()
@@ -68,15 +59,13 @@ public final class DeclaredSettings {
   }
 
   /** Returns the names of the arguments without an effect on a new queue. It changes the map. */
-  public static Set<String> ignored(Map<String, Object> unread, int featureLevel) {
+  public static Set<String> ignored(Map<String, Object> unread) {
     QueueArguments arguments = new DeclarationArguments(unread, "the queue").ofQueue();
-    if (featureLevel >= FeatureLevel.DELIVERY_RATES) {
-      DeliveryArguments.NAMES.forEach(unread::remove);
-    }
-    if (featureLevel >= FeatureLevel.CLASSIC_RETRIES && arguments.hasClassicRetries()) {
+    DeliveryArguments.NAMES.forEach(unread::remove);
+    if (arguments.hasClassicRetries()) {
       var _ = RetryArguments.take(unread);
     }
-    if (featureLevel >= FeatureLevel.MESSAGE_GROUPS && arguments.keepsGroups()) {
+    if (arguments.keepsGroups()) {
       unread.remove(DeclarationArguments.JMS_GROUPS);
       unread.remove(DeclarationArguments.JMS_STICKY_GROUPS);
     }
@@ -86,11 +75,11 @@ public final class DeclaredSettings {
     return unread.keySet();
   }
 
-  private static long defaultDeliveries(QueueArguments arguments, boolean isQuorum) {
+  private static long defaultDeliveries(QueueArguments arguments) {
     if (arguments.disablesDeliveryLimit()) {
       return QueueRules.NO_LIMIT;
     }
-    if (isQuorum) {
+    if (arguments.quorum()) {
       return QueueAttributes.QUORUM_DELIVERIES_MAX;
     }
     return arguments.defaultDeliveries();

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Reads a queue's arguments for fairness and the delivery rate. Below feature level 18, any value
- * is stored without an effect, as earlier releases did.
- */
+/** Reads a queue's arguments for fairness and the delivery rate. */
 final class DeliveryArguments {
   static final List<String> NAMES =
       List.of(DeclarationArguments.FAIR, DeclarationArguments.DELIVERY_RATE);

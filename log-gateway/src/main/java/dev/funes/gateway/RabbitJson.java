@@ -114,8 +114,8 @@ public final class RabbitJson {
   }
 
   /**
-   * Like {@link #definition}, without the arguments that an earlier feature level stored without an
-   * effect and that a new queue would reject.
+   * Like {@link #definition}, without the arguments that are stored without an effect and that a
+   * new queue would reject.
    */
   public static ObjectNode repeatableDefinition(DeclaredQueue queue) {
     ObjectNode arguments = arguments(queue);
@@ -126,8 +126,8 @@ public final class RabbitJson {
   }
 
   /**
-   * Returns the arguments as they were declared, and always the type. A queue from before feature
-   * level 11 has only those with an effect.
+   * Returns the arguments as they were declared, and always the type. A queue without a stored
+   * table has only those with an effect.
    */
   public static ObjectNode arguments(DeclaredQueue queue) {
     ObjectNode arguments =

@@ -7,10 +7,7 @@ import dev.funes.proto.v1.QueueSettings;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/**
- * Reads a queue's arguments for delayed retries. An invalid one has no effect and is no error,
- * because earlier releases accepted and stored any value.
- */
+/** Reads a queue's arguments for delayed retries. An invalid one has no effect and is no error. */
 final class RetryArguments {
   private static final String TYPE = "x-delayed-retry-type";
   private static final String MIN = "x-delayed-retry-min";

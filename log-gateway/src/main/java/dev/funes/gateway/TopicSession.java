@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * One connection's subscriptions to the exchange {@value #EXCHANGE}, and its messages in flight. A
@@ -49,14 +49,10 @@ public interface TopicSession {
    *
    * @param label after this connection, the session stays a member while one of its notes ends with
    *     this text
-   * @param open creates and consumes the queue. Its argument is false if the feature level has no
-   *     members, so that the queue needs an expiry
+   * @param open creates and consumes the queue
    */
   CompletableFuture<Void> joinShared(
-      String queue,
-      String bindingKey,
-      String label,
-      Function<Boolean, CompletableFuture<Void>> open);
+      String queue, String bindingKey, String label, Supplier<CompletableFuture<Void>> open);
 
   /** Ends a membership of this connection, if it has one. */
   CompletableFuture<Void> leaveShared(String queue);

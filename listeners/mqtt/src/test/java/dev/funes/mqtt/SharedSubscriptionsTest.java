@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.Broker;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.client.Admin;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.QueueArguments;
 import dev.funes.gateway.QueueSpec;
@@ -81,15 +81,14 @@ class SharedSubscriptionsTest {
   }
 
   @Test
-  void aQueueOfAnEarlierFeatureLevelKeepsItsMessagesForUnknownMembers() {
+  void aQueueKeepsItsMessagesForUnlistedMembers() {
     var request =
         DeclaredQueue.request(
                 "/",
                 new QueueSpec(queue, true, false, false, QueueArguments.NONE),
-                new DeclaredQueue.Owner(1, "", 0),
-                FeatureLevel.SUPPORTED)
+                new DeclaredQueue.Owner(1, "", 0))
             .toBuilder()
-            .putAttributes("gateway.expires", "86400000");
+            .putAttributes(QueueAttributes.UNLISTED_MEMBERS, "true");
     Broker broker = node.broker();
     var connection = broker.connect("mqtt", "");
     broker

@@ -104,9 +104,7 @@ final class HostReports {
     report.addAllCapacity(CapacityRules.check(node.registry()));
     report.addAllSettings(FoundingRule.check(node.registry(), replica.placement()));
     report.addAllSettings(IssuerRules.check(issuers.get(), replica.view().security()));
-    List<QueueStateFigures> queues = ledQueues.get();
-    report.addAllSettings(JmsQueueRule.check(queues));
-    report.addAllDrops(DropRules.check(node.registry(), queues));
+    report.addAllDrops(DropRules.check(node.registry(), ledQueues.get()));
     if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
       report.setOpenFiles(unix.getOpenFileDescriptorCount());
     }

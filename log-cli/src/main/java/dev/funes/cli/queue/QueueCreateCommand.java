@@ -131,8 +131,7 @@ final class QueueCreateCommand implements Callable<Integer> {
   /** The attributes of a queue that a client has declared as durable, without arguments. */
   private Map<String, String> declaration(ClientNames names) {
     QueueSpec durable = new QueueSpec(names.typed(name), true, false, false, QueueArguments.NONE);
-    return DeclaredQueue.request(names.virtualHost(), durable, new DeclaredQueue.Owner(0, "", 0), 0)
-        .getAttributesMap();
+    return DeclaredQueue.attributes(names.virtualHost(), durable);
   }
 
   private QueueSettings allSettings() {

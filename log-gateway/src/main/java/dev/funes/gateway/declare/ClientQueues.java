@@ -9,7 +9,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.host.HostIntent;
 import dev.funes.broker.host.VirtualHosts;
 import dev.funes.broker.queue.catalog.QueueRules;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.DeclaredQueue;
@@ -203,8 +202,7 @@ public final class ClientQueues {
     }
     QueueStatus empty = new QueueStatus(spec.name(), 0, 0);
     CreateQueueRequest request =
-        request(
-            caller.virtualHost(), spec, exclusive.owner(), caller.broker().view().featureLevel());
+        DeclaredQueue.request(caller.virtualHost(), spec, exclusive.owner());
     if (spec.exclusive() && spec.arguments().isEmpty() && !needsStorage(request)) {
       return exclusive
           .createTransientQueue(spec)
@@ -237,25 +235,6 @@ public final class ClientQueues {
             .build();
     return Policies.changesHandling(
         caller.broker().queueLookup().policies().applyTo(queue).getPolicies());
-  }
-
-  /** The broker rejects the other arguments that need a higher feature level. */
-  static CreateQueueRequest request(
-      String virtualHost, QueueSpec spec, DeclaredQueue.Owner owner, int level) {
-    if (spec.arguments().ttlMillis().orElse(1) == 0 && level < FeatureLevel.QUEUE_POLICIES) {
-      // An older leader would expire every message, even if a consumer is waiting.
-      throw new GatewayException(
-          Kind.INVALID,
-          "an x-message-ttl of 0 requires feature level " + FeatureLevel.QUEUE_POLICIES);
-    }
-    if (spec.arguments().isStream() && level < FeatureLevel.STREAMS) {
-      throw new GatewayException(
-              Kind.INVALID,
-              "the x-queue-type 'stream' requires feature level %d; run 'funes cluster upgrade'"
-                  .formatted(FeatureLevel.STREAMS))
-          .asLackingFeature();
-    }
-    return DeclaredQueue.request(virtualHost, spec, owner, level);
   }
 
   private CompletableFuture<QueueStatus> created(Queue queue, QueueStatus empty) {

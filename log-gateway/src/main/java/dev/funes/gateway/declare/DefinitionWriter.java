@@ -129,8 +129,8 @@ public final class DefinitionWriter {
   }
 
   /**
-   * Returns the defaults of an existing topic. Outside the default virtual host, older releases
-   * created amq.topic like any exchange, so those values also count as defaults there.
+   * Returns the defaults of an existing topic. Outside the default virtual host, amq.topic may be
+   * stored with the settings of any other exchange, so those also count as defaults there.
    */
   static LogSettings defaultSettings(Topic topic) {
     LogSettings current = topicSettings(topic.name());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.broker.Broker;
 import dev.funes.broker.DeclarationRules;
+import dev.funes.broker.KeptSettings;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BindingSpec;
@@ -128,16 +129,22 @@ record GatewayRules(Broker broker) implements DeclarationRules {
 
   @Override
   public CreateQueueRequest queue(String virtualHost, Map<String, ?> declaration) {
-    return queue(virtualHost, declaration, broker.view().featureLevel());
+    JsonFields fields = fields(declaration);
+    return convert(() -> {
+      QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
+      requireNames(virtualHost, spec.name());
+      ClientQueues.validate(spec);
+      return DeclaredQueue.request(virtualHost, spec, NO_OWNER);
+    });
   }
 
   @Override
   public CreateQueueRequest redeclaration(
       Queue queue, String virtualHost, Map<String, ?> declaration) {
-    return queue(
-        virtualHost,
-        declaration,
-        DeclaredQueue.of(queue).featureLevel(broker.view().featureLevel()));
+    CreateQueueRequest request = queue(virtualHost, declaration);
+    return request.toBuilder()
+        .setSettings(KeptSettings.restore(queue, request.getSettings()))
+        .build();
   }
 
   @Override
@@ -186,17 +193,6 @@ record GatewayRules(Broker broker) implements DeclarationRules {
     return isExact ? Optional.of(values) : Optional.empty();
   }
 
-  private static CreateQueueRequest queue(
-      String virtualHost, Map<String, ?> declaration, int featureLevel) {
-    JsonFields fields = fields(declaration);
-    return convert(() -> {
-      QueueSpec spec = RabbitJson.queue(virtualHost, fields.text("name"), fields);
-      requireNames(virtualHost, spec.name());
-      ClientQueues.validate(spec);
-      return ClientQueues.request(virtualHost, spec, NO_OWNER, featureLevel);
-    });
-  }
-
   @Override
   public Optional<Map<String, Object>> declaration(Queue queue) {
     return Optional.of(DeclaredQueue.of(queue))
@@ -209,9 +205,7 @@ record GatewayRules(Broker broker) implements DeclarationRules {
 
   @Override
   public Set<String> ignoredArguments(Map<String, ?> declaration) {
-    return convert(() ->
-        DeclaredSettings.ignored(
-            fields(declaration).child("arguments").values(), broker.view().featureLevel()));
+    return convert(() -> DeclaredSettings.ignored(fields(declaration).child("arguments").values()));
   }
 
   @Override
@@ -222,7 +216,7 @@ record GatewayRules(Broker broker) implements DeclarationRules {
         || (!declared.isNative() && CLIENT_PREFIXES.stream().anyMatch(declared.name()::startsWith));
   }
 
-  /** The name is not enough, because applications could use that prefix before. */
+  /** The name is not enough, because applications can use that prefix too. */
   private static boolean isJmsSubscription(DeclaredQueue queue) {
     return queue.name().startsWith("jms-subscription-")
         && queue.storedArguments().filter(table -> table.has("x-jms-topic")).isPresent();

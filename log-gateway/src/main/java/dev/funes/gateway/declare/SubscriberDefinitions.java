@@ -186,7 +186,7 @@ public final class SubscriberDefinitions {
       Subscriber current = stored.getSubscriber();
       if (!isServed(stored)) { // The caller takes it over.
         StoredBinding.Builder taken = stored.toBuilder().setAuthor(binding.getAuthor());
-        if (current.hasQueueId()) {
+        if (current.hasQueue()) {
           taken.getSubscriberBuilder().setQueueId(binding.getSubscriber().getQueueId());
         }
         byte[] value = taken.build().toByteArray();

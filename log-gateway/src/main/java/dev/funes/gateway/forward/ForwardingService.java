@@ -37,7 +37,7 @@ public final class ForwardingService implements AutoCloseable {
                         new LeaderTasks.Job(
                             entry.name(), () -> new ExchangeRouter(node, meters, clock, entry)))));
     Runnable move = workers.repeat("assign move tasks", new MoveTaskRunners(node, workers));
-    var _ = workers.repeat("upgrade subscribers", new SubscriberUpgrade(node));
+
     var abandoned = new AbandonedQueues(node, meters);
     var unused = new UnusedQueues(node, meters, GONE_MILLIS);
     var _ = workers.repeat("sweep", new DefinitionSweeper(node, abandoned, unused, GONE_MILLIS));

@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,11 +132,6 @@ public final class RoutingTable {
   public Map<String, SubscriberBinding> subscribers(String topic) {
     Source source = sources.get(topic);
     return source == null ? Map.of() : Collections.unmodifiableMap(source.subscribers());
-  }
-
-  /** Returns the subscribers of all exchanges. */
-  public Stream<SubscriberBinding> subscribers() {
-    return sources.values().stream().flatMap(source -> source.subscribers().values().stream());
   }
 
   /** Returns all subscribers that are URLs, by the id of their catalog entry. */

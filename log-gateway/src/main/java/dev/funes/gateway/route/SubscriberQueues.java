@@ -23,9 +23,7 @@ public record SubscriberQueues(DeclarationAuthors authors) {
   /** Returns null while the subscriber has no queue. The caller checks the permissions. */
   public @Nullable Target destination(StoredBinding stored) {
     Subscriber subscriber = stored.getSubscriber();
-    return find(
-        stored.getBinding().getResource(),
-        id -> !subscriber.hasQueueId() || id == subscriber.getQueueId());
+    return find(stored.getBinding().getResource(), id -> id == subscriber.getQueueId());
   }
 
   /** Returns null if there is no dead-letter queue, or if its author may not forward to it. */

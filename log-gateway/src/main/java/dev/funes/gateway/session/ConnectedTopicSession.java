@@ -28,7 +28,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -182,10 +181,7 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
 
   @Override
   public CompletableFuture<Void> joinShared(
-      String queue,
-      String bindingKey,
-      String label,
-      Function<Boolean, CompletableFuture<Void>> open) {
+      String queue, String bindingKey, String label, Supplier<CompletableFuture<Void>> open) {
     String resource = caller.queueResource(queue);
     return caller
         .naming(queue)
@@ -197,7 +193,7 @@ final class ConnectedTopicSession implements TopicSession, FeedSubscriber.Owner 
             inTurn(() ->
                 node.shares
                     .join(resource, member)
-                    .thenCompose(_ -> open.apply(true))
+                    .thenCompose(_ -> open.get())
                     .thenCompose(_ -> node.shares.authors.add(member))));
   }
 

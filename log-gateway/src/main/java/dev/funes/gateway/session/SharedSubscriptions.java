@@ -4,10 +4,10 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.ByteString;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.SessionKeys;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.BrokerCalls;
-import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.forward.ForwardContext;
 import dev.funes.gateway.pubsub.RowTableClient;
@@ -124,7 +124,7 @@ final class SharedSubscriptions {
                     .thenCompose(next -> advance(queue, next, false)));
   }
 
-  /** A queue with an expiry is from an earlier feature level, and may have members without rows. */
+  /** A queue stays if it may have members without rows. */
   private CompletableFuture<StoredShare> successor(String queue, StoredShare head) {
     return head.getState() == State.OPEN
         ? completedFuture(head(State.CLOSING, 0))
@@ -133,7 +133,7 @@ final class SharedSubscriptions {
                 head(
                     State.ENDED,
                     found
-                        .filter(each -> DeclaredQueue.of(each).expiresMillis().isEmpty())
+                        .filter(each -> !each.containsAttributes(QueueAttributes.UNLISTED_MEMBERS))
                         .map(Queue::getQueueId)
                         .orElse(0L)));
   }

@@ -16,11 +16,8 @@ import dev.funes.gateway.TopicSession;
 import dev.funes.mqtt.message.MqttTopicFilter;
 import dev.funes.mqtt.message.OutboundMqttMessage;
 import dev.funes.mqtt.wire.MqttPublication;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -33,20 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class QueueFeed implements MessageSink {
   /** Small, so that the subscribers of a queue share its backlog. */
   private static final int CREDIT_MAX = 100;
-
-  /** Ends an unused shared subscription at a feature level that does not store its members. */
-  private static final Duration SHARE_EXPIRY = Duration.ofDays(1);
-
-  private static final QueueArguments OF_SHARE =
-      new QueueArguments(
-          OptionalLong.empty(),
-          OptionalLong.empty(),
-          OptionalLong.of(SHARE_EXPIRY.toMillis()),
-          OptionalLong.empty(),
-          OptionalLong.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          false);
 
   private final MqttSessionContext link;
   private final TopicSession session;
@@ -85,13 +68,13 @@ final class QueueFeed implements MessageSink {
                       shared.queue(),
                       shared.bindingKey(),
                       options.noteSuffix(),
-                      hasMembers -> openShared(shared, hasMembers)));
+                      () -> openShared(shared)));
       case MqttTopicFilter.Named(_, String queue) ->
           authorize()
               .thenCompose(_ -> consume(queue))
               .exceptionallyCompose(failure ->
                   GatewayException.from(failure).kind() == GatewayException.Kind.NOT_FOUND
-                      ? declare(queue, QueueArguments.NONE).thenCompose(_ -> consume(queue))
+                      ? declare(queue).thenCompose(_ -> consume(queue))
                       : failedFuture(failure));
     };
   }
@@ -151,17 +134,12 @@ final class QueueFeed implements MessageSink {
         });
   }
 
-  private CompletableFuture<Void> openShared(MqttTopicFilter.Shared shared, boolean hasMembers) {
+  private CompletableFuture<Void> openShared(MqttTopicFilter.Shared shared) {
     String queue = shared.queue();
     var binding =
         new BindingSpec(
             TopicSession.EXCHANGE, queue, false, shared.bindingKey(), Map.of(), Set.of());
-    return declare(queue, hasMembers ? QueueArguments.NONE : OF_SHARE)
-        // The queue may be from an earlier feature level.
-        .exceptionallyCompose(failure ->
-            GatewayException.from(failure).kind() == GatewayException.Kind.INEQUIVALENT
-                ? declare(queue, OF_SHARE)
-                : failedFuture(failure))
+    return declare(queue)
         .thenCompose(_ -> link.gateway().bind(binding))
         .thenCompose(_ -> consume(queue));
   }
@@ -193,8 +171,9 @@ final class QueueFeed implements MessageSink {
             link.loop());
   }
 
-  private CompletableFuture<QueueStatus> declare(String queue, QueueArguments arguments) {
-    return link.gateway().declareQueue(new QueueSpec(queue, true, false, false, arguments));
+  private CompletableFuture<QueueStatus> declare(String queue) {
+    return link.gateway()
+        .declareQueue(new QueueSpec(queue, true, false, false, QueueArguments.NONE));
   }
 
   private void send(ReceivedMessage lease, Message message) {
