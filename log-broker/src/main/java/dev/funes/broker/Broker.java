@@ -121,4 +121,7 @@ public interface Broker {
 
   /** True while this node knows a leader of the metadata Raft group. */
   boolean isServing();
+
+  /** Throws UNAVAILABLE while this node has data that is not migrated yet. */
+  void requireMigrated();
 }

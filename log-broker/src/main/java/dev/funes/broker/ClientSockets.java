@@ -10,7 +10,7 @@ public interface ClientSockets {
    */
   Runnable add(BrokerConnection connection, int port, boolean tls, Runnable close);
 
-  /** False while the node is too slow for the clients of this listener. */
+  /** False while the node is too slow for the clients of this listener, or has data to migrate. */
   default boolean accepts(String listener) {
     return true;
   }

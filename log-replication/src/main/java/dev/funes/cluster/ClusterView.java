@@ -50,7 +50,7 @@ public final class ClusterView {
   /** A new cluster: no topics, version 0. */
   public static ClusterView empty(Placement placement) {
     return of(
-        placement, ClusterMembers.NONE, List.of(), 0, 0, FeatureLevel.BASE, SecurityView.EMPTY);
+        placement, ClusterMembers.NONE, List.of(), 0, 0, AppliedLevel.NONE, SecurityView.EMPTY);
   }
 
   /**
@@ -115,7 +115,7 @@ public final class ClusterView {
     Topic former = index.byId.get(topic.topicId());
     boolean addsPartitions = former == null || former.partitionCount() < topic.partitionCount();
     Placement placed =
-        addsPartitions && featureLevel >= FeatureLevel.GROWTH
+        addsPartitions && AppliedLevel.storesPlacement(featureLevel)
             ? PartitionSpread.place(this, topic, leader)
             : placement;
     TopicIndex others = former == null ? index : index.without(former, placement);

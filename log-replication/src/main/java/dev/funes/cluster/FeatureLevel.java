@@ -237,6 +237,9 @@ public final class FeatureLevel {
   /** Adds the restore of the state of queues, and of deduplication ids. */
   public static final int RESTORED_STATE = 19;
 
+  /** The lowest level at which a node serves: that of the previous release. */
+  public static final int OLDEST = 18;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 19;
 

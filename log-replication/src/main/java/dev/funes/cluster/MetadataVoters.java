@@ -10,19 +10,18 @@ public final class MetadataVoters {
 
   public static final int VOTERS_MAX = 5;
 
-  /** The most nodes that versions without listeners support. All of them vote. */
+  /** The most founders that all start as voters. It is part of how a Raft log begins. */
   public static final int NODES_WITHOUT_LISTENERS_MAX = 7;
 
   private MetadataVoters() {}
 
   /** Returns the desired voters in the order of their ids. */
   public static List<NodeId> of(ClusterView view) {
-    return of(view.placement().nodes(), view.members(), view.featureLevel());
+    return of(view.placement().nodes(), view.members());
   }
 
-  static List<NodeId> of(List<NodeEndpoint> nodes, ClusterMembers members, int featureLevel) {
-    if (nodes.size() <= VOTERS_MAX
-        || (featureLevel < FeatureLevel.GROWTH && nodes.size() <= NODES_WITHOUT_LISTENERS_MAX)) {
+  static List<NodeId> of(List<NodeEndpoint> nodes, ClusterMembers members) {
+    if (nodes.size() <= VOTERS_MAX) {
       return ids(nodes);
     }
     List<NodeEndpoint> candidates = new ArrayList<>(nodes);

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The catalog entry which says that all objects have their current form. Its value is the id of the
- * newest topic at that time.
+ * newest topic that may have been given more partitions without a record of it, or 0.
  */
 public final class MigrationMark {
   /** The kind is one that the previous release can store, and never lists. */
@@ -16,18 +16,15 @@ public final class MigrationMark {
     return catalog.get(KEY) != null;
   }
 
-  public static CatalogChange add(ClusterView view) {
-    byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(view.lastTopicId()).array();
+  public static CatalogChange add(long lastUnrecordedTopicId) {
+    byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(lastUnrecordedTopicId).array();
     return CatalogChange.NONE.put(KEY, CatalogChange.ABSENT, value);
   }
 
-  /**
-   * Returns true if a key of the topic can be in several partitions. A topic from before the mark
-   * may have been given more partitions without a record of it.
-   */
-  public static boolean mayHaveGrown(Topic topic, Catalog catalog) {
+  /** Returns the topic with {@link Topic#mayHaveGrown} set if its history is unknown. */
+  public static Topic withGrowth(Topic topic, Catalog catalog) {
     CatalogEntry mark = catalog.get(KEY);
-    boolean isOlder = mark == null || topic.topicId() <= ByteBuffer.wrap(mark.value()).getLong();
-    return topic.mayHaveGrown() || (isOlder && topic.partitionCount() > 1);
+    boolean isUnknown = mark != null && topic.topicId() <= ByteBuffer.wrap(mark.value()).getLong();
+    return isUnknown && topic.partitionCount() > 1 ? topic.asGrown() : topic;
   }
 }

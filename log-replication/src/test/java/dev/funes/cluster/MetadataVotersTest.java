@@ -11,32 +11,28 @@ class MetadataVotersTest {
 
   @Test
   void everyNodeOfASmallClusterVotesEvenIfItIsDrained() {
-    assertThat(voters(nodes(5, _ -> ""), drained(2), FeatureLevel.GROWTH))
-        .containsExactly(1, 2, 3, 4, 5);
+    assertThat(voters(nodes(5, _ -> ""), drained(2))).containsExactly(1, 2, 3, 4, 5);
   }
 
   @Test
-  void sevenNodesAllVoteUntilTheUpgrade() {
+  void fiveOfSevenNodesVote() {
     List<NodeEndpoint> nodes = nodes(7, _ -> "");
 
-    assertThat(voters(nodes, ClusterMembers.NONE, FeatureLevel.GROWTH - 1)).hasSize(7);
-    assertThat(voters(nodes, ClusterMembers.NONE, FeatureLevel.GROWTH))
-        .containsExactly(1, 2, 3, 4, 5);
+    assertThat(voters(nodes, ClusterMembers.NONE)).containsExactly(1, 2, 3, 4, 5);
   }
 
   @Test
   void theVotersOfAHundredNodesSurviveTheLossOfAnyOfThreeZones() {
     List<NodeEndpoint> nodes = nodes(100, id -> id <= 50 ? "a" : id < 100 ? "b" : "c");
 
-    assertThat(voters(nodes, ClusterMembers.NONE, FeatureLevel.GROWTH))
-        .containsExactly(1, 2, 51, 52, 100);
+    assertThat(voters(nodes, ClusterMembers.NONE)).containsExactly(1, 2, 51, 52, 100);
   }
 
   @Test
   void aDrainedVoterIsSucceededAndTheOthersStay() {
     List<NodeEndpoint> nodes = nodes(9, id -> "zone" + id % 3);
 
-    assertThat(voters(nodes, drained(3), FeatureLevel.GROWTH)).containsExactly(1, 2, 4, 5, 6);
+    assertThat(voters(nodes, drained(3))).containsExactly(1, 2, 4, 5, 6);
   }
 
   @Test
@@ -44,8 +40,7 @@ class MetadataVotersTest {
     ClusterMembers members =
         drained(5, 6).withDuty(new NodeId(1), new NodeDuty.Replaced(new NodeId(4)));
 
-    assertThat(voters(nodes(6, _ -> ""), members, FeatureLevel.GROWTH))
-        .containsExactly(2, 3, 4, 5, 6);
+    assertThat(voters(nodes(6, _ -> ""), members)).containsExactly(2, 3, 4, 5, 6);
   }
 
   @Test
@@ -70,7 +65,7 @@ class MetadataVotersTest {
     return members;
   }
 
-  private static List<Integer> voters(List<NodeEndpoint> nodes, ClusterMembers members, int level) {
-    return MetadataVoters.of(nodes, members, level).stream().map(NodeId::value).toList();
+  private static List<Integer> voters(List<NodeEndpoint> nodes, ClusterMembers members) {
+    return MetadataVoters.of(nodes, members).stream().map(NodeId::value).toList();
   }
 }

@@ -10,6 +10,7 @@ import dev.funes.broker.metrics.SecurityMeters;
 import dev.funes.broker.node.BrokerParts;
 import dev.funes.broker.node.LocalBroker;
 import dev.funes.broker.quota.BrokerLimits;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.identity.LocalIdentity;
 import dev.funes.raft.FatalHandler;
@@ -17,6 +18,7 @@ import dev.funes.raft.RaftSettings;
 import dev.funes.record.RecordBatch;
 import dev.funes.replication.data.ReplicaConfig;
 import dev.funes.replication.disk.ProcessLimits;
+import dev.funes.replication.metadata.MigrationGate;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.tls.NodeTls;
 import dev.funes.server.definitions.Definitions;
@@ -138,6 +140,7 @@ public final class FunesNode implements AutoCloseable {
           new SecurityStatus(config.self(), security, ListenChecks.exposedHost(config));
       securityStatus.warnings().forEach(LOG::warn);
       NodeIdentity found = StartupCheck.find(config);
+      StartupCheck.requireNoOlderPeer(config, found, contactMillis, anonymous);
       IdentityCheck check = new IdentityCheck(config, security, comparing, found, waitsForFounders);
       if (contactMillis > 0) {
         check.run();
@@ -183,7 +186,8 @@ public final class FunesNode implements AutoCloseable {
                   .withTls(tls)
                   .withIdentity(local),
               fatal,
-              holdsElections);
+              holdsElections,
+              new MigrationGate(identity.initialFeatureLevel() < FeatureLevel.SUPPORTED));
       replica.heapBudget().limitTo(config.objectHeapBytesMax());
       watch.start(replica);
       clock.follow(replica, local);

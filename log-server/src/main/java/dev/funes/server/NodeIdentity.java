@@ -3,6 +3,7 @@ package dev.funes.server;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import java.io.IOException;
@@ -40,11 +41,8 @@ record NodeIdentity(
     int initialFeatureLevel,
     int featureLevel) {
 
-  /** Adds the feature level. Written only once the level has risen, to stop older builds. */
+  /** The format that is written. Those before it have no feature level. */
   static final int FORMAT = 4;
-
-  /** Has a checksum and a copy. */
-  private static final int FORMAT_AT_BASE_LEVEL = 3;
 
   /** Has no data id. In this format, the configuration defines the cluster's membership. */
   static final int FORMAT_MIN = 1;
@@ -67,7 +65,7 @@ record NodeIdentity(
         false,
         false,
         initialFeatureLevel,
-        FeatureLevel.BASE);
+        AppliedLevel.NONE);
   }
 
   NodeIdentity asStarted() {
@@ -170,10 +168,8 @@ record NodeIdentity(
         hasId ? UUID.fromString(json.required("dataId").asText()).toString() : newDataId(),
         hasId && json.required("joined").booleanValue(),
         !hasId || json.required("started").booleanValue(),
-        json.path("initialFeatureLevel").asInt(FeatureLevel.BASE),
-        format > FORMAT_AT_BASE_LEVEL
-            ? json.required("featureLevel").intValue()
-            : FeatureLevel.BASE);
+        json.path("initialFeatureLevel").asInt(AppliedLevel.NONE),
+        format >= FORMAT ? json.required("featureLevel").intValue() : AppliedLevel.NONE);
   }
 
   private static String newDataId() {
@@ -221,19 +217,11 @@ record NodeIdentity(
   /** Replaces the stored identity atomically. */
   void write(Path directory) throws IOException {
     ObjectNode json = JSON.createObjectNode();
-    boolean isRaised = featureLevel > FeatureLevel.BASE;
-    json.put("format", isRaised ? FORMAT : FORMAT_AT_BASE_LEVEL)
-        .put("cluster", cluster)
-        .put("node", node);
+    json.put("format", FORMAT).put("cluster", cluster).put("node", node);
     nodes.forEach(json.putArray("nodes")::add);
     json.put("replicationFactor", replicationFactor).put("raftGroups", raftGroups);
     json.put("dataId", dataId).put("joined", joined).put("started", started);
-    if (initialFeatureLevel > FeatureLevel.BASE) {
-      json.put("initialFeatureLevel", initialFeatureLevel); // older builds ignore it
-    }
-    if (isRaised) {
-      json.put("featureLevel", featureLevel);
-    }
+    json.put("initialFeatureLevel", initialFeatureLevel).put("featureLevel", featureLevel);
     IdentityFile.write(directory, json);
   }
 }

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides whether a node may start with its data directory. An empty directory is ambiguous: the
  * node may be new, or it may have lost data that it acknowledged. The check therefore asks the
- * other nodes whether they know the node. Unlike {@link IdentityCheck}, it also works with older
- * versions.
+ * other nodes whether they know the node.
  */
 final class StartupCheck {
   private static final Logger LOG = LoggerFactory.getLogger(StartupCheck.class);
@@ -82,6 +81,15 @@ final class StartupCheck {
               .formatted(config.raftData(), IdentityFile.NAME, config.data()));
     }
     return found;
+  }
+
+  /** Rejects a start with unmigrated data while an older version serves it. It writes nothing. */
+  static void requireNoOlderPeer(
+      NodeConfig config, @Nullable NodeIdentity found, int contactMillis, PeerDialer dialer) {
+    if (found != null
+        && Math.max(found.featureLevel(), found.initialFeatureLevel()) < FeatureLevel.OLDEST) {
+      ask(dialer, others(config), contactMillis).forEach(OlderPeers::requireCompatible);
+    }
   }
 
   /**
@@ -142,8 +150,7 @@ final class StartupCheck {
   }
 
   /**
-   * Follows the founders that are already running, even before they have stored their placement,
-   * because an older version has another default.
+   * Follows the founders that are already running, even before they have stored their placement.
    */
   static int foundingCount(NodeConfig config, List<PeerView> responses) {
     return responses.stream()
@@ -193,6 +200,7 @@ final class StartupCheck {
           "node %d belongs to cluster %s, but 'cluster' is %s in the configuration"
               .formatted(view.respondedBy(), view.clusterId(), cluster));
     }
+    OlderPeers.requireCompatible(view);
     if (view.retired().contains(self)) {
       throw new StartException(
           "node %d was removed from the cluster; node ids cannot be reused, so choose a new id"

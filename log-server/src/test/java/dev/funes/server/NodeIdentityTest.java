@@ -47,7 +47,7 @@ class NodeIdentityTest {
     created.asStarted().write(data);
     assertThat(identityOf(config).isFounding()).isFalse();
     assertThat(identityOf(config).dataId()).isEqualTo(created.dataId());
-    assertThat(data.resolve("node.json")).content().contains("\"format\" : 3");
+    assertThat(data.resolve("node.json")).content().contains("\"format\" : 4");
   }
 
   @Test
@@ -101,7 +101,7 @@ class NodeIdentityTest {
   }
 
   @Test
-  void aRaisedFeatureLevelChangesTheFormatAndMustBeSupported() throws IOException {
+  void aRaisedFeatureLevelIsStoredAndMustBeSupported() throws IOException {
     NodeConfig config = config("demo", 1, 3, 6, false);
     NodeIdentity raised = identityOf(config).withFeatureLevel(1);
     raised.write(data);

@@ -79,9 +79,9 @@ class StartupCheckTest {
   @Test
   void aFounderTakesTheNumberOfRaftGroupsFromTheFoundersThatRun() {
     NodeConfig config = config("test", false, false);
-    PeerView older = new PeerView(1, "test", false, 3, Map.of(), Set.of(), 4);
-    PeerView newer = new PeerView(2, "test", false, 6, Map.of(), Set.of(), 5);
-    PeerView founded = new PeerView(2, "test", true, 6, Map.of(), Set.of(), 5);
+    PeerView older = new PeerView(1, "test", false, 3, Map.of(), Set.of(), 0, 19, 19);
+    PeerView newer = new PeerView(2, "test", false, 6, Map.of(), Set.of(), 0, 19, 19);
+    PeerView founded = new PeerView(2, "test", true, 6, Map.of(), Set.of(), 0, 19, 19);
 
     assertThat(StartupCheck.foundingCount(config, List.of())).isEqualTo(7);
     assertThat(StartupCheck.foundingCount(config, List.of(newer, older))).isEqualTo(3);

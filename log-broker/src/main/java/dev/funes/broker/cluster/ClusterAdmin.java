@@ -95,6 +95,11 @@ public final class ClusterAdmin implements ClusterApi {
         new PlacementDriver(replica, cluster));
   }
 
+  /** Asks every node for its status. */
+  public CompletableFuture<DescribeClusterResponse> describeNodes() {
+    return cluster.describe();
+  }
+
   @Override
   public MovePeerApi movePeers() {
     return mover;

@@ -4,7 +4,6 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.routing.ReadBarriers;
-import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -38,10 +37,10 @@ final class FeatureLevelUpgrade {
   CompletableFuture<UpgradeClusterResponse> upgrade(
       RequestContext context, UpgradeClusterRequest request) {
     int level = request.hasFeatureLevel() ? request.getFeatureLevel() : FeatureLevel.SUPPORTED;
-    if (level < FeatureLevel.BASE || level > FeatureLevel.SUPPORTED) {
+    if (level < FeatureLevel.OLDEST || level > FeatureLevel.SUPPORTED) {
       throw invalid(
           "feature_level must be %d to %d, was %d"
-              .formatted(FeatureLevel.BASE, FeatureLevel.SUPPORTED, level));
+              .formatted(FeatureLevel.OLDEST, FeatureLevel.SUPPORTED, level));
     }
     return barriers
         .view()
@@ -63,10 +62,8 @@ final class FeatureLevelUpgrade {
     if (level == current) {
       return CompletableFuture.completedFuture(response);
     }
-    requireSemanticsKept(current, level);
     return describe()
         .thenCompose(cluster -> {
-          // Also checked before forwarding, because a leader that is too old lacks this call.
           requireSupport(level, cluster);
           return dryRun
               ? CompletableFuture.completedFuture(response)
@@ -79,18 +76,6 @@ final class FeatureLevelUpgrade {
                       .build(),
                   UpgradeClusterResponse.class);
         });
-  }
-
-  /** The levels 10 to 12 cannot record which objects are older than they are. */
-  private void requireSemanticsKept(int current, int level) {
-    if (current < FeatureLevel.KEY_FILTERS
-        && level >= FeatureLevel.KEY_FILTERS
-        && level < FeatureLevel.STORED_SEMANTICS
-        && !metadata.catalog().scan(CatalogKind.SCHEMA, "id/").isEmpty()) {
-      throw invalid(
-          "feature level %d would change how the stored schemas apply; raise the level to %d or above instead"
-              .formatted(level, FeatureLevel.STORED_SEMANTICS));
-    }
   }
 
   /** Asks twice if necessary: the first call to a node that has just restarted only reconnects. */
@@ -143,7 +128,7 @@ final class FeatureLevelUpgrade {
     return barriers
         .view()
         .thenCompose(view ->
-            view.featureLevel() == FeatureLevel.BASE || view.placement().node(node.id()) != null
+            view.placement().node(node.id()) != null
                 ? CompletableFuture.completedFuture(null)
                 : context
                     .peers()

@@ -50,7 +50,7 @@ final class InitialUpgrade {
     if (!gate.isRaising()) {
       return;
     }
-    if (!replica.view().members().founded()) {
+    if (!replica.metadata().gate().isOpen()) {
       schedule(delayMillis);
       return;
     }

@@ -17,7 +17,7 @@ final class NodeProblems {
     int id = node.getAddress().getNodeId();
     List<String> problems = new ArrayList<>();
     if (node.getStarting()) {
-      problems.add("node " + id + " is still opening its ports");
+      problems.add("node " + id + " is still opening its ports or migrating its data");
     }
     if (!node.getSlowness().isEmpty()) {
       problems.add("node " + id + " is slow: " + node.getSlowness());

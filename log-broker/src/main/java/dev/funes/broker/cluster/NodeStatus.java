@@ -126,7 +126,7 @@ final class NodeStatus {
     Impairment impairment = replica.monitor().health().own();
     return node.setAddress(address())
         .setReachable(true)
-        .setStarting(replica.monitor().isStarting())
+        .setStarting(replica.monitor().isStarting() || replica.metadata().gate().holdsOlderData())
         .setSlowness(impairment != null && impairment.isSlow() ? impairment.describe() : "")
         .setRejectsClients(impairment != null && impairment.cannotServe())
         .addAllBrokenPaths(BrokenPaths.of(replica.monitor().paths()))

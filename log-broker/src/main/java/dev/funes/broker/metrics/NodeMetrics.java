@@ -8,6 +8,7 @@ import dev.funes.cluster.Placement;
 import dev.funes.concurrent.Scheduler;
 import dev.funes.raft.Impairment;
 import dev.funes.raft.StageTimes.Stage;
+import dev.funes.replication.metadata.MigrationGate;
 import dev.funes.replication.node.Replica;
 import dev.funes.security.Resource;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -124,6 +125,9 @@ public final class NodeMetrics implements MetricsApi, AutoCloseable {
   private Readiness checkReadiness() {
     if (replica.monitor().isStarting()) {
       return new Readiness(List.of("the node is still opening its ports"));
+    }
+    if (replica.metadata().gate().holdsOlderData()) {
+      return new Readiness(List.of(MigrationGate.WAITING));
     }
     Impairment impairment = replica.monitor().health().own();
     if (impairment != null && impairment.cannotServe()) {

@@ -41,6 +41,7 @@ import dev.funes.broker.log.FetchContext;
 import dev.funes.broker.log.LogOperations;
 import dev.funes.broker.metrics.MonitoredNode;
 import dev.funes.broker.metrics.NodeMetrics;
+import dev.funes.broker.migration.StartMigration;
 import dev.funes.broker.move.MoveMeters;
 import dev.funes.broker.move.PartitionMoveOperations;
 import dev.funes.broker.move.PartitionMover;
@@ -341,7 +342,13 @@ public final class BrokerParts {
             new SecurityOperations(
                 routing, peers, access.authorizer(), security, clock, threads.requests()));
     this.sockets =
-        new NodeSockets(replica.self(), registry, clock, replica.monitor().health()::cannotServe);
+        new NodeSockets(
+            replica.self(),
+            registry,
+            clock,
+            () ->
+                replica.monitor().health().cannotServe()
+                    || replica.metadata().gate().holdsOlderData());
     this.connections = access.protect(new ClusterConnections(replica, sockets, peers));
     this.backups = new Backups(routing, peers, objectStore, registry, clock, security != null);
     this.mover = new PartitionMover(routing, network.newClient());
@@ -412,6 +419,13 @@ public final class BrokerParts {
     queueEngine.start();
     mover.start(threads.timer());
     queues.start(threads.timer());
+    new StartMigration(
+            replica.metadata(),
+            catalog,
+            cluster::describeNodes,
+            features.initialLevel(),
+            threads.timer())
+        .start();
     cluster.startTasks(threads.timer(), dataId, fatal);
   }
 

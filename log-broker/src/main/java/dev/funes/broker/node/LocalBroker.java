@@ -9,6 +9,8 @@ import dev.funes.broker.BackupPeerApi;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.BrokerError;
+import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.CatalogPeerApi;
 import dev.funes.broker.ClassicGroupApi;
@@ -66,6 +68,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.memory.SharedHeap;
 import dev.funes.raft.FatalHandler;
+import dev.funes.replication.metadata.MigrationGate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -374,9 +377,16 @@ public final class LocalBroker implements Broker, AutoCloseable {
     return parts.replica.leader(RaftGroupId.METADATA) != null;
   }
 
-  /** True while a new cluster has not reached its initial feature level on this node. */
+  @Override
+  public void requireMigrated() {
+    if (parts.replica.metadata().gate().holdsOlderData()) {
+      throw new BrokerException(BrokerErrors.unavailable(MigrationGate.WAITING));
+    }
+  }
+
+  /** True until this node has applied the migration, and a new cluster's initial feature level. */
   public boolean isRaisingFeatureLevel() {
-    return parts.features.isRaising();
+    return !parts.replica.metadata().gate().isOpen() || parts.features.isRaising();
   }
 
   /** Returns the running service of this type, if the node has one. */

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -50,6 +51,7 @@ final class LocalReplicas {
   private final Consumer<RaftGroupId> onLeft;
   private final ClientId client = ClientId.randomId();
   private volatile boolean starting;
+  private volatile BooleanSupplier holdsData = () -> false;
 
   /**
    * @param adapters the server finds the state machines here
@@ -77,6 +79,10 @@ final class LocalReplicas {
     starting = isStarting;
   }
 
+  void holdDataElectionsWhile(BooleanSupplier condition) {
+    holdsData = condition;
+  }
+
   RaftGroupDirectory directory(RaftGroupId id) {
     return RaftGroupDirectory.of(settings, clusterId, id);
   }
@@ -87,7 +93,10 @@ final class LocalReplicas {
     RaftGroupDirectory directory = directory(id);
     AppliedMark applied = new AppliedMark(directory.path());
     Candidacy candidacy =
-        new Candidacy(() -> starting, settings.electionMillisMax(), System::nanoTime);
+        new Candidacy(
+            () -> starting || (!id.isMetadata() && holdsData.getAsBoolean()),
+            settings.electionMillisMax(),
+            System::nanoTime);
     StateMachineAdapter adapter =
         new StateMachineAdapter(
             id,

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -174,6 +175,11 @@ public final class RaftNode implements AutoCloseable {
   /** While this is set, the replicas follow a leader but take no part in elections. */
   public void markStarting(boolean isStarting) {
     replicas.markStarting(isStarting);
+  }
+
+  /** Like {@link #markStarting}, for the data Raft groups. Call it before any is added. */
+  public void holdDataElectionsWhile(BooleanSupplier condition) {
+    replicas.holdDataElectionsWhile(condition);
   }
 
   public StageTimes stageTimes() {

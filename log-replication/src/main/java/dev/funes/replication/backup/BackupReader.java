@@ -1,6 +1,7 @@
 package dev.funes.replication.backup;
 
 import dev.funes.cluster.Catalog;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
@@ -68,6 +69,11 @@ public final class BackupReader implements Closeable {
     return metadata.topics().stream().filter(each -> each.name().equals(name)).findAny();
   }
 
+  public ClusterView view() {
+    return metadata.view();
+  }
+
+  /** The catalog as it was stored, which may not be migrated. */
   public Catalog catalog() {
     return metadata.catalog();
   }

@@ -1,6 +1,7 @@
 package dev.funes.replication.compaction;
 
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.MigrationMark;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Pacer;
@@ -138,10 +139,11 @@ public final class Compactor implements AutoCloseable {
 
   private @Nullable Planned plan(DataGroup group, PartitionId id) {
     Partition partition = group.groupState().partitions().partition(id);
-    Topic topic = node.metadata().view().topic(id.topicId());
-    if (partition == null || topic == null || !topic.isCompacted()) {
+    Topic stored = node.metadata().view().topic(id.topicId());
+    if (partition == null || stored == null || !stored.isCompacted()) {
       return null;
     }
+    Topic topic = MigrationMark.withGrowth(stored, node.metadata().catalog());
     try {
       CompactionProgress progress = CompactionProgress.read(group.state(), id);
       Moment now = config.clock().moment();

@@ -72,7 +72,7 @@ final class LeaderHost implements PassHost {
     }
     Topic current = node.metadata.view().topic(partition.topicId());
     if (current == null
-        || current.mayHaveGrown() != topic.mayHaveGrown()
+        || (current.mayHaveGrown() && !topic.mayHaveGrown())
         || !current.configs().equals(topic.configs())) {
       throw PassStopped.cancelled("the topic was changed or deleted");
     }

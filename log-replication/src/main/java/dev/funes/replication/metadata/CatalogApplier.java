@@ -1,5 +1,6 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogChange.CreateTopic;
@@ -15,7 +16,6 @@ import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.DeletedTopic;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
 import dev.funes.replication.metadata.CatalogOutcome.Conflict;
@@ -93,7 +93,7 @@ final class CatalogApplier {
       delete(entries);
       nextVersion();
     }
-    if (view.featureLevel() >= FeatureLevel.DELETED_TOPICS) {
+    if (AppliedLevel.marksDeletions(view.featureLevel())) {
       long bytes = catalog.sizeBytes();
       CatalogKey key = CatalogKind.DELETED_TOPIC.key(topic.name());
       var _ =
@@ -217,7 +217,7 @@ final class CatalogApplier {
 
   /** Kafka's protocol does not tell whether a mirror's source has grown. */
   private void markCopy(Topic mirror) {
-    if (view.featureLevel() >= FeatureLevel.GROWN_TOPICS && mirror.partitionCount() > 1) {
+    if (AppliedLevel.marksGrowth(view.featureLevel()) && mirror.partitionCount() > 1) {
       view = view.with(mirror.asGrown());
     }
   }

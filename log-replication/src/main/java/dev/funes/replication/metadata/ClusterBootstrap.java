@@ -29,7 +29,7 @@ public final class ClusterBootstrap {
   public void poll() {
     ClusterView view = metadata.view();
     boolean needsUuid =
-        view.featureLevel() >= FeatureLevel.CLUSTER_ID && view.members().uuid().isEmpty();
+        view.featureLevel() >= FeatureLevel.OLDEST && view.members().uuid().isEmpty();
     if (!metadata.leads() || (view.members().founded() && !needsUuid) || proposed) {
       return;
     }

@@ -2,6 +2,7 @@ package dev.funes.replication.metadata;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterMembers;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
@@ -17,7 +18,7 @@ public final class MetadataBackup {
   /** Its name in the backup. */
   public static final String FILE = MetadataSnapshot.FILE;
 
-  /** The identity of that file if the cluster had security. Older versions ignore it. */
+  /** The identity of that file if the cluster had security. */
   public static final String SECURE = "secure";
 
   /**
@@ -155,6 +156,10 @@ public final class MetadataBackup {
 
   public Collection<Topic> topics() {
     return snapshot.topics();
+  }
+
+  public ClusterView view() {
+    return snapshot.view(placement);
   }
 
   public Catalog catalog() {

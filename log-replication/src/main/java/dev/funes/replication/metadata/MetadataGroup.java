@@ -36,6 +36,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +50,19 @@ import org.jspecify.annotations.Nullable;
  * must not block.
  */
 public final class MetadataGroup {
+  /** How long a change waits for a new cluster's gate to open. */
+  private static final int GATE_MILLIS_MAX = 5_000;
 
+  private static final int GATE_POLL_MILLIS = 10;
+
+  private final MigrationGate gate;
   private final MetadataState state;
   private final RaftNode raft;
   private final ReplicaLimits limits;
 
-  public MetadataGroup(MetadataState state, RaftNode raft, ReplicaLimits limits) {
+  public MetadataGroup(
+      MetadataState state, RaftNode raft, ReplicaLimits limits, MigrationGate gate) {
+    this.gate = gate;
     this.state = state;
     this.raft = raft;
     this.limits = limits;
@@ -82,6 +91,10 @@ public final class MetadataGroup {
     return state;
   }
 
+  public MigrationGate gate() {
+    return gate;
+  }
+
   public boolean leads() {
     return state.leads();
   }
@@ -102,7 +115,7 @@ public final class MetadataGroup {
   }
 
   /**
-   * Creates a topic. Configs require {@link dev.funes.cluster.FeatureLevel#KAFKA}.
+   * Creates a topic.
    *
    * @param dryRun changes nothing, and returns the outcome that this node's view predicts
    */
@@ -124,7 +137,7 @@ public final class MetadataGroup {
         dryRun);
   }
 
-  /** Increases the partition count. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
+  /** Increases the partition count. */
   public CompletableFuture<TopicOutcome> growTopic(
       Topic topic, int partitionCount, boolean dryRun) {
     return change(
@@ -133,7 +146,7 @@ public final class MetadataGroup {
         dryRun);
   }
 
-  /** Sets and removes configs. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
+  /** Sets and removes configs. */
   public CompletableFuture<TopicOutcome> configureTopic(
       Topic topic, Map<String, String> set, List<String> remove, boolean dryRun) {
     return change(
@@ -142,7 +155,7 @@ public final class MetadataGroup {
         dryRun);
   }
 
-  /** Deletes a topic if it has this id. Requires {@link dev.funes.cluster.FeatureLevel#KAFKA}. */
+  /** Deletes a topic if it has this id. */
   public CompletableFuture<TopicOutcome> deleteTopic(String name, long topicId) {
     return change(new TopicMetadataCommand.DeleteTopicById(name, topicId));
   }
@@ -171,13 +184,18 @@ public final class MetadataGroup {
     return change(command, ReplyOutcomes::topicOutcome, failure -> failure);
   }
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}. */
   public CompletableFuture<CatalogOutcome> changeCatalog(CatalogChange change) {
     return change(
         new MetadataCommand.ChangeCatalog(
             change, limits.partitionsMax(), Catalog.QUEUES_MAX, Catalog.BYTES_MAX),
         ReplyOutcomes::catalogOutcome,
         CatalogOutcome.Failed::new);
+  }
+
+  /** Proposes a step of the migration, which neither the gate nor a full catalog may stop. */
+  public CompletableFuture<SubmissionOutcome> migrateCatalog(CatalogChange change) {
+    int unlimited = Integer.MAX_VALUE;
+    return propose(new MetadataCommand.ChangeCatalog(change, unlimited, unlimited, unlimited));
   }
 
   private <T> CompletableFuture<T> change(
@@ -205,10 +223,7 @@ public final class MetadataGroup {
     return allocate(new AllocateProducerId());
   }
 
-  /**
-   * A new producer id that belongs to a principal. Requires {@link
-   * dev.funes.cluster.FeatureLevel#SECURITY}.
-   */
+  /** A new producer id that belongs to a principal. */
   public CompletableFuture<ProducerIdOutcome> allocateProducerId(String owner) {
     return allocate(new AllocateOwnedProducerId(owner, ProducerOwners.OWNERS_MAX));
   }
@@ -232,7 +247,6 @@ public final class MetadataGroup {
             });
   }
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
   public CompletableFuture<SecurityOutcome> changeSecurity(SecurityMetadataCommand command) {
     if (!state.leads()) {
       return completedFuture(new SecurityOutcome.NotLeader(leader()));
@@ -255,7 +269,6 @@ public final class MetadataGroup {
     return place(new PlacementCommand.Found(placement));
   }
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#CLUSTER_ID}. */
   CompletableFuture<PlacementOutcome> setUuid(UUID uuid) {
     return place(new PlacementCommand.SetUuid(uuid.toString()));
   }
@@ -294,10 +307,7 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetBalancing(balancing));
   }
 
-  /**
-   * Sets the number of data Raft groups to grow to, and optionally starts balancing. Requires
-   * {@link dev.funes.cluster.FeatureLevel#GROWTH}.
-   */
+  /** Sets the number of data Raft groups to grow to, and optionally starts balancing. */
   public CompletableFuture<PlacementOutcome> setRaftGroupTarget(int count, boolean balances) {
     return place(new PlacementCommand.SetRaftGroupTarget(count, balances));
   }
@@ -318,7 +328,6 @@ public final class MetadataGroup {
     return place(new PlacementCommand.SetLevel(level, confirmed));
   }
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#PARTITION_MOVES}. */
   public CompletableFuture<PlacementOutcome> changeMoves(MoveMetadataCommand command) {
     return place(command);
   }
@@ -341,6 +350,23 @@ public final class MetadataGroup {
   }
 
   private CompletableFuture<SubmissionOutcome> submit(MetadataCommand command) {
+    return submit(command, GATE_MILLIS_MAX);
+  }
+
+  private CompletableFuture<SubmissionOutcome> submit(MetadataCommand command, int waitMillis) {
+    if (command instanceof PlacementCommand || gate.isOpen()) {
+      return propose(command);
+    }
+    // A command that was derived from unmigrated objects must not take effect afterwards.
+    if (gate.holdsOlderData() || waitMillis <= 0) {
+      return completedFuture(new Rejected(MigrationGate.WAITING));
+    }
+    Executor later = CompletableFuture.delayedExecutor(GATE_POLL_MILLIS, TimeUnit.MILLISECONDS);
+    return completedFuture(command)
+        .thenComposeAsync(_ -> submit(command, waitMillis - GATE_POLL_MILLIS), later);
+  }
+
+  private CompletableFuture<SubmissionOutcome> propose(MetadataCommand command) {
     return raft.submit(RaftGroupId.METADATA, command.encode())
         .exceptionally(failure -> new Unknown(String.valueOf(failure)));
   }

@@ -1,8 +1,9 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterMembers;
-import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionMoves;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.Topic;
@@ -34,13 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Everything that the metadata Raft group has applied up to one Raft index, in one small file:
  * {@code [version:u8][crc32c of what follows:i32]} and the fields in their order.
  *
- * <p>Version 3 is version 2 followed by sections, {@code [tag:u8][body]} each, up to the end of the
- * file. It is written only above {@link FeatureLevel#BASE}, so that older builds can read the
- * snapshot until the cluster is upgraded. A section that would be empty is omitted.
- *
- * <p>Version 4 may also have the sections for the catalog and the access keys. It is written from
- * {@link FeatureLevel#QUEUES} on. The section with the Raft groups of partitions exists only from
- * {@link FeatureLevel#GROWTH} on.
+ * <p>Sections follow up to the end of the file, {@code [tag:u8][body]} each. A section that would
+ * be empty is omitted. Versions 1 and 2, which have no sections, and version 3, which has fewer
+ * kinds, are only read.
  *
  * @param placement null if it is not stored yet
  */
@@ -61,9 +58,7 @@ record MetadataSnapshot(
   static final String FILE = "metadata";
 
   private static final byte VERSION = 4;
-  private static final byte VERSION_WITHOUT_CATALOG = 3;
-
-  private static final byte VERSION_WITHOUT_SECTIONS = 2;
+  private static final byte FIRST_VERSION_WITH_SECTIONS = 3;
 
   /** This version took the placement from the configuration. */
   private static final byte VERSION_WITHOUT_PLACEMENT = 1;
@@ -86,7 +81,7 @@ record MetadataSnapshot(
   /** The section of {@link GrowthWire}. */
   private static final byte SECTION_GROWTH = 7;
 
-  /** The UUID of the cluster, from {@link FeatureLevel#CLUSTER_ID} on. */
+  /** The UUID of the cluster. */
   private static final byte SECTION_UUID = 8;
 
   /** The section of {@link AccountCodec}. It follows the security section. */
@@ -107,6 +102,15 @@ record MetadataSnapshot(
 
   MetadataSnapshot {
     topics = List.copyOf(topics);
+  }
+
+  /**
+   * @param configured applies if the snapshot has no placement
+   */
+  ClusterView view(Placement configured) {
+    Placement placed = placement == null ? configured : placement;
+    return ClusterView.of(
+        placed, members, topics, lastTopicId, viewVersion, featureLevel, security);
   }
 
   /** Replaces the file atomically: a crash leaves either the old or the new snapshot. */
@@ -163,11 +167,8 @@ record MetadataSnapshot(
     if (placement != null) {
       size += PlacementWire.placementBytes(placement);
     }
-    boolean hasSections = featureLevel > FeatureLevel.BASE;
-    if (hasSections) {
-      size += Byte.BYTES + Integer.BYTES;
-    }
-    boolean hasConfigs = hasSections && topics.stream().anyMatch(each -> !each.configs().isEmpty());
+    size += Byte.BYTES + Integer.BYTES;
+    boolean hasConfigs = topics.stream().anyMatch(each -> !each.configs().isEmpty());
     if (hasConfigs) {
       size += Byte.BYTES;
       size +=
@@ -220,15 +221,13 @@ record MetadataSnapshot(
     if (placement != null) {
       PlacementWire.putPlacement(out, placement);
     }
-    if (hasSections) {
-      out.put(SECTION_FEATURE_LEVEL).putInt(featureLevel);
-    }
+    out.put(SECTION_FEATURE_LEVEL).putInt(featureLevel);
     if (hasConfigs) {
       out.put(SECTION_TOPIC_CONFIGS);
       topics.forEach(topic -> TopicMetadataCommand.putConfigs(out, topic.configs()));
     }
     sections.forEach((tag, body) -> out.put(tag).put(body));
-    return out.flip().put(0, version()).putInt(Byte.BYTES, checksum(out));
+    return out.flip().put(0, VERSION).putInt(Byte.BYTES, checksum(out));
   }
 
   /**
@@ -249,13 +248,6 @@ record MetadataSnapshot(
         security,
         ProducerOwners.read(producerOwners.encode()),
         catalog);
-  }
-
-  private byte version() {
-    if (featureLevel >= FeatureLevel.QUEUES || catalog.version() > 0) {
-      return VERSION;
-    }
-    return featureLevel > FeatureLevel.BASE ? VERSION_WITHOUT_CATALOG : VERSION_WITHOUT_SECTIONS;
   }
 
   static MetadataSnapshot decode(ByteBuffer in) {
@@ -285,11 +277,11 @@ record MetadataSnapshot(
       members = PlacementWire.readMembers(in);
       placement = WireFormat.readFlag(in) ? PlacementWire.readPlacement(in) : null;
     }
-    int featureLevel = FeatureLevel.BASE;
+    int featureLevel = AppliedLevel.NONE;
     SecurityView security = SecurityView.EMPTY;
     ProducerOwners producerOwners = new ProducerOwners();
     Catalog catalog = Catalog.EMPTY;
-    while (version >= VERSION_WITHOUT_CATALOG && in.hasRemaining()) {
+    while (version >= FIRST_VERSION_WITH_SECTIONS && in.hasRemaining()) {
       byte tag = WireFormat.readByte(in);
       switch (tag) {
         case SECTION_FEATURE_LEVEL -> featureLevel = PlacementWire.readFeatureLevel(in);

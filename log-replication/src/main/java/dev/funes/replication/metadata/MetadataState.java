@@ -1,12 +1,12 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogUpdate;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
-import dev.funes.cluster.SemanticsBoundary;
 import dev.funes.raft.GroupStateMachine;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.ReplicaLimits;
@@ -84,16 +84,7 @@ public final class MetadataState implements GroupStateMachine {
   }
 
   private void load(MetadataSnapshot snapshot) {
-    Placement stored = snapshot.placement();
-    ClusterView view =
-        ClusterView.of(
-            stored == null ? view().placement() : stored,
-            snapshot.members(),
-            snapshot.topics(),
-            snapshot.lastTopicId(),
-            snapshot.viewVersion(),
-            snapshot.featureLevel(),
-            snapshot.security());
+    ClusterView view = snapshot.view(view().placement());
     producerOwners = snapshot.producerOwners();
     published.publish(view, CatalogUpdate.between(catalog(), snapshot.catalog()));
     nextProducerId = snapshot.nextProducerId();
@@ -270,8 +261,7 @@ public final class MetadataState implements GroupStateMachine {
     if (result.view() != view()) {
       published.publish(
           result.view(),
-          SemanticsBoundary.afterRaise(
-              catalog(), view().featureLevel(), result.view().featureLevel()));
+          AppliedLevel.afterRaise(catalog(), view().featureLevel(), result.view().featureLevel()));
     }
     return new MetadataReply.OfPlacement(result.outcome());
   }

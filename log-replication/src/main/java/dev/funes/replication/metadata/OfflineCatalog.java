@@ -1,10 +1,10 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.SemanticsBoundary;
 
 /** Computes what commands would do to a catalog that no cluster runs on. It has no limits. */
 public final class OfflineCatalog {
@@ -12,8 +12,7 @@ public final class OfflineCatalog {
 
   /** Returns the catalog after the view's feature level has been raised to the supported one. */
   public static Catalog raised(ClusterView view, Catalog catalog) {
-    return SemanticsBoundary.afterRaise(catalog, view.featureLevel(), FeatureLevel.SUPPORTED)
-        .after();
+    return AppliedLevel.afterRaise(catalog, view.featureLevel(), FeatureLevel.SUPPORTED).after();
   }
 
   /** Throws {@link IllegalStateException} if the change fails. */

@@ -1,8 +1,8 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -120,14 +120,12 @@ final class PlacementApplier {
           "node",
           "node id " + endpoint.id() + " belonged to a node that was removed; use a different id");
     }
-    // Earlier versions reject this command, and their log must replay with the same result.
     int limit = MetadataVoters.NODES_WITHOUT_LISTENERS_MAX;
-    if (placement.nodes().size() == limit && view.featureLevel() < FeatureLevel.GROWTH) {
+    if (placement.nodes().size() == limit && !AppliedLevel.storesPlacement(view.featureLevel())) {
       return invalid(
           view,
           "placement",
-          "a cluster has at most %d nodes below feature level %d; run 'funes cluster upgrade' first"
-              .formatted(limit, FeatureLevel.GROWTH));
+          "a cluster has at most %d nodes until its data is migrated".formatted(limit));
     }
     return changed(view, placement.with(endpoint), view.members());
   }

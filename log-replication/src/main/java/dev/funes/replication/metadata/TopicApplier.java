@@ -1,7 +1,7 @@
 package dev.funes.replication.metadata;
 
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.cluster.TopicName;
@@ -105,7 +105,7 @@ final class TopicApplier {
     }
     Topic larger =
         new Topic(topic.name(), topic.topicId(), count, topic.settings(), topic.configs());
-    return new Altered(view.featureLevel() < FeatureLevel.GROWN_TOPICS ? larger : larger.asGrown());
+    return new Altered(AppliedLevel.marksGrowth(view.featureLevel()) ? larger.asGrown() : larger);
   }
 
   private static TopicOutcome configure(Topic topic, ConfigureTopic change) {

@@ -34,6 +34,7 @@ import dev.funes.replication.disk.DiskReserve.Shortage;
 import dev.funes.replication.ids.CopiedId;
 import dev.funes.replication.metadata.CatalogOutcome;
 import dev.funes.replication.metadata.MetadataGroup;
+import dev.funes.replication.metadata.MigrationGate;
 import dev.funes.replication.metadata.TopicOutcome;
 import dev.funes.replication.remote.RemoteReader;
 import dev.funes.replication.remote.TieredStorage;
@@ -95,7 +96,7 @@ public final class Replica implements AutoCloseable {
    */
   public static Replica start(ReplicaConfig config, RaftSettings settings, FatalHandler fatal)
       throws IOException {
-    return start(config, settings, fatal, /* holdsElections= */ false);
+    return start(config, settings, fatal, /* holdsElections= */ false, MigrationGate.opened());
   }
 
   /**
@@ -105,10 +106,15 @@ public final class Replica implements AutoCloseable {
    *     reports the end of the start
    */
   public static Replica start(
-      ReplicaConfig config, RaftSettings settings, FatalHandler fatal, boolean holdsElections)
+      ReplicaConfig config,
+      RaftSettings settings,
+      FatalHandler fatal,
+      boolean holdsElections,
+      MigrationGate gate)
       throws IOException {
     Replica replica =
-        new Replica(config, ReplicaParts.start(config, settings, fatal, holdsElections), fatal);
+        new Replica(
+            config, ReplicaParts.start(config, settings, fatal, holdsElections, gate), fatal);
     replica.compactor.start();
     replica
         .parts

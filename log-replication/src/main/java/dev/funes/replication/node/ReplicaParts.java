@@ -27,6 +27,7 @@ import dev.funes.replication.membership.VoterReconciler;
 import dev.funes.replication.membership.VoterRemovalOutcome;
 import dev.funes.replication.metadata.ClusterBootstrap;
 import dev.funes.replication.metadata.MetadataGroup;
+import dev.funes.replication.metadata.MigrationGate;
 import dev.funes.replication.stall.ReplicaStalls;
 import dev.funes.replication.stall.StallRecovery;
 import dev.funes.replication.stall.StallWatch;
@@ -82,7 +83,11 @@ final class ReplicaParts {
   }
 
   static ReplicaParts start(
-      ReplicaConfig config, RaftSettings settings, FatalHandler fatal, boolean holdsElections)
+      ReplicaConfig config,
+      RaftSettings settings,
+      FatalHandler fatal,
+      boolean holdsElections,
+      MigrationGate gate)
       throws IOException {
     String name = config.self().toString();
     ExecutorService background =
@@ -93,7 +98,8 @@ final class ReplicaParts {
     boolean started = false;
     try {
       ReplicaStart start =
-          ReplicaStart.run(config, settings, fatal, maintenance, background, disk, holdsElections);
+          ReplicaStart.run(
+              config, settings, fatal, maintenance, background, disk, holdsElections, gate);
       ReplicaParts parts =
           new ReplicaParts(config.self(), fatal, start, maintenance, background, disk);
       disk.begin(

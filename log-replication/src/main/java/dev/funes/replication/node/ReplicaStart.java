@@ -20,6 +20,7 @@ import dev.funes.replication.membership.ReplicaMembership;
 import dev.funes.replication.membership.VoterReconciler;
 import dev.funes.replication.metadata.MetadataGroup;
 import dev.funes.replication.metadata.MetadataState;
+import dev.funes.replication.metadata.MigrationGate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
   private final Quarantine quarantine;
   private final Path metadataDirectory;
   private final RaftNode raft;
+  private final MigrationGate gate;
   private final MetadataState metadataState;
   private final boolean metadataRuns;
   private final CatchUp catchUp;
@@ -59,7 +61,8 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
       Scheduler maintenance,
       ExecutorService background,
       DiskWatch disk,
-      boolean holdsElections)
+      boolean holdsElections,
+      MigrationGate gate)
       throws IOException {
     AtomicReference<@Nullable ReplicaStart> started = new AtomicReference<>();
     AtomicReference<Placement> placement = new AtomicReference<>(config.placement());
@@ -80,10 +83,12 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
               }
             });
     raft.markStarting(holdsElections);
+    raft.holdDataElectionsWhile(gate::holdsOlderData);
     boolean succeeded = false;
     try {
       ReplicaStart start =
-          new ReplicaStart(config, settings, fatal, maintenance, background, disk, raft, placement);
+          new ReplicaStart(
+              config, settings, fatal, maintenance, background, disk, raft, placement, gate);
       started.set(start);
       succeeded = true;
       return start;
@@ -102,11 +107,13 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
       ExecutorService background,
       DiskWatch disk,
       RaftNode raft,
-      AtomicReference<Placement> placement)
+      AtomicReference<Placement> placement,
+      MigrationGate gate)
       throws IOException {
     String clusterId = config.placement().clusterId();
     this.config = config;
     this.raft = raft;
+    this.gate = gate;
     this.catchUp =
         new CatchUp(config.limits().catchUpBytesPerSecond(), fatal, () -> disk.reserve().own());
     this.marks = new ReplicaMarks(settings.directory(), clusterId);
@@ -121,6 +128,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
     MetadataState restored = startMetadata(founding);
     this.metadataRuns = restored != null;
     this.metadataState = restored != null ? restored : restoreMetadata();
+    gate.follow(metadataState);
     placement.set(metadataState.view().placement());
     this.dataGroups =
         new DataGroups(
@@ -300,7 +308,7 @@ final class ReplicaStart implements AddedRaftGroups.Replicas {
   }
 
   MetadataGroup metadata() {
-    return new MetadataGroup(metadataState, raft, config.limits());
+    return new MetadataGroup(metadataState, raft, config.limits(), gate);
   }
 
   DataGroups dataGroups() {

@@ -13,7 +13,6 @@ import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -93,13 +92,14 @@ class CatalogStateTest {
   void open() throws IOException {
     state = restore();
     apply(new PlacementCommand.Found(PLACEMENT));
-    apply(new PlacementCommand.SetLevel(FeatureLevel.TRANSACTIONS, List.of(NODE)));
+    apply(new PlacementCommand.SetLevel(3, List.of(NODE)));
   }
 
   @Test
-  void level3KeepsItsSnapshotFormatWhichStillOpens() throws IOException {
-    apply(new MetadataCommand.CreateTopic("orders", 3, SETTINGS, 10));
-    assertThat(snapshot()).isEqualTo(unwrap(LEVEL_3_SNAPSHOT)).startsWith("03");
+  void aSnapshotOfVersion3Opens() throws IOException {
+    Files.write(
+        directory.resolve(MetadataSnapshot.FILE),
+        HexFormat.of().parseHex(unwrap(LEVEL_3_SNAPSHOT)));
 
     state = restore();
     assertThat(state.view().topic("orders")).isNotNull();
@@ -108,7 +108,7 @@ class CatalogStateTest {
 
   @Test
   void theCatalogSurvivesARestartAndIdsAreNeverReused() throws IOException {
-    apply(new PlacementCommand.SetLevel(FeatureLevel.QUEUES, List.of(NODE)));
+    apply(new PlacementCommand.SetLevel(4, List.of(NODE)));
     change(CREATE_JOBS);
     change(BIND);
     Catalog before = state.catalog();

@@ -3,7 +3,6 @@ package dev.funes.replication.metadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.CatalogChange;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -49,9 +48,7 @@ class GrowthStateTest {
     apply(new PlacementCommand.Found(PLACEMENT));
     create("old", 3);
     assertThat(placement()).isEqualTo(PLACEMENT);
-    apply(
-        new PlacementCommand.SetLevel(
-            FeatureLevel.GROWTH, List.of(ONE.getFirst(), TWO.getFirst())));
+    apply(new PlacementCommand.SetLevel(5, List.of(ONE.getFirst(), TWO.getFirst())));
     apply(new SetRaftGroupTarget(4, false));
     apply(new AddRaftGroup(THIRD, ONE));
   }

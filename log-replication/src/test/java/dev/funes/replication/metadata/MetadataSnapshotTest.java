@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterMembers;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.security.ProducerOwners;
 import dev.funes.security.SecurityView;
@@ -27,7 +26,7 @@ class MetadataSnapshotTest {
             List.of(),
             null,
             ClusterMembers.NONE,
-            FeatureLevel.QUEUES,
+            4,
             SecurityView.EMPTY,
             owners,
             Catalog.EMPTY.withVersion(6));

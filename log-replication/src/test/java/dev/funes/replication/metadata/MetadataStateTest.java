@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -100,10 +99,7 @@ class MetadataStateTest {
   @Test
   void configsChangeKeyByKeyAndSurviveARestart() throws IOException {
     state.apply(2, index++, new PlacementCommand.Found(PLACEMENT).encode());
-    state.apply(
-        2,
-        index++,
-        new PlacementCommand.SetLevel(FeatureLevel.KAFKA, List.of(new NodeId(1))).encode());
+    state.apply(2, index++, new PlacementCommand.SetLevel(1, List.of(new NodeId(1))).encode());
     topic(create("plain", 1));
     topic(
         new TopicMetadataCommand.CreateConfiguredTopic(

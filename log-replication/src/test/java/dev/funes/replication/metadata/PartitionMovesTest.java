@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
@@ -47,9 +46,7 @@ class PartitionMovesTest {
             view,
             TopicApplier.decide(
                 view, new MetadataCommand.CreateTopic("orders", 2, LogSettings.DEFAULTS, 10)));
-    view =
-        view.with(view.placement(), view.members().withFounded())
-            .withFeatureLevel(FeatureLevel.PARTITION_MOVES);
+    view = view.with(view.placement(), view.members().withFounded()).withFeatureLevel(12);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeDuty;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -29,6 +28,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
@@ -181,12 +181,9 @@ class PlacementCommandsTest {
     assertThat(apply(new AddNode(node(8))))
         .isEqualTo(
             new PlacementOutcome.Invalid(
-                "placement",
-                "a cluster has at most 7 nodes below feature level 5; run 'funes cluster upgrade' first"));
+                "placement", "a cluster has at most 7 nodes until its data is migrated"));
 
-    apply(
-        new PlacementCommand.SetLevel(
-            FeatureLevel.GROWTH, nodes(7).stream().map(NodeEndpoint::id).toList()));
+    apply(new PlacementCommand.SetLevel(5, nodes(7).stream().map(NodeEndpoint::id).toList()));
     assertThat(apply(new AddNode(node(8)))).isEqualTo(new PlacementOutcome.Done());
   }
 
@@ -307,18 +304,21 @@ class PlacementCommandsTest {
   }
 
   @Test
-  void theSnapshotKeepsItsOldLayoutUntilTheFeatureLevelRises() throws IOException {
+  void aSnapshotWithoutSectionsOpens() throws IOException {
     Path file = directory.resolve(MetadataSnapshot.FILE);
     apply(new Found(THREE));
     state.close();
-    assertThat(Files.readAllBytes(file)[0]).isEqualTo((byte) 2);
+    // Version 2 lacks only the last five bytes, which are the section with the feature level.
+    byte[] current = Files.readAllBytes(file);
+    ByteBuffer old = ByteBuffer.wrap(Arrays.copyOf(current, current.length - 5));
+    var checksum = new CRC32C();
+    checksum.update(old.duplicate().position(5));
+    Files.write(file, old.put((byte) 2).putInt((int) checksum.getValue()).array());
 
-    state = restore(THREE);
-    apply(new SetLevel(1, ids(1, 2, 3)));
-    state.close();
+    ClusterView view = restore(THREE).view();
 
-    assertThat(Files.readAllBytes(file)[0]).isEqualTo((byte) 3);
-    assertThat(restore(THREE).view().featureLevel()).isEqualTo(1);
+    assertThat(view.featureLevel()).isZero();
+    assertThat(view.members().founded()).isTrue();
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.funes.replication.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -58,7 +57,7 @@ class RoleStateTest {
     for (MetadataCommand command :
         List.of(
             new PlacementCommand.Found(PLACEMENT),
-            new PlacementCommand.SetLevel(FeatureLevel.ROLES, List.of(new NodeId(1))))) {
+            new PlacementCommand.SetLevel(18, List.of(new NodeId(1))))) {
       var _ = state.apply(2, index++, command.encode());
     }
   }

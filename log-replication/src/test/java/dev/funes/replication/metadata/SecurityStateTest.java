@@ -116,7 +116,7 @@ class SecurityStateTest {
   void open() throws IOException {
     state = restore();
     apply(new PlacementCommand.Found(PLACEMENT));
-    apply(new PlacementCommand.SetLevel(FeatureLevel.KAFKA, List.of(NODE)));
+    apply(new PlacementCommand.SetLevel(1, List.of(NODE)));
     apply(
         new TopicMetadataCommand.CreateConfiguredTopic(
             new CreateTopic("orders", 3, new LogSettings(1 << 20, 1_000, -1, -1), 10),
@@ -125,18 +125,20 @@ class SecurityStateTest {
   }
 
   @Test
-  void level1KeepsItsSnapshotFormat() throws IOException {
-    assertThat(snapshot()).isEqualTo(unwrap(LEVEL_1_SNAPSHOT));
+  void aSnapshotOfLevel1Opens() throws IOException {
+    Files.write(
+        directory.resolve(MetadataSnapshot.FILE),
+        HexFormat.of().parseHex(unwrap(LEVEL_1_SNAPSHOT)));
 
     state = restore();
-    assertThat(state.view().featureLevel()).isEqualTo(FeatureLevel.KAFKA);
+    assertThat(state.view().featureLevel()).isEqualTo(1);
     assertThat(state.view().topic("orders").configs()).containsKey("flush.ms");
     assertThat(security()).isEqualTo(SecurityView.EMPTY);
   }
 
   @Test
   void level2KeepsItsFormatsAndItsStateSurvivesARestart() throws IOException {
-    apply(new PlacementCommand.SetLevel(FeatureLevel.SECURITY, List.of(NODE)));
+    apply(new PlacementCommand.SetLevel(2, List.of(NODE)));
     StringBuilder entries = new StringBuilder();
     for (MetadataCommand command : everyCommand()) {
       ByteBuffer entry = command.encode();
@@ -271,7 +273,7 @@ class SecurityStateTest {
 
   @Test
   void accessKeysSurviveOtherChangesAndARestartButNotTheirUser() throws IOException {
-    apply(new PlacementCommand.SetLevel(FeatureLevel.PROTOCOLS, List.of(NODE)));
+    apply(new PlacementCommand.SetLevel(4, List.of(NODE)));
     AccessKey key = new AccessKey(-5, "alice", "s3cret", 9);
     assertThat(change(new AddAccessKey(key, 1)))
         .isEqualTo(new SecurityOutcome.UnknownUser("alice"));
@@ -313,7 +315,7 @@ class SecurityStateTest {
 
   @Test
   void aFullOwnerTableEvictsWhoAllocatedLeastRecentlyAlsoAfterARestart() throws IOException {
-    apply(new PlacementCommand.SetLevel(FeatureLevel.SECURITY, List.of(NODE)));
+    apply(new PlacementCommand.SetLevel(2, List.of(NODE)));
     List<Long> ids = new ArrayList<>();
     for (String owner : List.of("a", "b", "c", "a")) {
       ids.add(allocate(owner));

@@ -100,6 +100,9 @@ final class HttpCall {
     HttpRoute route = match.route();
     errors = route.errors();
     transport.sites().check(route, head.headers());
+    if (!route.isPublic() && !route.path().equals("/metrics")) {
+      transport.broker().requireMigrated();
+    }
     HttpCaller caller = admit(route);
     revoked = caller.revoked();
     int bytesMax = route.isPublic() ? HttpLimits.PUBLIC_BODY_BYTES_MAX : HttpLimits.BODY_BYTES_MAX;

@@ -52,6 +52,7 @@ public final class HttpServer implements Listener.Running {
       throws IOException {
     HttpTransport transport =
         new HttpTransport(
+            node.broker(),
             new HttpRouter(routes),
             new SiteChecks(address, sessions.publicHosts()),
             limits,

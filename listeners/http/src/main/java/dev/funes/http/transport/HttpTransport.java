@@ -1,5 +1,6 @@
 package dev.funes.http.transport;
 
+import dev.funes.broker.Broker;
 import dev.funes.http.session.SiteChecks;
 import dev.funes.http.web.HttpRouter;
 import dev.funes.listener.CloseLog;
@@ -17,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param stopping completes when the node begins to stop
  */
 record HttpTransport(
+    Broker broker,
     HttpRouter router,
     SiteChecks sites,
     HttpLimits limits,

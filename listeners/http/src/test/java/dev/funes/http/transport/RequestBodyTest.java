@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RequestBodyTest {
   private final HttpTransport transport =
       new HttpTransport(
-          null, null, HttpLimits.DEFAULTS, null, new AtomicLong(), null, null, null, null);
+          null, null, null, HttpLimits.DEFAULTS, null, new AtomicLong(), null, null, null, null);
 
   @Test
   void aSmallBodyIsReadWhenLargeOnesHaveFilledTheNode() {

@@ -40,6 +40,8 @@ public final class FirstContact {
       int foundingRaftGroupCount,
       Map<Integer, String> dataIds,
       Set<Integer> retired,
+      int featureLevel,
+      int supportedFeatureLevel,
       int initialFeatureLevel) {}
 
   private FirstContact() {}
@@ -112,6 +114,8 @@ public final class FirstContact {
                     (a, _) -> a,
                     TreeMap::new)),
         new TreeSet<>(response.getRetiredNodesList()),
+        response.getFeatureLevel(),
+        response.getNodesList().stream().mapToInt(Node::getSupportedFeatureLevel).min().orElse(0),
         response.getNodesList().stream().mapToInt(Node::getInitialFeatureLevel).min().orElse(0));
   }
 }

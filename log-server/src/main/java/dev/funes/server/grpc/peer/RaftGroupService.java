@@ -26,6 +26,7 @@ import dev.funes.raft.NodeDelays;
 import dev.funes.replication.checkpoint.CheckpointListing;
 import dev.funes.replication.checkpoint.CheckpointReader;
 import dev.funes.replication.membership.VoterRemovalOutcome;
+import dev.funes.replication.metadata.MigrationGate;
 import dev.funes.replication.node.Replica;
 import dev.funes.server.grpc.transport.ErrorMapping;
 import dev.funes.server.grpc.transport.UnaryResponder;
@@ -147,6 +148,9 @@ public final class RaftGroupService extends RaftGroupServiceGrpc.RaftGroupServic
       // The caller wants to transfer leadership here, where clients would not find their topics.
       throw new BrokerException(
           BrokerErrors.unavailable("this node does not have the cluster metadata yet"));
+    }
+    if (!id.isMetadata() && replica.metadata().gate().holdsOlderData()) {
+      throw new BrokerException(BrokerErrors.unavailable(MigrationGate.WAITING));
     }
     if (replica.monitor().isStarting()) {
       // Kafka clients, for example, would not reach the partitions that this node leads.

@@ -8,6 +8,8 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ConnectionLogins;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.quota.ConnectionQuota;
+import dev.funes.proto.v1.ClockServiceGrpc;
+import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.security.Principal;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -18,6 +20,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.StatusRuntimeException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
@@ -31,6 +34,12 @@ public final class CallGate implements ServerInterceptor {
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
   private static final Metadata.Key<String> USER_AGENT =
       Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
+
+  /** The migration, and the operator who waits for it, need these calls. */
+  private static final Set<String> SERVED_WHILE_MIGRATING =
+      Set.of(
+          ClusterServiceGrpc.getDescribeClusterMethod().getFullMethodName(),
+          ClockServiceGrpc.getReadClockMethod().getFullMethodName());
 
   private final Broker broker;
   private final Executor executor;
@@ -124,6 +133,9 @@ public final class CallGate implements ServerInterceptor {
       caller.requireNode("call " + method(call));
     } else if (access == null && secure) {
       throw new BrokerException(BrokerErrors.undeclared(method(call)));
+    }
+    if (access == RpcAccess.CLIENTS && !SERVED_WHILE_MIGRATING.contains(method(call))) {
+      broker.requireMigrated();
     }
     ConnectionQuota quota = client.connection().quota();
     // First, so that a principal beyond its quota takes none of the node's slots.
