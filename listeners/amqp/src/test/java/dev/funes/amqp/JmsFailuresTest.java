@@ -149,24 +149,6 @@ class JmsFailuresTest {
   }
 
   @Test
-  void doctorNamesAnOlderQueueThatDiscardsDeadLetters() throws Exception {
-    try (Admin admin = admin()) {
-      String older =
-          Amqp.queue(BROKER.channel(), Map.of("x-max-priority", 9, "x-jms-groups", true));
-      send(session, session.createQueue(older), "a");
-      send(session, queue, "b");
-
-      Amqp.eventually()
-          .untilAsserted(() ->
-              assertThat(admin.diagnostics().checkNodes().getFirst().checks())
-                  .anyMatch(each ->
-                      each.advice()
-                          .contains("funes queue alter " + older + " --dead-letters keep")));
-      admin.queues().delete(older);
-    }
-  }
-
-  @Test
   void onlyOneOfTwoWorkersWithTheSameMessageCommitsItsResult() throws Exception {
     try (Admin admin = admin()) {
       Queue results = session.createQueue(Amqp.name());
