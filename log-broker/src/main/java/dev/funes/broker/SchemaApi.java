@@ -20,8 +20,6 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
-import dev.funes.proto.v1.ListSemanticsRequest;
-import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -94,9 +92,6 @@ public interface SchemaApi {
 
   CompletableFuture<EncodeValuesResponse> encode(
       RequestContext context, EncodeValuesRequest request);
-
-  CompletableFuture<ListSemanticsResponse> listSemantics(
-      RequestContext context, ListSemanticsRequest request);
 
   CompletableFuture<SetSemanticsResponse> setSemantics(
       RequestContext context, SetSemanticsRequest request);

@@ -45,6 +45,9 @@ final class UsageMessages {
           command.optionsMap().keySet().stream().filter(each -> each.startsWith("--")).toList();
       return "unknown option '" + name + "'" + suggest(name, known);
     }
+    if (command.name().equals("cluster") && word.equals("semantics")) {
+      return "'funes cluster semantics' was removed; 'funes export' shows the keys semantics and filter-semantics, and 'funes apply' or 'funes queue alter --filter-semantics' changes them";
+    }
     return command.subcommands().isEmpty()
         ? "unexpected argument '" + word + "'"
         : "unknown command '" + word + "'" + suggest(word, CommandGroup.names(command));

@@ -162,7 +162,6 @@ class UsageTest {
             "cluster scrub",
             "cluster transfer-leader",
             "cluster upgrade",
-            "cluster semantics",
             "backup",
             "backup create",
             "backup list",

@@ -251,14 +251,12 @@ public final class QueueSettings {
     return new QueueSettings(message.toBuilder().setFilter(value).build());
   }
 
-  /**
-   * Returns the chosen semantics of the filter. Without a choice, the age of the filter decides.
-   */
+  /** Returns the chosen semantics of the filter. Without a choice, it has the current ones. */
   public @Nullable Semantics filterSemantics() {
     return message.hasFilterSemantics() ? Semantics.of(message.getFilterSemantics()) : null;
   }
 
-  /** Returns a copy with the given {@link #filterSemantics}, which requires feature level 13. */
+  /** Returns a copy with the given {@link #filterSemantics}. */
   public QueueSettings withFilterSemantics(Semantics value) {
     return new QueueSettings(message.toBuilder().setFilterSemantics(value.toProto()).build());
   }

@@ -10,7 +10,6 @@ import dev.funes.proto.v1.GetSchemaRequest;
 import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
-import dev.funes.proto.v1.ListSemanticsRequest;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -25,7 +24,6 @@ import dev.funes.proto.v1.SkipSchemaIdsRequest;
 import dev.funes.record.EncodedPart;
 import dev.funes.record.SchemaHeader;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -322,44 +320,37 @@ public final class SchemaAdmin {
     return parts.stream().map(each -> new EncodedPart(each, null)).toList();
   }
 
-  /** Lists the visible objects for which the two semantics differ. An older node knows none. */
-  public List<SemanticsInfo> listSemantics() {
-    try {
-      return calls
-          .callSlow(
-              SchemaServiceGrpc.getListSemanticsMethod(), ListSemanticsRequest.getDefaultInstance())
-          .getObjectsList()
-          .stream()
-          .map(SemanticsInfo::new)
-          .toList();
-    } catch (FunesException e) {
-      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-        return List.of();
-      }
-      throw e;
-    }
+  /**
+   * Returns the semantics of a subject, also if its versions are soft-deleted.
+   *
+   * @throws FunesException UNKNOWN_SUBJECT
+   */
+  public Semantics semantics(String subject) {
+    GetSubjectVersionResponse response =
+        call(
+            SchemaServiceGrpc.getGetSubjectVersionMethod(),
+            GetSubjectVersionRequest.newBuilder()
+                .setSubject(subject)
+                .setIncludeDeleted(true)
+                .setIncludeSemantics(true)
+                .build());
+    return response.getLegacySubject() ? Semantics.LEGACY : Semantics.CURRENT;
   }
 
-  /** Chooses the semantics of a subject. Requires feature level 13. */
+  /** Chooses the semantics of a subject. */
   public void setSemantics(String subject, Semantics semantics) {
     setSemantics(SetSemanticsRequest.newBuilder().setSubject(subject), semantics);
   }
 
-  /**
-   * Chooses the semantics of an Avro schema of the type {@code bytes}. Requires feature level 13.
-   */
+  /** Chooses the semantics of an Avro schema of the type {@code bytes}. */
   public void setSemantics(int schemaId, Semantics semantics) {
     setSemantics(SetSemanticsRequest.newBuilder().setSchemaId(schemaId), semantics);
   }
 
   private void setSemantics(SetSemanticsRequest.Builder request, Semantics semantics) {
-    try {
-      calls.callSlow(
-          SchemaServiceGrpc.getSetSemanticsMethod(),
-          request.setSemantics(semantics.toProto()).build());
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "a choice of semantics");
-    }
+    calls.callSlow(
+        SchemaServiceGrpc.getSetSemanticsMethod(),
+        request.setSemantics(semantics.toProto()).build());
   }
 
   /**

@@ -26,7 +26,7 @@ public final class Filter {
   /** The longest expression, in characters. */
   public static final int EXPRESSION_CHARS_MAX = FilterLanguage.EXPRESSION_CHARS_MAX;
 
-  /** See {@link #asWritten}. It is a comment, which older nodes ignore. */
+  /** See {@link #asWritten}. It is a comment in CEL. */
   private static final String AS_WRITTEN = " // as written";
 
   /** The result of an expression for one record. */

@@ -26,7 +26,7 @@ public interface ValueDecoder {
     return value.mayNameSchema();
   }
 
-  /** The decoder for an expression with {@code key_json}, which cannot predate decoded keys. */
+  /** The decoder for an expression with {@code key_json}, which is never legacy. */
   default ValueDecoder withCurrentSemantics() {
     return this;
   }

@@ -49,16 +49,8 @@ public interface Schema {
     return null;
   }
 
-  /** Avro only: whether a name breaks Avro's rules. Older builds cannot parse it then. */
+  /** Avro only: whether a name breaks Avro's rules. */
   default boolean hasInvalidName() {
-    return false;
-  }
-
-  /**
-   * XSD only: whether it has a DOCTYPE, names one document in two ways, or exceeds {@link
-   * SchemaLimits#TOTAL_BYTES_MAX} with its annotations. Older builds cannot parse it then.
-   */
-  default boolean isExtendedXsd() {
     return false;
   }
 

@@ -23,8 +23,6 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
-import dev.funes.proto.v1.ListSemanticsRequest;
-import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -183,12 +181,6 @@ final class AuthorizedSchemas implements SchemaApi {
         ? guard.list(context, () -> schemas.compatibility(context, request))
         : guard.call(
             context, onRead(request.getSubject()), () -> schemas.compatibility(context, request));
-  }
-
-  @Override
-  public CompletableFuture<ListSemanticsResponse> listSemantics(
-      RequestContext context, ListSemanticsRequest request) {
-    return guard.list(context, () -> schemas.listSemantics(context, request));
   }
 
   @Override

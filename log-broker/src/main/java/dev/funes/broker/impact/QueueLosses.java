@@ -197,10 +197,9 @@ record QueueLosses(ChangeSet changes, ImpactReport report, Predicate<Queue> mayD
     if (after.getFilter().isBlank()) {
       return false;
     }
-    var semantics = new StoredSemantics(changes.view.featureLevel(), changes.before);
     return !after.getFilter().equals(queue.getSettings().getFilter())
-        || semantics.isLegacyFilter(queue)
-            != semantics.isLegacyFilter(queue.toBuilder().setSettings(after).build());
+        || StoredSemantics.isLegacyFilter(queue.getSettings())
+            != StoredSemantics.isLegacyFilter(after);
   }
 
   private static boolean dropsMore(QueueSettings before, QueueSettings after) {

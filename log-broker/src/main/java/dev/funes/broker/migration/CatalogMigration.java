@@ -19,7 +19,8 @@ public final class CatalogMigration {
   private static final int COMBINED_BYTES_MAX = 512 << 10;
 
   /** Each step is a pure function, which plans nothing once its changes are applied. */
-  private static final List<Function<Catalog, List<CatalogChange>>> STEPS = List.of();
+  private static final List<Function<Catalog, List<CatalogChange>>> STEPS =
+      List.of(DatedSemantics::plan);
 
   private CatalogMigration() {}
 

@@ -189,12 +189,7 @@ public final class BrokerParts {
         new TopicValues(routing, registry, threads.schemas(), BrokerThreads.SCHEMA_THREADS);
     this.authenticator = new NodeAuthenticator(security, routing, audit(), clock);
     this.access = new AccessControl(routing, security, authenticator, audit());
-    var decoders =
-        new RecordDecoders(
-            routing,
-            values,
-            access.authorizer(),
-            formerBehaviors.contains(FormerBehavior.FILTER_AS_WRITTEN));
+    var decoders = new RecordDecoders(routing, values, access.authorizer());
     this.rows = new RowOperations(routing, peers, threads.fetches());
     this.holders = new HolderRecalls(replica.self(), peers);
     this.queueDefinitions = new QueueDefinitions(routing, catalog, peers, clock);

@@ -38,15 +38,9 @@ public final class RecordDecoders {
   private final Routing routing;
   private final TopicValues values;
   private final Authorizer authorizer;
-  private final boolean filtersAsWritten;
   private final Set<Object> awaitedIds = ConcurrentHashMap.newKeySet();
 
-  /**
-   * @param filtersAsWritten see {@link dev.funes.broker.FormerBehavior#FILTER_AS_WRITTEN}
-   */
-  public RecordDecoders(
-      Routing routing, TopicValues values, Authorizer authorizer, boolean filtersAsWritten) {
-    this.filtersAsWritten = filtersAsWritten;
+  public RecordDecoders(Routing routing, TopicValues values, Authorizer authorizer) {
     this.routing = routing;
     this.values = values;
     this.authorizer = authorizer;
@@ -55,17 +49,11 @@ public final class RecordDecoders {
 
   /** A queue has no principal, so only the subjects of its topic decode. */
   public ValueDecoder ofQueue(Queue queue) {
-    return new Decoder(
-        _ -> false,
-        (format, _, _) -> format.semantics().isLegacyFilter(queue),
-        /* waits= */ true,
-        null);
+    boolean isLegacy = StoredSemantics.isLegacyFilter(queue.getSettings());
+    return new Decoder(_ -> false, (_, _, _) -> isLegacy, /* waits= */ true, null);
   }
 
-  /**
-   * Also decodes with the subjects that a client may describe. The host is empty if an older node
-   * has forwarded the request.
-   */
+  /** Also decodes with the subjects that a client may describe. */
   public ValueDecoder ofFilters(Principal principal, String host) {
     return new Decoder(
         subject -> mayDescribe(principal, host, subject),
@@ -191,9 +179,7 @@ public final class RecordDecoders {
 
     @Override
     public ValueDecoder throughLatest(Predicate<String> mentions) {
-      return filtersAsWritten
-          ? this
-          : new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
+      return new Decoder(permitted, legacy, waits, new Resolution(false, mentions));
     }
 
     private TopicFormat.@Nullable Decoded read(String name, RecordPart which, EncodedPart part) {

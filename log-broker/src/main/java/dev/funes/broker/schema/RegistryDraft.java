@@ -1,8 +1,6 @@
 package dev.funes.broker.schema;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.BrokerErrors;
-import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
@@ -26,30 +24,14 @@ import java.util.Optional;
  */
 public final class RegistryDraft {
   private final ParsedSchemas schemas = new ParsedSchemas();
-  private final RegistryLevel level;
   private final RegistryVisibility reader;
   private RegistrySnapshot registry;
 
   /** The draft knows no topics, so the caller must keep the subjects that they use. */
   public RegistryDraft(Broker broker, RequestContext context, Catalog catalog) {
-    int current = broker.view().featureLevel();
     this.registry = new RegistrySnapshot(catalog);
     this.reader =
         new RegistryVisibility(broker.authorizer(), context, broker.view().withOnly(_ -> false));
-    this.level =
-        new RegistryLevel(
-            current,
-            (feature, needed) -> {
-              if (current < needed) {
-                throw new BrokerException(
-                    BrokerErrors.invalid(
-                        "feature_level", feature + " requires feature level " + needed));
-              }
-            });
-  }
-
-  public boolean supportsImports() {
-    return level.reached();
   }
 
   public List<String> subjects() {
@@ -87,7 +69,7 @@ public final class RegistryDraft {
   }
 
   public StoredSemantics semantics() {
-    return new StoredSemantics(level.current(), registry.catalog());
+    return new StoredSemantics(registry.catalog());
   }
 
   public boolean isFramedByDefault(String subject) {
@@ -114,12 +96,11 @@ public final class RegistryDraft {
   }
 
   public SubjectVersion apply(RegisterSchemaRequest request) {
-    return commit(new SchemaRegistrations(registry, schemas, level).register(request)).getVersion();
+    return commit(new SchemaRegistrations(registry, schemas).register(request)).getVersion();
   }
 
   public SubjectVersion apply(ImportSchemaRequest request) {
-    return commit(new SchemaRegistrations(registry, schemas, level).importSchema(request))
-        .getVersion();
+    return commit(new SchemaRegistrations(registry, schemas).importSchema(request)).getVersion();
   }
 
   public void apply(SetCompatibilityRequest request) {
@@ -127,11 +108,11 @@ public final class RegistryDraft {
   }
 
   public void apply(SetRegistryModeRequest request) {
-    commit(RegistrySettings.setMode(request, registry, level));
+    commit(RegistrySettings.setMode(request, registry));
   }
 
   public void apply(SetSemanticsRequest request) {
-    commit(semantics().choose(request, schemas, level));
+    commit(semantics().choose(request, schemas));
   }
 
   /** Only soft deletions are supported, because the draft does not track the parents of entries. */

@@ -90,7 +90,7 @@ record RegistryQueries(
         .build();
   }
 
-  GetSubjectVersionResponse version(GetSubjectVersionRequest request, int level) {
+  GetSubjectVersionResponse version(GetSubjectVersionRequest request) {
     SubjectVersion version =
         subject(request.getSubject()).require(request.getVersion(), request.getIncludeDeleted());
     var response =
@@ -98,10 +98,10 @@ record RegistryQueries(
             .setVersion(version)
             .setSchema(schema(version.getId(), request.getSerialized()));
     if (request.getIncludeSemantics()) {
-      var semantics = new StoredSemantics(level, registry.catalog());
+      var semantics = new StoredSemantics(registry.catalog());
       response
-          .setLegacySubject(semantics.needsLegacySubject(version.getSubject()))
-          .setLegacySchema(semantics.needsLegacySchema(version.getId()));
+          .setLegacySubject(semantics.isLegacySubject(version.getSubject()))
+          .setLegacySchema(semantics.isLegacySchema(version.getId()));
     }
     for (int id : registry.referrers(version)) {
       if (registry.uses(id).stream()

@@ -49,7 +49,7 @@ final class RegistrySettings {
   }
 
   static RegistryPlan<SetRegistryModeResponse> setMode(
-      SetRegistryModeRequest request, RegistrySnapshot registry, RegistryLevel level) {
+      SetRegistryModeRequest request, RegistrySnapshot registry) {
     RegistryMode mode = request.getMode();
     if (mode == RegistryMode.UNRECOGNIZED) {
       throw new BrokerException(
@@ -61,7 +61,6 @@ final class RegistrySettings {
         mode == RegistryMode.REGISTRY_MODE_UNSPECIFIED
             ? RegistryMode.REGISTRY_MODE_READWRITE
             : mode;
-    level.requireIf(effective != RegistryMode.REGISTRY_MODE_READWRITE, "the mode " + word(mode));
     if (mode == RegistryMode.REGISTRY_MODE_IMPORT
         && current != mode
         && !request.getForce()
@@ -73,17 +72,15 @@ final class RegistrySettings {
               scope(name)
                   + " already has schemas, whose ids may conflict; use force to import anyway"));
     }
-    // Below the level, everything is READWRITE without a stored mode.
-    RegistryMode stored = level.reached() ? mode : RegistryMode.REGISTRY_MODE_UNSPECIFIED;
     var response = SetRegistryModeResponse.newBuilder();
     if (name.isEmpty()) {
       return new RegistryPlan<>(
           CatalogChange.NONE.require(RegistrySnapshot.ROOT, registry.version()),
-          registry.root().toBuilder().setMode(stored).build(),
+          registry.root().toBuilder().setMode(mode).build(),
           response.setPrevious(current).setMode(effective).build());
     }
     SubjectHistory before = registry.subject(name);
-    SubjectHistory after = before.with(stored);
+    SubjectHistory after = before.with(mode);
     return new RegistryPlan<>(
         after.equals(before) ? CatalogChange.NONE : after.storeAfter(CatalogChange.NONE),
         registry.root(),

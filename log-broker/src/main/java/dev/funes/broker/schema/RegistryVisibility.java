@@ -24,10 +24,6 @@ record RegistryVisibility(Authorizer authorizer, RequestContext context, Cluster
     return registry.subjectsOf(id).stream().anyMatch(this::sees);
   }
 
-  boolean seesQueue(String name) {
-    return authorizer.allows(context, Operation.DESCRIBE, Resource.group(name));
-  }
-
   /** The names of the visible topics that have the subject, sorted. */
   List<String> topicsOf(String subject) {
     return view.topicsOfSubject(subject).stream().filter(this::sees).map(Topic::name).toList();

@@ -3,7 +3,6 @@ package dev.funes.broker.schema;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.StoredSchema;
 import dev.funes.schema.SchemaType;
 import java.io.ByteArrayInputStream;
@@ -23,24 +22,10 @@ final class SchemaEntries {
 
   private SchemaEntries() {}
 
-  static CatalogChange store(
-      SchemaCandidate candidate, int id, RegistrySnapshot registry, RegistryLevel level) {
+  static CatalogChange store(SchemaCandidate candidate, int id, RegistrySnapshot registry) {
     StoredSchema.Builder stored = candidate.stored().toBuilder();
     byte[] text = stored.getSchema().getTextBytes().toByteArray();
-    level.requireIf(text.length > PART_BYTES, "a schema above 256 KiB");
-    level.requireIf(
-        candidate.parsed().isExtendedXsd(),
-        "an XSD with a DOCTYPE, with two names for a document, or above 1 MiB with its references");
-    level.requireIf(
-        !stored.getSchema().getMetadata().isEmpty() || !stored.getSchema().getRuleSet().isEmpty(),
-        "a schema with metadata or a rule set");
-    level.requireIf(
-        candidate.parsed().hasInvalidName(),
-        "an Avro schema with an invalid name",
-        FeatureLevel.CONFLUENT_SCHEMAS);
-    stored.setCountsMapEntries(
-        candidate.parsed().type() == SchemaType.PROTOBUF
-            && level.current() >= FeatureLevel.CONFLUENT_SCHEMAS);
+    stored.setCountsMapEntries(candidate.parsed().type() == SchemaType.PROTOBUF);
     stored.getSchemaBuilder().clearText();
     CatalogChange change =
         CatalogChange.NONE.put(

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 
 /**
- * Finds the stored schemas that equal the one of a request. The index has only outlines, which
- * builds before level 7 took for the whole identity, so their entries stay valid.
+ * Finds the stored schemas that equal the one of a request. The index has only outlines, which are
+ * the whole identity of an entry without a digest.
  */
 record SchemaMatcher(SchemaCandidate candidate, RegistrySnapshot registry, ParsedSchemas schemas) {
   private static final int INLINED_VERSIONS_MAX = 20;
@@ -40,11 +40,9 @@ record SchemaMatcher(SchemaCandidate candidate, RegistrySnapshot registry, Parse
         .or(() -> inlined(versions));
   }
 
-  /**
-   * A producer that only looks up its schema also gets the version that it got from an older build.
-   */
+  /** A producer that only looks up its schema also gets a version without a digest. */
   Optional<SubjectVersion> lookUp(List<SubjectVersion> versions) {
-    return registered(versions).or(() -> newest(similar(versions), this::isFromOlderBuild));
+    return registered(versions).or(() -> newest(similar(versions), this::lacksDigest));
   }
 
   private List<SubjectVersion> similar(List<SubjectVersion> versions) {
@@ -55,7 +53,7 @@ record SchemaMatcher(SchemaCandidate candidate, RegistrySnapshot registry, Parse
   }
 
   private boolean hasText(int id) {
-    return isFromOlderBuild(id)
+    return lacksDigest(id)
         ? schemas.get(registry, id).canonical().equals(candidate.parsed().canonical())
         : registry.stored(id).getDigest().equals(candidate.stored().getDigest());
   }
@@ -68,14 +66,14 @@ record SchemaMatcher(SchemaCandidate candidate, RegistrySnapshot registry, Parse
         && given.getRuleSet().equals(other.getSchema().getRuleSet());
   }
 
-  /** Older builds stored only the outline of a descriptor. */
+  /** An entry without a digest has only the outline of a descriptor. */
   private boolean lostItsOptions(int id) {
     return candidate.fromDescriptor()
-        && isFromOlderBuild(id)
+        && lacksDigest(id)
         && registry.schema(id).getText().equals(candidate.parsed().outline());
   }
 
-  private boolean isFromOlderBuild(int id) {
+  private boolean lacksDigest(int id) {
     return registry.stored(id).getDigest().isEmpty();
   }
 

@@ -10,7 +10,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.SchemaApi;
 import dev.funes.broker.routing.Routing;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.CheckSchemaRequest;
 import dev.funes.proto.v1.CheckSchemaResponse;
@@ -32,8 +31,6 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
-import dev.funes.proto.v1.ListSemanticsRequest;
-import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -107,8 +104,7 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<RegisterSchemaResponse> register(
       RequestContext context, RegisterSchemaRequest request) {
-    return change(
-        registry -> new SchemaRegistrations(registry, schemas, level()).register(request));
+    return change(registry -> new SchemaRegistrations(registry, schemas).register(request));
   }
 
   @Override
@@ -126,8 +122,7 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<ImportSchemaResponse> importSchema(
       RequestContext context, ImportSchemaRequest request) {
-    return change(
-            registry -> new SchemaRegistrations(registry, schemas, level()).importSchema(request))
+    return change(registry -> new SchemaRegistrations(registry, schemas).importSchema(request))
         .thenApply(result -> ImportSchemaResponse.newBuilder().setResult(result).build());
   }
 
@@ -140,7 +135,7 @@ public final class SchemaOperations implements SchemaApi {
   @Override
   public CompletableFuture<SetRegistryModeResponse> setMode(
       RequestContext context, SetRegistryModeRequest request) {
-    return change(registry -> RegistrySettings.setMode(request, registry, level()));
+    return change(registry -> RegistrySettings.setMode(request, registry));
   }
 
   @Override
@@ -166,9 +161,7 @@ public final class SchemaOperations implements SchemaApi {
   public CompletableFuture<GetSubjectVersionResponse> version(
       RequestContext context, GetSubjectVersionRequest request) {
     return read(
-        context,
-        request.getSerialized() ? executor : lookups,
-        queries -> queries.version(request, level().current()));
+        context, request.getSerialized() ? executor : lookups, queries -> queries.version(request));
   }
 
   @Override
@@ -196,25 +189,9 @@ public final class SchemaOperations implements SchemaApi {
   }
 
   @Override
-  public CompletableFuture<ListSemanticsResponse> listSemantics(
-      RequestContext context, ListSemanticsRequest request) {
-    return read(
-        context,
-        executor,
-        queries -> {
-          var listing =
-              new SemanticsListing(
-                  StoredSemantics.of(routing.replica()), queries.reader(), initialLevel());
-          return ListSemanticsResponse.newBuilder().addAllObjects(listing.list()).build();
-        });
-  }
-
-  @Override
   public CompletableFuture<SetSemanticsResponse> setSemantics(
       RequestContext context, SetSemanticsRequest request) {
-    return change(registry ->
-        new StoredSemantics(level().current(), registry.catalog())
-            .choose(request, schemas, level()));
+    return change(registry -> new StoredSemantics(registry.catalog()).choose(request, schemas));
   }
 
   @Override
@@ -257,10 +234,8 @@ public final class SchemaOperations implements SchemaApi {
   }
 
   private <R> CompletableFuture<R> change(Function<RegistrySnapshot, RegistryPlan<R>> planner) {
-    return routing
-        .features()
-        .require(FeatureLevel.SCHEMAS, "the schema registry")
-        .thenCompose(_ -> catalog.sync())
+    return catalog
+        .sync()
         .thenComposeAsync(
             current -> changes.commit(new RegistrySnapshot(current), planner), executor);
   }
@@ -284,7 +259,6 @@ public final class SchemaOperations implements SchemaApi {
               _ ->
                   conversion.apply(
                       new ValueConversions(
-                          level().current(),
                           new RegistrySnapshot(catalog.current()),
                           schemas,
                           reader(context),
@@ -319,18 +293,5 @@ public final class SchemaOperations implements SchemaApi {
 
   private RegistryVisibility reader(RequestContext context) {
     return new RegistryVisibility(authorizer, context, routing.replica().view());
-  }
-
-  /** A restore records the level of its backup instead of that of the original cluster. */
-  private int initialLevel() {
-    return routing.replica().metadata().groupState().mayBeRestored()
-        ? FeatureLevel.BASE
-        : routing.features().initialLevel();
-  }
-
-  private RegistryLevel level() {
-    return new RegistryLevel(
-        routing.replica().view().featureLevel(),
-        (feature, needed) -> routing.features().requireApplied(needed, feature));
   }
 }

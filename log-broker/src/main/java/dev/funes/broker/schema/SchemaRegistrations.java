@@ -5,7 +5,6 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
 import dev.funes.cluster.CatalogChange;
-import dev.funes.proto.v1.Compatibility;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaRequest;
 import dev.funes.proto.v1.RegisterSchemaResponse;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Plans new versions. The methods throw {@link BrokerException}. */
-record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, RegistryLevel level) {
+record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas) {
 
   static final int VERSIONS_MAX = 1_000;
   private static final int PROBLEMS_SHOWN_MAX = 5;
@@ -93,7 +92,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
 
   /** A subject with the current semantics does not take over the framing of a legacy schema. */
   private List<Integer> reusableIds(SubjectHistory subject, SchemaCandidate candidate) {
-    var semantics = new StoredSemantics(level.current(), registry.catalog());
+    var semantics = new StoredSemantics(registry.catalog());
     return matcher(candidate).ids().stream()
         .filter(id ->
             semantics.framing(id, candidate.parsed()) == BytesFraming.WITHOUT_LENGTH
@@ -139,7 +138,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
     versions.sort(Comparator.comparingInt(SubjectVersion::getVersion));
     boolean stored = registry.has(id);
     CatalogChange change =
-        stored ? CatalogChange.NONE : SchemaEntries.store(candidate, id, registry, level);
+        stored ? CatalogChange.NONE : SchemaEntries.store(candidate, id, registry);
     StoredRegistry root = registry.root();
     return new RegistryPlan<>(
         subject.with(versions).storeAfter(SchemaEntries.use(change, id, subject.name())),
@@ -161,10 +160,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
     List<String> names = candidate.parsed().messageNames();
     List<SubjectVersion> earlier =
         subject.list(false).stream().filter(each -> each.getVersion() < number).toList();
-    if (names.size() < 2
-        || earlier.isEmpty()
-        || (!level.reached()
-            && registry.compatibility(subject) == Compatibility.COMPATIBILITY_NONE)) {
+    if (names.size() < 2 || earlier.isEmpty()) {
       return "";
     }
     String name = earlier.getLast().getDefaultMessage();
@@ -174,9 +170,7 @@ record SchemaRegistrations(RegistrySnapshot registry, ParsedSchemas schemas, Reg
               .findFirst()
               .orElse("");
     }
-    boolean moved = names.indexOf(name) > 0;
-    level.requireIf(moved, "a version with another first message");
-    return moved ? name : "";
+    return names.indexOf(name) > 0 ? name : "";
   }
 
   /** The versions that are not deleted and have the number, or all of them for 0. */

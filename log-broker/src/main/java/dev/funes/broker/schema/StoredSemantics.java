@@ -8,40 +8,56 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
-import dev.funes.cluster.FeatureLevel;
-import dev.funes.cluster.SemanticsBoundary;
 import dev.funes.cluster.Topic;
-import dev.funes.proto.v1.Queue;
+import dev.funes.proto.v1.QueueSettings;
+import dev.funes.proto.v1.SchemaType;
 import dev.funes.proto.v1.Semantics;
 import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SetSemanticsResponse;
-import dev.funes.replication.node.Replica;
 import dev.funes.schema.BytesFraming;
 import dev.funes.schema.Schema;
+import dev.funes.schema.parser.SchemaParser;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The semantics of the filters, subjects and schemas of one catalog: the chosen ones, or else those
- * of their age. The choice for a subject or schema is a child of its entry, with the same name and
- * one byte as its value. Immutable.
+ * The semantics of the filters, subjects and schemas of one catalog. They are the current ones
+ * unless a flag says otherwise. The flag of a queue is a setting. That of a subject or schema is a
+ * child of its entry, with the same name and one byte as its value. Immutable.
  */
 public final class StoredSemantics {
+  private static final String ID_PREFIX = "id/";
+
   private final RegistrySnapshot registry;
   private final Catalog catalog;
-  private final SemanticsBoundary boundary;
 
-  /** See {@link SemanticsBoundary#of}. */
-  public StoredSemantics(int level, Catalog catalog) {
+  public StoredSemantics(Catalog catalog) {
     this.registry = new RegistrySnapshot(catalog);
     this.catalog = catalog;
-    this.boundary = SemanticsBoundary.of(level, catalog);
   }
 
-  public static StoredSemantics of(Replica replica) {
-    return new StoredSemantics(replica.view().featureLevel(), replica.metadata().catalog());
+  public static boolean isLegacyFilter(QueueSettings settings) {
+    return settings.getFilterSemantics() == Semantics.SEMANTICS_LEGACY;
+  }
+
+  /** The step that sets the flag of the subject or schema with this key. */
+  public static CatalogChange.Put flag(CatalogKey key, long expectedVersion, Semantics semantics) {
+    byte[] value = {(byte) semantics.getNumber()};
+    return new CatalogChange.Put(flagOf(key), expectedVersion, value, 0, List.of(key));
+  }
+
+  /** The selected entries of subjects and of Avro {@code bytes} schemas that have no flag. */
+  public Stream<CatalogEntry> withoutFlag(Predicate<CatalogEntry> selected) {
+    return Stream.of("subject/", ID_PREFIX)
+        .flatMap(prefix -> catalog.scan(CatalogKind.SCHEMA, prefix).stream())
+        .filter(entry -> selected.test(entry) && catalog.get(flagOf(entry.key())) == null)
+        .filter(entry ->
+            !entry.name().startsWith(ID_PREFIX)
+                || isAvroBytes(Integer.parseInt(entry.name().substring(ID_PREFIX.length()))));
   }
 
   /** Like {@link RecordPart#namedSubject}, but only if it applies without being asked for. */
@@ -53,36 +69,8 @@ public final class StoredSemantics {
     return registry;
   }
 
-  SemanticsBoundary boundary() {
-    return boundary;
-  }
-
-  public boolean isLegacyFilter(Queue queue) {
-    return queue.getSettings().hasFilterSemantics()
-        ? queue.getSettings().getFilterSemantics() == Semantics.SEMANTICS_LEGACY
-        : boundary.isLegacy(queue.getQueueId());
-  }
-
-  /** True if the filter has the legacy semantics, and would select other records without them. */
-  public boolean needsLegacyFilter(Queue queue, Topic topic) {
-    return isLegacyFilter(queue)
-        && new SemanticsDifferences(registry).affectFilter(queue.getSettings().getFilter(), topic);
-  }
-
-  /**
-   * True if the subject has the legacy semantics, and either by choice or with a topic's suffix.
-   */
-  public boolean needsLegacySubject(String name) {
-    return isLegacySubject(name)
-        && (isChosen(RegistrySnapshot.key("subject", name))
-            || Stream.of(RecordPart.values())
-                .anyMatch(part -> name.endsWith(part.subjectName(""))));
-  }
-
-  /** True if the frames of an existing schema are not those of the current semantics. */
-  public boolean needsLegacySchema(int id) {
-    return isLegacy(RegistrySnapshot.key("id", id))
-        && new SemanticsDifferences(registry).affectSchema(id);
+  public boolean isLegacySchema(int id) {
+    return isLegacy(RegistrySnapshot.key("id", id));
   }
 
   public boolean isLegacySubject(String name) {
@@ -105,32 +93,27 @@ public final class StoredSemantics {
   }
 
   BytesFraming framing(int id, Schema schema) {
-    return schema.isAvroBytes() && isLegacy(RegistrySnapshot.key("id", id))
+    return schema.isAvroBytes() && isLegacySchema(id)
         ? BytesFraming.WITH_LENGTH
         : BytesFraming.WITHOUT_LENGTH;
   }
 
-  /** For the key of a subject or schema. */
-  boolean isLegacy(CatalogKey key) {
-    CatalogEntry choice = catalog.get(choiceOf(key));
-    return choice == null
-        ? boundary.isLegacy(entryId(key))
-        : choice.value()[0] == Semantics.SEMANTICS_LEGACY_VALUE;
+  private boolean isLegacy(CatalogKey key) {
+    CatalogEntry flag = catalog.get(flagOf(key));
+    return flag != null && flag.value()[0] == Semantics.SEMANTICS_LEGACY_VALUE;
   }
 
-  boolean isChosen(CatalogKey key) {
-    return catalog.get(choiceOf(key)) != null;
+  private long entryId(CatalogKey key) {
+    return Objects.requireNonNull(catalog.get(key)).id();
   }
 
-  /** A missing entry counts as the next one. */
-  long entryId(CatalogKey key) {
-    CatalogEntry entry = catalog.get(key);
-    return entry == null ? catalog.version() + 1 : entry.id();
+  private boolean isAvroBytes(int id) {
+    return registry.stored(id).getSchema().getType() == SchemaType.SCHEMA_TYPE_AVRO
+        && SchemaParser.isAvroBytes(registry.schema(id).getText());
   }
 
   /** Plans a choice, in any mode of the registry. Throws {@link BrokerException}. */
-  RegistryPlan<SetSemanticsResponse> choose(
-      SetSemanticsRequest request, ParsedSchemas schemas, RegistryLevel level) {
+  RegistryPlan<SetSemanticsResponse> choose(SetSemanticsRequest request, ParsedSchemas schemas) {
     if (request.getSemantics() != Semantics.SEMANTICS_LEGACY
         && request.getSemantics() != Semantics.SEMANTICS_CURRENT) {
       throw new BrokerException(
@@ -140,13 +123,10 @@ public final class StoredSemantics {
         request.hasSchemaId()
             ? requireBytes(request.getSchemaId(), schemas)
             : requireSubject(request.getSubject());
-    boolean isSettled = request.getSemantics() == Semantics.SEMANTICS_LEGACY && isLegacy(key);
-    level.requireIf(!isSettled, "choosing semantics", FeatureLevel.STORED_SEMANTICS);
-    byte[] value = {(byte) request.getSemanticsValue()};
     return new RegistryPlan<>(
-        isSettled
+        request.getSemantics() == Semantics.SEMANTICS_LEGACY && isLegacy(key)
             ? CatalogChange.NONE
-            : CatalogChange.NONE.put(choiceOf(key), CatalogChange.ANY, value, 0, List.of(key)),
+            : new CatalogChange(List.of(flag(key, CatalogChange.ANY, request.getSemantics()))),
         registry.root(),
         SetSemanticsResponse.getDefaultInstance());
   }
@@ -170,7 +150,7 @@ public final class StoredSemantics {
     return RegistrySnapshot.key("id", id);
   }
 
-  private static CatalogKey choiceOf(CatalogKey key) {
+  private static CatalogKey flagOf(CatalogKey key) {
     return CatalogKind.SEMANTICS.key(key.name());
   }
 }

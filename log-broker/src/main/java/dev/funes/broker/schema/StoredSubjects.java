@@ -26,9 +26,9 @@ public final class StoredSubjects {
       boolean isLegacySubject,
       boolean isLegacySchema) {}
 
-  public StoredSubjects(int featureLevel, Catalog catalog) {
+  public StoredSubjects(Catalog catalog) {
     this.registry = new RegistrySnapshot(catalog);
-    this.semantics = new StoredSemantics(featureLevel, catalog);
+    this.semantics = new StoredSemantics(catalog);
   }
 
   /** Returns all versions of some subjects, each after the versions that it refers to. */
@@ -55,7 +55,7 @@ public final class StoredSubjects {
             version,
             schema,
             registry.subject(version.getSubject()).stored().getCompatibility(),
-            semantics.needsLegacySubject(version.getSubject()),
-            semantics.needsLegacySchema(id)));
+            semantics.isLegacySubject(version.getSubject()),
+            semantics.isLegacySchema(id)));
   }
 }

@@ -55,15 +55,13 @@ final class TopicFormat {
 
   private final Set<Integer> deletedIds = new HashSet<>();
 
-  private final int level;
   private final StoredSemantics semantics;
   private final Map<Frame, Boolean> legacyFrames = new ConcurrentHashMap<>();
   private final Map<UUID, Integer> headerIds = new ConcurrentHashMap<>();
   private final CurrentVersions currentVersions;
 
-  TopicFormat(Topic topic, int level, RegistrySnapshot registry, ParsedSchemas schemas) {
-    this.level = level;
-    this.semantics = new StoredSemantics(level, registry.catalog());
+  TopicFormat(Topic topic, RegistrySnapshot registry, ParsedSchemas schemas) {
+    this.semantics = new StoredSemantics(registry.catalog());
     this.topic = topic;
     this.registry = registry;
     this.schemas = schemas;
@@ -81,8 +79,8 @@ final class TopicFormat {
   }
 
   @SuppressWarnings("ReferenceEquality") // Only a change creates a new topic or catalog.
-  boolean isFor(Topic current, int currentLevel, Catalog catalog) {
-    return current == topic && currentLevel == level && catalog == registry.catalog();
+  boolean isFor(Topic current, Catalog catalog) {
+    return current == topic && catalog == registry.catalog();
   }
 
   /** True for the id of a version of the subject, also of a soft-deleted one. */
@@ -92,10 +90,6 @@ final class TopicFormat {
 
   boolean exists(int id) {
     return registry.has(id);
-  }
-
-  StoredSemantics semantics() {
-    return semantics;
   }
 
   /** Caches {@link StoredSemantics#isLegacyFrame}. */

@@ -163,14 +163,13 @@ public final class TopicValues implements SchemaCheck {
   }
 
   TopicFormat format(Topic topic) {
-    int level = replica.view().featureLevel();
     RegistrySnapshot registry = registry();
     TopicFormat format = formats.get(topic.name());
-    if (format == null || !format.isFor(topic, level, registry.catalog())) {
+    if (format == null || !format.isFor(topic, registry.catalog())) {
       if (formats.size() >= FORMATS_MAX) {
         formats.clear();
       }
-      format = new TopicFormat(topic, level, registry, schemas);
+      format = new TopicFormat(topic, registry, schemas);
       formats.put(topic.name(), format);
     }
     return format;

@@ -33,18 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts the keys or values of one request to and from JSON. */
 record ValueConversions(
-    int level,
-    RegistrySnapshot registry,
-    ParsedSchemas schemas,
-    RegistryVisibility reader,
-    Topic topic) {
+    RegistrySnapshot registry, ParsedSchemas schemas, RegistryVisibility reader, Topic topic) {
 
   private static final int VALUES_MAX = 1_000;
   private static final int RESPONSE_BYTES = 2 << 20;
   private static final long WORK_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   DecodeValuesResponse decode(DecodeValuesRequest request) {
-    TopicFormat format = new TopicFormat(topic, level, registry, schemas);
+    TopicFormat format = new TopicFormat(topic, registry, schemas);
     requireParallel("schema_headers", request.getSchemaHeadersCount(), request.getValuesCount());
     Map<Integer, String> guids = new HashMap<>();
     IntFunction<DecodedValue> one =
@@ -79,7 +75,7 @@ record ValueConversions(
     int id = decoded.schemaId();
     if (which == RecordPart.KEY && format.isLegacyFrame(which, id)) {
       throw new MismatchException(
-          "the subject of the key has legacy semantics; see 'funes cluster semantics'");
+          "the subject of the key has legacy semantics; see docs/operations/semantics.md");
     }
     Schema writer = decoded.written().schema();
     var origin =
@@ -154,7 +150,7 @@ record ValueConversions(
     requireParallel("origins", request.getOriginsCount(), request.getValuesCount());
     var encoder =
         new PartEncoding(
-            new StoredSemantics(level, registry.catalog()),
+            new StoredSemantics(registry.catalog()),
             schemas,
             subject,
             part.isFramed(topic),

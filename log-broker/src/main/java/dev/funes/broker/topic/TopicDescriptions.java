@@ -42,7 +42,7 @@ final class TopicDescriptions {
     DescribeTopicResponse.Builder response =
         DescribeTopicResponse.newBuilder().setTopic(TopicSettingsMapping.toProto(topic));
     response.setDeduplication(DeduplicationMapping.toProto(queues.deduplication(topic)));
-    var semantics = StoredSemantics.of(replica);
+    var semantics = new StoredSemantics(replica.metadata().catalog());
     semantics
         .impliedSubject(topic, RecordPart.KEY)
         .ifPresent(response.getTopicBuilder()::setKeySubject);

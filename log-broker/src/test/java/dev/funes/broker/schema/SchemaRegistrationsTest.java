@@ -14,7 +14,6 @@ import dev.funes.proto.v1.RegisterSchemaResponse;
 import dev.funes.proto.v1.RegistryMode;
 import dev.funes.proto.v1.Schema;
 import dev.funes.proto.v1.SchemaType;
-import dev.funes.proto.v1.SetRegistryModeRequest;
 import dev.funes.proto.v1.SkipSchemaIdsRequest;
 import dev.funes.proto.v1.SubjectVersion;
 import java.nio.ByteBuffer;
@@ -25,17 +24,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The registry at several feature levels, and with the entries that older builds wrote. */
+/** Registrations and imports, also next to stored schemas without a digest. */
 class SchemaRegistrationsTest {
   private static final String OUTLINE = "syntax = \"proto3\";\nmessage M {\n  bytes a = 1;\n}\n";
 
-  private RegistryLevel level = level(6);
   private final ParsedSchemas schemas = new ParsedSchemas();
   private RegistrySnapshot registry = new RegistrySnapshot(Catalog.EMPTY);
 
   @Test
   void anOldSchemaKeepsItsIdAndOtherOptionsGetAnother() throws Exception {
-    storeAsOlderBuild(scale(2));
+    storeWithoutDigest(scale(2));
 
     assertThat(register("old", scale(2))).isOne();
     assertThat(register("a", descriptor(scale(2)))).isOne();
@@ -68,33 +66,12 @@ class SchemaRegistrationsTest {
 
   @Test
   void aDescriptorThatLostItsOptionsKeepsItsIdInItsSubject() throws Exception {
-    storeAsOlderBuild(proto(OUTLINE));
+    storeWithoutDigest(proto(OUTLINE));
 
     assertThat(register("old", descriptor(scale(2)))).isOne();
     assertThat(register("other", descriptor(scale(2)))).isEqualTo(2);
     assertThat(register("old", scale(2))).isEqualTo(2);
     assertThat(register("old", descriptor(scale(2)))).isEqualTo(2);
-  }
-
-  @Test
-  void whatOlderBuildsWouldMisreadNeedsTheLevel() {
-    register("s", proto(OUTLINE));
-    Schema xsd =
-        proto("<!DOCTYPE schema []><schema xmlns='http://www.w3.org/2001/XMLSchema'/>").toBuilder()
-            .setType(SchemaType.SCHEMA_TYPE_XSD)
-            .build();
-    var readOnly =
-        SetRegistryModeRequest.newBuilder().setMode(RegistryMode.REGISTRY_MODE_READONLY).build();
-
-    assertThatThrownBy(() -> register("s", proto("message N {} message M {}")))
-        .hasMessage("a version with another first message");
-    assertThatThrownBy(() -> register("t", proto("message L {}" + " ".repeat(256 << 10))))
-        .hasMessage("a schema above 256 KiB");
-    assertThatThrownBy(() -> register("t", scale(2).toBuilder().setMetadata("{\"a\":1}").build()))
-        .hasMessageStartingWith("a schema with metadata");
-    assertThatThrownBy(() -> register("t", xsd)).hasMessageStartingWith("an XSD with a DOCTYPE");
-    assertThatThrownBy(() -> RegistrySettings.setMode(readOnly, registry, level))
-        .hasMessage("the mode READONLY");
   }
 
   @ParameterizedTest
@@ -105,9 +82,6 @@ class SchemaRegistrationsTest {
             + field
             + "','type':['null','Row']}%s]}";
     Schema first = avro(text.formatted(""));
-    level = level(9);
-    assertThatThrownBy(() -> importAs("rows", 7, first)).hasMessageContaining("invalid name");
-    level = level(10);
     assertThatThrownBy(() -> register("rows", first)).hasMessageContaining(reported);
 
     assertThat(importAs("rows", 7, first)).isEqualTo(7);
@@ -122,12 +96,13 @@ class SchemaRegistrationsTest {
   }
 
   @Test
-  void aSchemaKeepsTheProtobufIndexesOfTheLevelThatStoredIt() {
+  void aSchemaKeepsTheProtobufIndexesThatItWasStoredWith() {
     String text =
         "syntax = 'proto3'; message M { repeated TagsEntry tags = 1; message TagsEntry { option map_entry = true; string key = 1; string value = 2; } message A {} }";
-    level = level(9);
     int earlier = register("a", proto(text));
-    level = level(10);
+    put(
+        RegistrySnapshot.key("id", earlier),
+        registry.stored(earlier).toBuilder().clearCountsMapEntries().build().toByteArray());
     int later = register("b", proto(text + " message N {}"));
 
     assertThat(schemas.get(registry, earlier).message("M.A").messageIndexes())
@@ -135,7 +110,7 @@ class SchemaRegistrationsTest {
     assertThat(schemas.get(registry, later).message("M.A").messageIndexes()).containsExactly(0, 1);
   }
 
-  private void storeAsOlderBuild(Schema schema) throws Exception {
+  private void storeWithoutDigest(Schema schema) throws Exception {
     int id = register("old", schema);
     put(
         RegistrySnapshot.key("id", id),
@@ -151,7 +126,7 @@ class SchemaRegistrationsTest {
 
   private int register(String subject, Schema schema) {
     return commit(
-        new SchemaRegistrations(registry, schemas, level)
+        new SchemaRegistrations(registry, schemas)
             .register(
                 RegisterSchemaRequest.newBuilder().setSubject(subject).setSchema(schema).build()));
   }
@@ -163,7 +138,7 @@ class SchemaRegistrationsTest {
         root.setMode(RegistryMode.REGISTRY_MODE_IMPORT).build().toByteArray());
     try {
       return commit(
-          new SchemaRegistrations(registry, schemas, level)
+          new SchemaRegistrations(registry, schemas)
               .importSchema(
                   ImportSchemaRequest.newBuilder()
                       .setSubject(subject)
@@ -173,16 +148,6 @@ class SchemaRegistrationsTest {
     } finally {
       put(RegistrySnapshot.ROOT, registry.root().toBuilder().clearMode().build().toByteArray());
     }
-  }
-
-  private static RegistryLevel level(int current) {
-    return new RegistryLevel(
-        current,
-        (feature, needed) -> {
-          if (current < needed) {
-            throw new UnsupportedOperationException(feature);
-          }
-        });
   }
 
   private static Schema avro(String text) {

@@ -4,7 +4,6 @@ import dev.funes.broker.Policies;
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.broker.queue.engine.transfer.StateExport;
-import dev.funes.broker.schema.StoredSemantics;
 import dev.funes.broker.share.ShareGroupStore;
 import dev.funes.broker.share.ShareQueues;
 import dev.funes.client.QueueInfo;
@@ -16,7 +15,6 @@ import dev.funes.proto.v1.DeadLetterPolicy;
 import dev.funes.proto.v1.OverflowPolicy;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
-import dev.funes.proto.v1.Semantics;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.util.Optional;
@@ -43,10 +41,6 @@ record QueueInBackup(TopicInBackup source, Queue stored, BeginQueueRestoreReques
             .setTopic(topic)
             .clearDeadLetterAuthor()
             .putAllAttributes(QueueAttributes.ofRestored(stored));
-    if (!stored.getSettings().getFilter().isEmpty()
-        && new StoredSemantics(source.backup().featureLevel(), catalog).isLegacyFilter(stored)) {
-      queue.getSettingsBuilder().setFilterSemantics(Semantics.SEMANTICS_LEGACY);
-    }
     if (!keepsTtl) {
       queue.getSettingsBuilder().setTtlMillis(QueueRules.NO_LIMIT);
       // A record keeps the time to live that policies gave it when it was sent.

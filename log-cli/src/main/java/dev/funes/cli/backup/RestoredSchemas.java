@@ -43,12 +43,12 @@ final class RestoredSchemas {
   }
 
   /** Compares the backup's subjects with the registry, and writes nothing. */
-  SchemaLoad plan(Admin admin, int featureLevel, Catalog catalog) throws IOException {
+  SchemaLoad plan(Admin admin, Catalog catalog) throws IOException {
     List<String> subjects = new ArrayList<>();
     Stream.of(RecordPart.values()).forEach(part -> subjects.add(part.subjectName(topic.name())));
     Optional.ofNullable(topic.schemaSubject()).ifPresent(subjects::add);
     List<SchemaLoad.Version> versions = new ArrayList<>();
-    var stored = new StoredSubjects(featureLevel, catalog).withReferences(subjects);
+    var stored = new StoredSubjects(catalog).withReferences(subjects);
     for (var each : stored) {
       String mode = each.compatibility().name().substring("COMPATIBILITY_".length());
       String subject = renamed(each.version().getSubject());

@@ -22,8 +22,7 @@ import picocli.CommandLine.Command;
       MovesCommand.class,
       AddRaftGroupsCommand.class,
       TransferLeaderCommand.class,
-      UpgradeCommand.class,
-      SemanticsCommand.class
+      UpgradeCommand.class
     },
     footer = {
       "%nExamples:",

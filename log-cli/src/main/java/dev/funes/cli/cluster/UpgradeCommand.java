@@ -13,8 +13,6 @@ import dev.funes.client.Admin;
 import dev.funes.client.ClusterDescription;
 import dev.funes.client.ClusterUpgrade;
 import dev.funes.client.NodeDescription;
-import dev.funes.client.Semantics;
-import dev.funes.client.SemanticsInfo;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
@@ -60,13 +58,8 @@ final class UpgradeCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try (Admin admin = connection.admin()) {
       ClusterDescription cluster = admin.describeCluster();
-      List<SemanticsInfo> older =
-          admin.schemas().listSemantics().stream()
-              .filter(each -> each.undecided() || each.semantics() == Semantics.LEGACY)
-              .toList();
       if (format.value() == OutputFormat.TABLE) {
         nodes(cluster).print(out);
-        printOlder(older, out);
       }
       requireUpgradedNodes(cluster);
       ClusterUpgrade upgrade = admin.upgradeCluster(true);
@@ -76,23 +69,12 @@ final class UpgradeCommand implements Callable<Integer> {
         admin.upgradeCluster(false);
       }
       switch (format.value()) {
-        case JSON -> JsonOut.print(out, json -> write(cluster, upgrade, older, json));
+        case JSON -> JsonOut.print(out, json -> write(cluster, upgrade, json));
         case TABLE -> out.println(outcome(upgrade, isNeeded));
       }
       out.flush();
     }
     return ExitCode.OK;
-  }
-
-  private static void printOlder(List<SemanticsInfo> older, PrintWriter out) {
-    if (!older.isEmpty()) {
-      out.println();
-      SemanticsPrinter.print(older, out);
-      out.println("These objects may be older than feature level 10, which changed their meaning.");
-      out.println(
-          "The upgrade keeps these semantics. Afterwards, 'funes cluster semantics' can set them.");
-      out.println();
-    }
   }
 
   /** An old node that gets the call would find nothing to raise, or not know the call at all. */
@@ -145,16 +127,11 @@ final class UpgradeCommand implements Callable<Integer> {
     return table;
   }
 
-  private void write(
-      ClusterDescription cluster,
-      ClusterUpgrade upgrade,
-      List<SemanticsInfo> older,
-      JsonGenerator json)
+  private void write(ClusterDescription cluster, ClusterUpgrade upgrade, JsonGenerator json)
       throws IOException {
     json.writeBooleanField("done", !dryRun);
     json.writeNumberField("previousFeatureLevel", upgrade.previousFeatureLevel());
     json.writeNumberField("featureLevel", upgrade.featureLevel());
     ClusterJson.writeNodes(cluster, json);
-    SemanticsPrinter.write(older, json);
   }
 }

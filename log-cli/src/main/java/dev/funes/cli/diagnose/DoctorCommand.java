@@ -91,9 +91,6 @@ public final class DoctorCommand implements Callable<Integer> {
       List<PrintedFinding> checks =
           new ArrayList<>(nodes.get(i).checks().stream().map(PrintedFinding::of).toList());
       checks.add(ports.get(i).await());
-      if (i == 0) { // The result is the same on every node.
-        checks.addAll(SemanticsCheck.run(admin));
-      }
       sections.add(new DoctorReport.Section(address.nodeId(), address.server().toString(), checks));
     }
     return new DoctorReport(sections);

@@ -4,17 +4,19 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.Compatibility;
+import dev.funes.client.ErrorCode;
+import dev.funes.client.FunesException;
 import dev.funes.client.QueueInfo;
 import dev.funes.client.QueueSettings;
 import dev.funes.client.SchemaAdmin;
+import dev.funes.client.SchemaMode;
+import dev.funes.client.SchemaType;
 import dev.funes.client.Semantics;
-import dev.funes.client.SemanticsInfo;
-import dev.funes.client.StoredObject;
 import dev.funes.client.SubjectVersion;
+import dev.funes.client.TopicSchema;
+import dev.funes.filter.Filter;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Makes the filter of a forked queue select the records that the original's selects. */
 final class ForkFilter {
@@ -27,28 +29,49 @@ final class ForkFilter {
     if (filter == null || filter.isEmpty()) {
       return settings;
     }
-    Map<StoredObject, Semantics> listed =
-        admin.schemas().listSemantics().stream()
-            .collect(Collectors.toMap(SemanticsInfo::object, SemanticsInfo::semantics));
-    Semantics semantics = listed.get(StoredObject.queue(original.name()));
-    if (semantics == Semantics.LEGACY) {
-      return settings.withFilterSemantics(semantics);
+    Filter compiled = Filter.compile(filter);
+    if (settings.filterSemantics() == Semantics.LEGACY && !compiled.readsKeyJson()) {
+      return settings;
     }
-    if (semantics != null || filter.contains("key_json")) {
-      for (String suffix : List.of("-key", "-value")) {
-        Semantics ofSubject = listed.get(StoredObject.subject(original.topic() + suffix));
-        if (ofSubject != null) {
-          copy(admin.schemas(), original.topic() + suffix, target + suffix, ofSubject);
-        }
+    SchemaAdmin schemas = admin.schemas();
+    String topic = original.topic();
+    TopicSchema own = admin.describeTopic(topic).topic().schema();
+    boolean hasKeySubject = decodes(schemas, topic + "-key");
+    boolean hasValueSubject =
+        own.mode() != SchemaMode.PLAIN
+            && !(topic + "-value").equals(own.subject())
+            && decodes(schemas, topic + "-value");
+    if (compiled.readsKeyJson()
+        || compiled.readsSearchText()
+        || (compiled.readsKey() && hasKeySubject)
+        || (compiled.readsJson() && hasValueSubject)) {
+      if (hasKeySubject) {
+        copy(schemas, topic + "-key", target + "-key");
+      }
+      if (hasValueSubject) {
+        copy(schemas, topic + "-value", target + "-value");
       }
     }
     return settings;
   }
 
+  /** False for a subject that is missing or hidden, or has only XSDs, which nothing frames. */
+  private static boolean decodes(SchemaAdmin schemas, String subject) {
+    try {
+      return schemas.describe(subject, true).versions().stream()
+          .anyMatch(each -> schemas.get(each.id()).type() != SchemaType.XSD);
+    } catch (FunesException e) {
+      if (e.code() == ErrorCode.UNKNOWN_SUBJECT || e.code() == ErrorCode.PERMISSION_DENIED) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   /**
    * Soft-deleted versions still decode. They go first, so that the latest version stays the same.
    */
-  private static void copy(SchemaAdmin schemas, String from, String to, Semantics semantics) {
+  private static void copy(SchemaAdmin schemas, String from, String to) {
     List<SubjectVersion> versions =
         schemas.describe(from, true).versions().stream()
             .sorted(Comparator.comparing(each -> !each.deleted()))
@@ -69,8 +92,8 @@ final class ForkFilter {
     if (versions.size() > 1) {
       schemas.setCompatibility(to, mode == schemas.compatibility("") ? null : mode);
     }
-    if (semantics == Semantics.LEGACY) {
-      schemas.setSemantics(to, semantics);
+    if (schemas.semantics(from) == Semantics.LEGACY) {
+      schemas.setSemantics(to, Semantics.LEGACY);
     }
   }
 }

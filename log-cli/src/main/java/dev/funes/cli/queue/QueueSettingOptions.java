@@ -93,7 +93,8 @@ final class QueueSettingOptions {
   @Option(
       names = "--filter-semantics",
       paramLabel = "WHICH",
-      description = "legacy or current. See 'funes cluster semantics'.")
+      description =
+          "legacy or current. A legacy filter does not decode with the subjects TOPIC-key and TOPIC-value.")
   private @Nullable String filterSemantics;
 
   @Option(

@@ -2,7 +2,7 @@ package dev.funes.schema.common;
 
 import java.util.function.Supplier;
 
-/** Switches off the limits that a schema stored by an earlier release may exceed. Thread-safe. */
+/** Switches off the limits that apply to a new schema, but not to a stored one. Thread-safe. */
 public final class RegistrationLimits {
   private static final ScopedValue<Boolean> WAIVED = ScopedValue.newInstance();
 

@@ -95,8 +95,8 @@ public final class SchemaParser {
     return JsonOutput.canonicalObject(json);
   }
 
-  /** Like {@link Schema#isAvroBytes} for the text of a valid Avro schema, without compiling it. */
+  /** Like {@link Schema#isAvroBytes} for the text of a stored Avro schema, without compiling it. */
   public static boolean isAvroBytes(String text) {
-    return AvroSchema.isBytes(text);
+    return DeepStack.call(() -> RegistrationLimits.waive(() -> AvroSchema.isBytes(text)));
   }
 }

@@ -2,14 +2,12 @@ package dev.funes.schema.xsd;
 
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.Schema;
-import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.BreakingChanges;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.RegistrationLimits;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +32,6 @@ public final class XmlSchema extends ParsedSchema {
   private static final int VERBATIM_CHARS_MAX = 256 << 10;
 
   private final String compact;
-  private final boolean extended;
   private final javax.xml.validation.Schema compiled;
   private final XsdIndex index;
   // The JDK keeps the counters of maxOccurs in the compiled schema, so validations must not
@@ -47,13 +44,11 @@ public final class XmlSchema extends ParsedSchema {
       String text,
       String canonical,
       String compact,
-      boolean extended,
       Map<String, Schema> references,
       javax.xml.validation.Schema compiled,
       XsdIndex index) {
     super(SchemaType.XSD, text, canonical, references);
     this.compact = compact;
-    this.extended = extended;
     this.compiled = compiled;
     this.index = index;
   }
@@ -70,11 +65,6 @@ public final class XmlSchema extends ParsedSchema {
     }
     var index = new XsdIndex(components);
     boolean verbatim = !XmlInput.hasDoctype(text) && text.length() <= VERBATIM_CHARS_MAX;
-    boolean extended =
-        !verbatim
-            || components.hasAliases()
-            || bytes(text) + all.values().stream().mapToLong(each -> bytes(each.text())).sum()
-                > SchemaLimits.TOTAL_BYTES_MAX;
     var inputs = (DOMImplementationLS) root.getOwnerDocument().getImplementation();
     SchemaFactory factory = SchemaFactory.newDefaultInstance();
     factory.setResourceResolver((type, namespace, publicId, location, base) -> {
@@ -98,21 +88,11 @@ public final class XmlSchema extends ParsedSchema {
       var compiled =
           factory.newSchema(
               new StreamSource(new StringReader(verbatim ? text : compact), "funes:/this"));
-      return new XmlSchema(
-          text, XmlInput.canonical(root), compact, extended, references, compiled, index);
+      return new XmlSchema(text, XmlInput.canonical(root), compact, references, compiled, index);
     } catch (SAXException e) {
       throw new InvalidSchemaException(
           XmlInput.describe(verbatim ? e : new SAXException(e.getMessage())));
     }
-  }
-
-  private static long bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  @Override
-  public boolean isExtendedXsd() {
-    return extended;
   }
 
   @Override

@@ -7,10 +7,12 @@ import dev.funes.schema.common.ReferenceCollector;
 import dev.funes.schema.common.RegistrationLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import javax.xml.XMLConstants;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Document;
@@ -23,22 +25,17 @@ final class XsdComponents {
 
   private final Map<String, String> references;
   // The first name of each namespace and text. Relative paths give one document several names.
-  private final Map<List<String>, String> loaded = new HashMap<>();
+  private final Set<List<String>> loaded = new HashSet<>();
   private final Map<String, Element> globals = new HashMap<>();
   private final List<Element> all = new ArrayList<>();
   // Documents without a target namespace take that of the document that includes them.
   private final IdentityHashMap<Document, String> adopted = new IdentityHashMap<>();
   private long chars;
-  private boolean hasAliases;
 
   XsdComponents(Element root, int rootChars, Map<String, String> references) {
     this.references = references;
     count(rootChars);
     add(root, "");
-  }
-
-  boolean hasAliases() {
-    return hasAliases;
   }
 
   /** The reference that an import or include names, or null if it names only a namespace. */
@@ -108,12 +105,9 @@ final class XsdComponents {
       return;
     }
     String text = Objects.requireNonNull(references.get(name));
-    String earlier = loaded.putIfAbsent(List.of(namespace, text), name);
-    if (earlier == null) {
+    if (loaded.add(List.of(namespace, text))) {
       count(text.length());
       add(XmlInput.document(text), includedInto);
-    } else {
-      hasAliases |= !earlier.equals(name);
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.funes.server.definitions;
 
-import dev.funes.broker.schema.StoredSemantics;
-import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.Semantics;
@@ -20,28 +18,21 @@ final class FilterSemanticsKey {
   }
 
   /**
-   * Gives a queue without the key the semantics of the stored queue with its name and filter. So an
-   * export has those that a copy needs, and an older file changes nothing.
+   * Gives a queue without the key the semantics of the stored queue with its name and filter. So a
+   * file without the key changes nothing.
    */
   static Queue complete(Queue queue, ClusterAccess cluster) {
     QueueSettings settings = queue.getSettings();
     Queue stored = cluster.broker().queueLookup().byName(queue.getName());
-    Topic topic = cluster.view().topic(queue.getTopic());
     if (stored == null
-        || topic == null
+        || !stored.getSettings().hasFilterSemantics()
         || settings.hasFilterSemantics()
         || settings.getFilter().isEmpty()
         || !settings.getFilter().equals(stored.getSettings().getFilter())) {
       return queue;
     }
-    var semantics = new StoredSemantics(cluster.view().featureLevel(), cluster.catalog());
-    Semantics kept =
-        semantics.needsLegacyFilter(stored, topic)
-            ? Semantics.SEMANTICS_LEGACY
-            : stored.getSettings().getFilterSemantics();
-    return kept == Semantics.SEMANTICS_UNSPECIFIED
-        ? queue
-        : queue.toBuilder().setSettings(with(settings, kept)).build();
+    Semantics kept = stored.getSettings().getFilterSemantics();
+    return queue.toBuilder().setSettings(with(settings, kept)).build();
   }
 
   static void addTo(Fields fields, QueueSettings settings) {

@@ -147,7 +147,6 @@ final class SchemaSection {
     }
     // An import skips the compatibility check, so it only fills a new subject or resumes doing so.
     if (!subject.versions().isEmpty()
-        && draft.supportsImports()
         && cluster.allows(Operation.ALTER_CONFIGS, Resource.CLUSTER)
         && cluster.allows(Operation.ALTER_CONFIGS, Resource.subject(name))
         && (wasImporting

@@ -25,7 +25,7 @@ record SemanticsSteps(ClusterAccess cluster, Plan plan, RegistryDraft draft) {
 
   private void add(String subject, SubjectDefinition.Version version) {
     int id = draft.idOf(subject, version.number(), version.schema());
-    if (!differs(version.semantics(), draft.semantics().needsLegacySchema(id))) {
+    if (!differs(version.semantics(), draft.semantics().isLegacySchema(id))) {
       return;
     }
     String shown = subject + " id " + id;

@@ -46,8 +46,7 @@ record SubjectDefinition(
         .put(
             "semantics",
             legacyIf(
-                !registry.versions(name).isEmpty()
-                    && registry.semantics().needsLegacySubject(name)))
+                !registry.versions(name).isEmpty() && registry.semantics().isLegacySubject(name)))
         .label(
             "versions",
             registry.versions(name).stream().map(each -> written(registry, each)).toList())
@@ -70,7 +69,7 @@ record SubjectDefinition(
         .put("id", version.getId())
         .put("guid", schema.getGuid(), "")
         .put("type", FileValues.word(schema.getType()))
-        .put("semantics", legacyIf(registry.semantics().needsLegacySchema(version.getId())))
+        .put("semantics", legacyIf(registry.semantics().isLegacySchema(version.getId())))
         .put("references", references, List.of())
         .put("metadata", schema.getMetadata(), "")
         .put("rule-set", schema.getRuleSet(), "")
@@ -78,8 +77,8 @@ record SubjectDefinition(
         .written();
   }
 
-  private static @Nullable String legacyIf(boolean needed) {
-    return needed ? FileValues.word(Semantics.SEMANTICS_LEGACY) : null;
+  private static @Nullable String legacyIf(boolean isLegacy) {
+    return isLegacy ? FileValues.word(Semantics.SEMANTICS_LEGACY) : null;
   }
 
   private static Version version(ConfigSection entry) {

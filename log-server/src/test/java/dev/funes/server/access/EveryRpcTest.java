@@ -73,7 +73,6 @@ final class EveryRpcTest {
           "GetActivity",
           "ListQueues",
           "ListSubjects",
-          "ListSemantics",
           "GetSchema",
           "ListExchanges");
 

@@ -145,15 +145,9 @@ final class SchemaRegistryTest {
 
   @Test
   void semanticsFollowThePermissionsOnTheirObjects() {
-    for (String topic : List.of("shown", "hidden")) {
-      register(topic + "-key", avro("Shop", ID));
-      call("CreateQueue", "name: '%s' settings {filter: 'size(key) > 1'}".formatted(topic));
-    }
-    clients.grant("sam", "ALL subject shown-key", "DESCRIBE topic *", "DESCRIBE group shown");
+    register("shown-key", avro("Shop", ID));
+    clients.grant("sam", "ALL subject shown-key");
 
-    assertThat(call("sam", "ListSemantics", ""))
-        .contains("queue: \"shown\"", "shown-key")
-        .doesNotContain("hidden");
     assertThat(call("sam", "SetSemantics", "schema_id: 1 semantics: SEMANTICS_LEGACY"))
         .contains("PERMISSION_DENIED");
     assertThat(call("sam", "SetSemantics", "subject: 'shown-key'"))

@@ -148,7 +148,7 @@ components:
         fairPriorities: {type: boolean, description: "Instead of priorityMax: two records with a priority above 4 are leased for each other one."}
         singleActiveConsumer: {type: boolean, description: "Only the consumer that subscribed first gets records."}
         filter: {type: string, description: "The queue skips records that do not match this expression. Empty selects all."}
-        filterSemantics: {type: [string, "null"], description: "legacy or current. If null, the age of the filter decides."}
+        filterSemantics: {type: [string, "null"], description: "legacy or current. Null means current."}
         deadLetters: {type: string, description: "keep (the default), discard, queue:NAME or exchange:NAME."}
         deadLetterRoutingKey: {type: [string, "null"], description: "With exchange:NAME, replaces the record's routing key. A change that names an exchange keeps the key if this field is absent, and removes it if the field is null."}
         discardExpired: {type: boolean, description: "Expired records are dropped instead of becoming dead letters."}

@@ -407,7 +407,7 @@ components:
       type: object
       required: [subject, version, id, schema]
       properties:
-        legacySemantics: {type: array, items: {type: string, enum: [subject, schema]}, description: What needs the legacy semantics in a copy.}
+        legacySemantics: {type: array, items: {type: string, enum: [subject, schema]}, description: What has the legacy semantics.}
         guid: {$ref: "#/components/schemas/RegistryGuid"}
         subject: {type: string}
         version: {type: integer}

@@ -212,7 +212,7 @@ public final class QueueDefinitions {
   }
 
   QueueSettings override(QueueSettings settings, QueueSettings given) {
-    return FilterSemantics.checked(QueueRules.override(settings, given), routing);
+    return FilterSemantics.checked(QueueRules.override(settings, given));
   }
 
   static CatalogChange withClaim(CatalogChange change, long topicId, String queue) {
@@ -278,12 +278,7 @@ public final class QueueDefinitions {
           Queue before = QueueCache.decode(entry);
           QueueSettings given = request.getSettings();
           QueueSettings settings =
-              FilterSemantics.afterAlteration(
-                  before,
-                  given,
-                  override(before.getSettings(), given),
-                  routing.replica().view().featureLevel(),
-                  catalog.current());
+              FilterSemantics.afterAlteration(before, given, override(before.getSettings(), given));
           QueueRules.requireSameOrder(before.getSettings(), settings);
           Queue altered =
               QueueRules.withAuthor(

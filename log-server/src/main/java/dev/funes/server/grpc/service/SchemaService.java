@@ -21,8 +21,6 @@ import dev.funes.proto.v1.GetSubjectVersionRequest;
 import dev.funes.proto.v1.GetSubjectVersionResponse;
 import dev.funes.proto.v1.ImportSchemaRequest;
 import dev.funes.proto.v1.ImportSchemaResponse;
-import dev.funes.proto.v1.ListSemanticsRequest;
-import dev.funes.proto.v1.ListSemanticsResponse;
 import dev.funes.proto.v1.ListSubjectsRequest;
 import dev.funes.proto.v1.ListSubjectsResponse;
 import dev.funes.proto.v1.LookUpSchemaRequest;
@@ -139,12 +137,6 @@ final class SchemaService extends SchemaServiceGrpc.SchemaServiceImplBase {
   public void encodeValues(
       EncodeValuesRequest request, StreamObserver<EncodeValuesResponse> responses) {
     unary.call(responses, false, context -> api.encode(context, request));
-  }
-
-  @Override
-  public void listSemantics(
-      ListSemanticsRequest request, StreamObserver<ListSemanticsResponse> responses) {
-    unary.call(responses, false, context -> api.listSemantics(context, request));
   }
 
   @Override

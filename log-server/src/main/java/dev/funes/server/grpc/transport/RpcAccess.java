@@ -206,7 +206,6 @@ public enum RpcAccess {
                   "SkipSchemaIds",
                   "GetRegistryMode",
                   "SetRegistryMode",
-                  "ListSemantics",
                   "SetSemantics",
                   "DecodeValues",
                   "EncodeValues"),
