@@ -301,7 +301,7 @@ public record NodeConfig(
             Placement.REPLICATION_FACTOR_MAX,
             Math.min(Placement.REPLICATION_FACTOR_DEFAULT, nodes.size()));
     boolean needsAllNodes = top.flag("new-cluster-needs-all-nodes", true);
-    RemovedSettings.rejectKey(top, "former-behaviors");
+    RemovedSettings.rejectFormerBehaviors(top);
     ProtectedNames protectedNames = ProtectedNamesSetting.read(top);
     boolean joins = top.flag("join", false) || join;
     if (joins && nodes.size() == 1) {

@@ -141,7 +141,7 @@ public final class TestBroker implements BeforeAllCallback, AfterAllCallback {
 
   public Topic topic(String name, int partitions, Map<String, String> configs) {
     NewTopic topic = new NewTopic(name, partitions, (short) 1).configs(configs);
-    // Retries while a new cluster raises its feature level, or a deletion is in progress.
+    // Retries while a deletion is in progress.
     Uuid id =
         eventually()
             .ignoreException(ExecutionException.class)

@@ -63,7 +63,7 @@ public final class ListenerSettings {
 
   /** Returns the settings of the listener that a node's entry has, by name. */
   static Map<String, List<String>> read(ConfigSection node, String listener) {
-    RemovedSettings.rejectNames(node, listener + "-options");
+    RemovedSettings.rejectOptions(node, listener + "-options");
     Map<String, List<String>> settings = new HashMap<>();
     for (Setting setting : ALL) {
       if (setting.listener.equals(listener) && node.has(setting.key())) {

@@ -6,7 +6,6 @@ import dev.funes.server.config.YamlValue.Scalar;
 import dev.funes.server.config.YamlValue.Sequence;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -14,11 +13,9 @@ import java.util.stream.Collectors;
  * change what an application relies on, so a node refuses to start with it. Thread-safe.
  */
 public final class RemovedSettings {
-  /** By the path of the key. */
-  private static final Map<String, String> KEYS =
-      Map.ofEntries(entry("former-behaviors", "delete the key"));
+  private static final String FORMER_BEHAVIORS = "former-behaviors";
 
-  /** By the name that a list has. */
+  /** The names of former behaviors and of listener options. */
   private static final Map<String, String> NAMES =
       Map.ofEntries(
           entry(
@@ -53,17 +50,16 @@ public final class RemovedSettings {
 
   private RemovedSettings() {}
 
-  /** Throws if the section has this removed key, even without a value. */
-  public static void rejectKey(ConfigSection section, String key) {
-    if (section.mapping().entries().containsKey(key)) {
-      String path = section.path().isEmpty() ? key : section.path() + "." + key;
-      String instead = Objects.requireNonNull(KEYS.get(path), path);
-      throw section.problem(key, "was removed; " + instead + replacements(section, key));
+  /** Throws if the top level has {@code former-behaviors}, even without a value. */
+  public static void rejectFormerBehaviors(ConfigSection top) {
+    if (top.mapping().entries().containsKey(FORMER_BEHAVIORS)) {
+      throw top.problem(
+          FORMER_BEHAVIORS, "was removed; delete the key" + replacements(top, FORMER_BEHAVIORS));
     }
   }
 
   /** Throws if the list under a key has a removed name. */
-  static void rejectNames(ConfigSection section, String key) {
+  static void rejectOptions(ConfigSection section, String key) {
     String replacements = replacements(section, key);
     if (!replacements.isEmpty()) {
       throw section.problem(key, "lists an option that was removed; delete it" + replacements);

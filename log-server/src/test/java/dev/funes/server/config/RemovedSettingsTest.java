@@ -59,7 +59,7 @@ class RemovedSettingsTest {
         new ConfigVariables(Map.of("FUNES_CONFIG_FORMER_BEHAVIORS", "[filter-as-written]"), 1);
     ConfigSection top = ConfigFile.read(file("", ""), variables);
 
-    assertThatThrownBy(() -> RemovedSettings.rejectKey(top, "former-behaviors"))
+    assertThatThrownBy(() -> RemovedSettings.rejectFormerBehaviors(top))
         .hasMessageContainingAll("FUNES_CONFIG_FORMER_BEHAVIORS", REMOVED, "// as written");
   }
 

@@ -11,7 +11,6 @@ import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.QueueLookup;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.proto.v1.AlterQueueRequest;
@@ -71,8 +70,7 @@ final class SqsQueueActions {
         .resolve(call.caller(), name)
         .thenCompose(_ -> {
           QueueSettings.Builder settings = change.over(DEFAULTS).toBuilder().setOrderedByKey(fifo);
-          if (!fifo
-              && call.caller().broker().view().featureLevel() >= FeatureLevel.PASSED_RECORDS) {
+          if (!fifo) {
             settings.setFair(true);
           }
           var request =

@@ -72,7 +72,6 @@ final class VirtualHostRemoval {
   }
 
   private void requireDeletable() {
-    request.call(() -> VirtualHosts.requireFeatureLevel(broker));
     if (call.host().equals(ResourceNames.DEFAULT_VIRTUAL_HOST)) {
       throw HttpProblem.invalid(
           "vhost",

@@ -8,7 +8,6 @@ import dev.funes.broker.Broker;
 import dev.funes.broker.host.PermissionPatterns;
 import dev.funes.broker.host.VirtualHosts;
 import dev.funes.cluster.Catalog;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.RabbitAccounts;
 import dev.funes.http.management.ManagementQuery.Named;
@@ -56,7 +55,7 @@ record VirtualHostResource(QueueRates rates) {
 
   /**
    * Checks a change, and returns what makes it. Every virtual host exists, so a request that only
-   * names one needs neither a permission nor a feature level.
+   * names one needs no permission.
    */
   private static Runnable prepare(ManagementCall call, VirtualHost host) {
     Broker broker = call.node().broker();
@@ -66,13 +65,11 @@ record VirtualHostResource(QueueRates rates) {
         host.getQuorumByDefault()
             || host.getProtectedFromDeletion()
             || VirtualHosts.isStored(catalog, host.getName());
-    if (!call.user().isAdministrator()
-        || broker.view().featureLevel() < FeatureLevel.RABBIT_ACCOUNTS) {
+    if (!call.user().isAdministrator()) {
       if (!hasEffect || host.equals(VirtualHosts.get(catalog, host.getName()))) {
         return () -> {};
       }
       call.user().requireAdministrator();
-      call.request().call(() -> VirtualHosts.requireFeatureLevel(broker));
     }
     return () ->
         call.request().call(() -> VirtualHosts.put(broker, call.request().context(), host));
@@ -130,8 +127,7 @@ record VirtualHostResource(QueueRates rates) {
   }
 
   private ObjectNode get(ManagementCall call) {
-    if (call.node().broker().view().featureLevel() >= FeatureLevel.RABBIT_ACCOUNTS
-        && !isListed(call)) {
+    if (!isListed(call)) {
       throw ManagementErrors.notFound();
     }
     return json(call, Set.of(call.host())).getFirst();

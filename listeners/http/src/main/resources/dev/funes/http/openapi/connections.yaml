@@ -36,7 +36,7 @@ components:
       required: [total, missingNodes, connections]
       properties:
         total: {type: integer, description: "The number of matches on this page and on later ones."}
-        missingNodes: {type: array, items: {type: integer}, description: "The nodes that did not respond or run an older version."}
+        missingNodes: {type: array, items: {type: integer}, description: "The nodes that did not respond."}
         connections: {type: array, items: {$ref: "#/components/schemas/Connection"}}
     Connection:
       type: object

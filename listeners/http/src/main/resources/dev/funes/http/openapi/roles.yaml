@@ -18,7 +18,7 @@ paths:
       operationId: createRole
       tags: [access]
       summary: Creates a role
-      description: Needs ALTER on the cluster, and feature level 18.
+      description: Needs ALTER on the cluster.
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: "#/components/schemas/NewRole"}}}

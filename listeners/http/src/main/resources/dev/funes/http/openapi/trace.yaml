@@ -56,7 +56,7 @@ paths:
       parameters:
         - {name: from, in: query, schema: {type: string, pattern: "^[0-9]+:[0-9]+$"}, description: "The first position, as PARTITION:OFFSET."}
         - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}, description: "The maximum number of records."}
-        - {name: leased, in: query, schema: {type: boolean, default: false}, description: "Lists the leased records instead. Requires feature level 18."}
+        - {name: leased, in: query, schema: {type: boolean, default: false}, description: "Lists the leased records instead."}
         - {name: consumer, in: query, schema: {type: string, maxLength: 128}, description: "Lists the leased records of the consumer with this id."}
         - {$ref: "#/components/parameters/RecordsTruncate"}
         - {$ref: "#/components/parameters/RecordsDecode"}

@@ -1,13 +1,11 @@
 package dev.funes.kafka.api;
 
-import dev.funes.cluster.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
 /** One Kafka API and the versions that its handler implements. Only these are advertised. */
-public record KafkaApi(
-    ApiKeys key, int minVersion, int maxVersion, int featureLevel, Handler<ApiMessage> handler) {
+public record KafkaApi(ApiKeys key, int minVersion, int maxVersion, Handler<ApiMessage> handler) {
   /**
    * Handles a request on the connection's event loop, so it must not block. The next request of the
    * connection starts when the future completes, or earlier on {@link KafkaRequest#proceed}.
@@ -22,16 +20,7 @@ public record KafkaApi(
   public static <Q extends ApiMessage> KafkaApi of(
       ApiKeys key, int minVersion, int maxVersion, Class<Q> type, Handler<Q> handler) {
     return new KafkaApi(
-        key,
-        minVersion,
-        maxVersion,
-        FeatureLevel.BASE,
-        (request, data) -> handler.handle(request, type.cast(data)));
-  }
-
-  /** The same API, which is neither advertised nor served below a feature level. */
-  public KafkaApi fromLevel(int level) {
-    return new KafkaApi(key, minVersion, maxVersion, level, handler);
+        key, minVersion, maxVersion, (request, data) -> handler.handle(request, type.cast(data)));
   }
 
   public boolean supports(int version) {

@@ -96,12 +96,7 @@ final class FindCoordinatorHandler {
     Errors code =
         switch (error.code()) {
           case PERMISSION_DENIED -> Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-          // librdkafka retries every other code. With this one, it fails at once and shows the
-          // message.
-          case INVALID_ARGUMENT ->
-              error.field().equals("feature_level")
-                  ? Errors.CLUSTER_AUTHORIZATION_FAILED
-                  : Errors.INVALID_REQUEST;
+          case INVALID_ARGUMENT -> Errors.INVALID_REQUEST;
           default -> Errors.COORDINATOR_NOT_AVAILABLE;
         };
     return error(id, code, error.message());

@@ -9,7 +9,6 @@ import dev.funes.broker.OffsetResult;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionClaim;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.kafka.api.KafkaRequest;
@@ -70,12 +69,7 @@ final class ProduceHandler {
   }
 
   private ProducePipeline openPipeline(RequestContext context) {
-    return new ProducePipeline(
-        broker.log().openAppender(context),
-        context,
-        executor,
-        nanos,
-        () -> broker.view().featureLevel() >= FeatureLevel.RESUMED_SEQUENCES);
+    return new ProducePipeline(broker.log().openAppender(context), context, executor, nanos);
   }
 
   /** One request in flight. */

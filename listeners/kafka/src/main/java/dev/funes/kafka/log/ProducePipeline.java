@@ -15,7 +15,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -64,20 +63,13 @@ final class ProducePipeline implements AutoCloseable {
   private volatile RequestContext context;
   private volatile boolean closed;
 
-  /**
-   * @param canResume true if the feature level lets a producer start above sequence 0
-   */
   ProducePipeline(
-      Appender appender,
-      RequestContext context,
-      Executor executor,
-      LongSupplier nanos,
-      BooleanSupplier canResume) {
+      Appender appender, RequestContext context, Executor executor, LongSupplier nanos) {
     this.appender = appender;
     this.context = context;
     this.executor = executor;
     this.nanos = nanos;
-    this.gaps = new SequenceGaps(nanos, canResume);
+    this.gaps = new SequenceGaps(nanos);
   }
 
   /**

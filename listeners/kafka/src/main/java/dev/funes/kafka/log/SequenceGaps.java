@@ -7,7 +7,6 @@ import dev.funes.broker.ErrorCode;
 import dev.funes.record.RecordBatch;
 import java.util.LinkedHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicPartition;
 
@@ -39,10 +38,8 @@ final class SequenceGaps {
 
   private final LinkedHashMap<Source, Gap> gaps = new LinkedHashMap<>();
   private final LongSupplier nanos;
-  private final BooleanSupplier canResume;
 
-  SequenceGaps(LongSupplier nanos, BooleanSupplier canResume) {
-    this.canResume = canResume;
+  SequenceGaps(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
@@ -93,7 +90,7 @@ final class SequenceGaps {
     } else if (gap != null && behindGap && isSequenceError(error)) {
       put(source, new Gap(gap.first, last, gap.error, gap.failedNanos));
       return new AppendResult.Failed(gap.error);
-    } else if (error.code() == ErrorCode.UNKNOWN_PRODUCER && canResume.getAsBoolean()) {
+    } else if (error.code() == ErrorCode.UNKNOWN_PRODUCER) {
       put(source, new Gap(first, last, REPEAT_FIRST, nanos.getAsLong()));
       return new AppendResult.Failed(REPEAT_FIRST);
     }

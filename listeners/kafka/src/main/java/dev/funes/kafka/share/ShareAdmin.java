@@ -7,7 +7,6 @@ import dev.funes.broker.RequestContext;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.broker.share.ShareGroup;
 import dev.funes.broker.share.ShareQueues;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.AlterQueueRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
 import dev.funes.proto.v1.ConfigChange;
@@ -116,7 +115,6 @@ public final class ShareAdmin {
         .thenCompose(_ -> groups.store().current(id))
         .thenCompose(before -> {
           ShareGroup after = changed(before, request);
-          requireFeatureLevels(request);
           requireOwnQueues(before, after);
           return deadLetters.check(context, request, before, after).thenApply(_ -> after);
         })
@@ -154,17 +152,6 @@ public final class ShareAdmin {
       }
     }
     return group.withConfigs(configs);
-  }
-
-  private void requireFeatureLevels(AlterTopicConfigsRequest request) {
-    for (ConfigChange change : request.getChangesList()) {
-      int level = GroupConfig.named(change.getName()).featureLevel();
-      if (change.hasSet() && broker.view().featureLevel() < level) {
-        throw Errors.INVALID_CONFIG.exception(
-            "%s requires feature level %d; upgrade every node, then run 'funes cluster upgrade'"
-                .formatted(change.getName(), level));
-      }
-    }
   }
 
   private static <T> T valid(Supplier<T> parser) {
@@ -240,14 +227,7 @@ public final class ShareAdmin {
     return broker
         .authorizer()
         .require(context, operation, Resource.group(id))
-        .thenRun(() -> {
-          GroupName.require(id);
-          if (broker.view().featureLevel() < FeatureLevel.QUEUES) {
-            throw Errors.INVALID_REQUEST.exception(
-                "group configs require feature level %d; upgrade every node, then run 'funes cluster upgrade'"
-                    .formatted(FeatureLevel.QUEUES));
-          }
-        });
+        .thenRun(() -> GroupName.require(id));
   }
 
   private boolean isVisible(RequestContext context, String id) {

@@ -2,12 +2,10 @@ package dev.funes.kafka.share;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.ListenerContext;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.kafka.api.KafkaApi;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
@@ -38,52 +36,49 @@ public record ShareApis(List<KafkaApi> apis, ShareAdmin admin) {
             TimeUnit.SECONDS.toMillis(EXPIRY_INTERVAL_SECONDS),
             () -> members.expire(clock.millis()));
     List<KafkaApi> apis =
-        Stream.of(
-                KafkaApi.of(
-                    ApiKeys.SHARE_GROUP_HEARTBEAT,
-                    1,
-                    1,
-                    ShareGroupHeartbeatRequestData.class,
-                    new ShareGroupHeartbeatHandler(broker, clock, groups, queues, members)
-                        ::heartbeat),
-                KafkaApi.of(
-                    ApiKeys.SHARE_GROUP_DESCRIBE,
-                    1,
-                    1,
-                    ShareGroupDescribeRequestData.class,
-                    new ShareGroupDescribeHandler(broker, groups, members)::describe),
-                KafkaApi.of(
-                    ApiKeys.SHARE_FETCH,
-                    1,
-                    2,
-                    ShareFetchRequestData.class,
-                    new ShareFetchHandler(broker, node.executor(), sessions, access)::handle),
-                KafkaApi.of(
-                    ApiKeys.SHARE_ACKNOWLEDGE,
-                    1,
-                    2,
-                    ShareAcknowledgeRequestData.class,
-                    new AcknowledgeHandler(sessions, access)::handle),
-                KafkaApi.of(
-                    ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
-                    0,
-                    1,
-                    DescribeShareGroupOffsetsRequestData.class,
-                    new OffsetDescriptions(broker, groups, queues)::describe),
-                KafkaApi.of(
-                    ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
-                    0,
-                    0,
-                    AlterShareGroupOffsetsRequestData.class,
-                    changes::alter),
-                KafkaApi.of(
-                    ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
-                    0,
-                    0,
-                    DeleteShareGroupOffsetsRequestData.class,
-                    changes::delete))
-            .map(api -> api.fromLevel(FeatureLevel.QUEUES))
-            .toList();
+        List.of(
+            KafkaApi.of(
+                ApiKeys.SHARE_GROUP_HEARTBEAT,
+                1,
+                1,
+                ShareGroupHeartbeatRequestData.class,
+                new ShareGroupHeartbeatHandler(broker, clock, groups, queues, members)::heartbeat),
+            KafkaApi.of(
+                ApiKeys.SHARE_GROUP_DESCRIBE,
+                1,
+                1,
+                ShareGroupDescribeRequestData.class,
+                new ShareGroupDescribeHandler(broker, groups, members)::describe),
+            KafkaApi.of(
+                ApiKeys.SHARE_FETCH,
+                1,
+                2,
+                ShareFetchRequestData.class,
+                new ShareFetchHandler(broker, node.executor(), sessions, access)::handle),
+            KafkaApi.of(
+                ApiKeys.SHARE_ACKNOWLEDGE,
+                1,
+                2,
+                ShareAcknowledgeRequestData.class,
+                new AcknowledgeHandler(sessions, access)::handle),
+            KafkaApi.of(
+                ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS,
+                0,
+                1,
+                DescribeShareGroupOffsetsRequestData.class,
+                new OffsetDescriptions(broker, groups, queues)::describe),
+            KafkaApi.of(
+                ApiKeys.ALTER_SHARE_GROUP_OFFSETS,
+                0,
+                0,
+                AlterShareGroupOffsetsRequestData.class,
+                changes::alter),
+            KafkaApi.of(
+                ApiKeys.DELETE_SHARE_GROUP_OFFSETS,
+                0,
+                0,
+                DeleteShareGroupOffsetsRequestData.class,
+                changes::delete));
     return new ShareApis(apis, new ShareAdmin(broker, groups, queues, members));
   }
 }

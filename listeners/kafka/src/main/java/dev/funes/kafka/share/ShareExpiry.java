@@ -15,7 +15,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.CatalogResult;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueSummary;
@@ -70,7 +69,7 @@ final class ShareExpiry {
   }
 
   private void pass() {
-    if (!running.isDone() || broker.view().featureLevel() < FeatureLevel.IDLE_EVICTION) {
+    if (!running.isDone()) {
       return;
     }
     RequestContext own = RequestContext.ofClient(PRINCIPAL, broker.connect("kafka", ""));

@@ -77,7 +77,7 @@ final class ConfigDescriptions {
     String name = resource.resourceName();
     if (isTopic(resource)) {
       return ReportedConfig.ofTopic(
-          topic(topology, name).explicitConfigs(), broker, brokerConfigs.defaultBatchBytes());
+          topic(topology, name).explicitConfigs(), brokerConfigs.defaultBatchBytes());
     }
     if (resource.resourceType() != ConfigResource.Type.BROKER.id()) {
       throw Errors.INVALID_REQUEST.exception("only topics, groups and brokers have configs");

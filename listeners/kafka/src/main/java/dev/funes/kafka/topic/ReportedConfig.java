@@ -1,6 +1,5 @@
 package dev.funes.kafka.topic;
 
-import dev.funes.broker.Broker;
 import dev.funes.broker.share.GroupConfig;
 import dev.funes.cluster.ConfigRule;
 import dev.funes.cluster.TopicConfig;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ReportedConfig(
     String name, ConfigRule.Type type, String description, List<DescribeConfigsSynonym> synonyms) {
-  static List<ReportedConfig> ofTopic(Map<String, String> explicit, Broker broker, int batchBytes) {
+  static List<ReportedConfig> ofTopic(Map<String, String> explicit, int batchBytes) {
     List<ReportedConfig> all = new ArrayList<>();
     for (TopicConfig config : TopicConfig.values()) {
       List<DescribeConfigsSynonym> values = new ArrayList<>();
@@ -28,10 +27,7 @@ record ReportedConfig(
         values.add(synonym(config.key(), value, ConfigSource.TOPIC_CONFIG));
       }
       // Tools would copy a default to Kafka, which does not know these configs.
-      // They would also write it back to a cluster that cannot store it yet.
-      boolean hasDefault =
-          !config.isOwnSetting() && config.featureLevel() <= broker.view().featureLevel();
-      String fallback = hasDefault ? defaultOf(config, explicit, batchBytes) : null;
+      String fallback = config.isOwnSetting() ? null : defaultOf(config, explicit, batchBytes);
       if (fallback != null) {
         String name = Objects.requireNonNullElse(config.brokerKey(), config.key());
         values.add(synonym(name, fallback, ConfigSource.DEFAULT_CONFIG));

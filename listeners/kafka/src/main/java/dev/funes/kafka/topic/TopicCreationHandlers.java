@@ -137,7 +137,7 @@ final class TopicCreationHandlers {
         .setNumPartitions(topic.getPartitionCount())
         .setReplicationFactor((short) placement.replicationFactor())
         .setConfigs(
-            ReportedConfig.ofTopic(topic.getConfigsMap(), broker, brokerConfigs.defaultBatchBytes())
+            ReportedConfig.ofTopic(topic.getConfigsMap(), brokerConfigs.defaultBatchBytes())
                 .stream()
                 .map(each ->
                     new CreatableTopicConfigs()

@@ -1,6 +1,5 @@
 package dev.funes.kafka.transport;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.kafka.api.ClientSoftware;
 import dev.funes.kafka.api.KafkaApi;
 import dev.funes.kafka.api.KafkaRequest;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
@@ -28,15 +26,17 @@ final class ApiTable {
   private static final short TRANSACTION_VERSION = 2;
 
   private static final String SHARE_FEATURE = "share.version";
-  private static final short SHARE_VERSION = 1;
 
-  /** Adds dead-letter topics (KIP-1191). */
-  private static final short DEAD_LETTERS_SHARE_VERSION = 2;
+  /** Includes dead-letter topics (KIP-1191). */
+  private static final short SHARE_VERSION = 2;
 
   private static final String METADATA_FEATURE = "metadata.version";
 
   /** 4.0-IV3, the release of the transaction protocol above. Tools show it as Kafka's version. */
   private static final short METADATA_VERSION = 25;
+
+  /** Clients keep the features with the greatest epoch, so raise it when a feature changes. */
+  private static final long FEATURES_EPOCH = 18;
 
   /** Tests whether a client has reached the node that it expects (KIP-1242). */
   @FunctionalInterface
@@ -44,13 +44,11 @@ final class ApiTable {
     boolean matches(String clusterId, int nodeId);
   }
 
-  private final IntSupplier featureLevel;
   private final Identity identity;
   private final Map<Short, KafkaApi> byKey = new TreeMap<>();
 
-  ApiTable(List<KafkaApi> apis, IntSupplier featureLevel, Identity identity) {
+  ApiTable(List<KafkaApi> apis, Identity identity) {
     this.identity = identity;
-    this.featureLevel = featureLevel;
     add(KafkaApi.of(ApiKeys.API_VERSIONS, 0, 5, ApiVersionsRequestData.class, this::apiVersions));
     add(
         KafkaApi.of(
@@ -73,12 +71,12 @@ final class ApiTable {
 
   @Nullable KafkaApi find(short key, short version) {
     KafkaApi api = byKey.get(key);
-    return api != null && api.supports(version) && isEnabled(api) ? api : null;
+    return api != null && api.supports(version) ? api : null;
   }
 
   ApiVersionsResponseData versions(Errors error) {
     ApiVersionsResponseData response = new ApiVersionsResponseData().setErrorCode(error.code());
-    for (KafkaApi api : byKey.values().stream().filter(this::isEnabled).toList()) {
+    for (KafkaApi api : byKey.values()) {
       // librdkafka disables compression unless Produce is advertised from version 0.
       int min = api.key() == ApiKeys.PRODUCE ? 0 : api.minVersion();
       response
@@ -103,19 +101,10 @@ final class ApiTable {
       ClientSoftware.markNamed(request);
     }
     ApiVersionsResponseData response = versions(Errors.NONE);
-    int level = featureLevel.getAsInt();
-    if (level >= FeatureLevel.TRANSACTIONS) {
-      // Clients keep the features with the greatest epoch, and the level never falls.
-      response.setFinalizedFeaturesEpoch(level);
-      addFeature(response, TRANSACTION_FEATURE, TRANSACTION_VERSION);
-      addFeature(response, METADATA_FEATURE, METADATA_VERSION);
-    }
-    if (level >= FeatureLevel.QUEUES) {
-      addFeature(
-          response,
-          SHARE_FEATURE,
-          level >= FeatureLevel.KAFKA_4_4 ? DEAD_LETTERS_SHARE_VERSION : SHARE_VERSION);
-    }
+    response.setFinalizedFeaturesEpoch(FEATURES_EPOCH);
+    addFeature(response, TRANSACTION_FEATURE, TRANSACTION_VERSION);
+    addFeature(response, METADATA_FEATURE, METADATA_VERSION);
+    addFeature(response, SHARE_FEATURE, SHARE_VERSION);
     return CompletableFuture.completedFuture(response);
   }
 
@@ -139,10 +128,6 @@ final class ApiTable {
                 .setName(name)
                 .setMinVersionLevel(version)
                 .setMaxVersionLevel(version));
-  }
-
-  private boolean isEnabled(KafkaApi api) {
-    return api.featureLevel() <= featureLevel.getAsInt();
   }
 
   private static KafkaLogin login(KafkaRequest request) {

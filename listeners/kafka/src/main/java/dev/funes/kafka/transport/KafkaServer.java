@@ -41,7 +41,6 @@ public final class KafkaServer implements Listener.Running {
     ApiTable table =
         new ApiTable(
             apis,
-            () -> broker.view().featureLevel(),
             (clusterId, nodeId) ->
                 nodeId == self && clusterId.equals(broker.view().placement().clusterId()));
     KafkaTransport transport = KafkaTransport.of(table, broker.limits(), node.clock().steady());

@@ -164,7 +164,7 @@ final class ClassicProtocolTest {
     return request;
   }
 
-  /** Retries while the new cluster elects its leaders and raises its feature level. */
+  /** Retries while the new cluster elects its leaders. */
   private JoinGroupResponseData join(JoinGroupRequestData request, int version) {
     return await()
         .atMost(PollingMember.TIMEOUT)

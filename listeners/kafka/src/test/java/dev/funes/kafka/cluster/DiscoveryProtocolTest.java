@@ -1,7 +1,6 @@
 package dev.funes.kafka.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cluster.Topic;
@@ -15,12 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
@@ -28,10 +23,8 @@ import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -169,44 +162,6 @@ class DiscoveryProtocolTest {
               assertThat(
                       errors(socket.call(named("three", "none"), 12, new MetadataResponseData())))
                   .containsExactly(Errors.NONE, Errors.UNKNOWN_TOPIC_OR_PARTITION));
-    }
-  }
-
-  @Test
-  void aClusterThatWasNotUpgradedAnnouncesNoTransactionsAndExplainsWhy(@TempDir Path directory)
-      throws IOException {
-    Path data = Files.createDirectory(directory.resolve("data"));
-    // An older release created this directory, so the level does not rise by itself.
-    Files.writeString(
-        data.resolve("node.json"),
-        """
-        {"format": 2, "cluster": "c", "node": 1, "nodes": [1], "replicationFactor": 1, "raftGroups": 1,
-         "dataId": "00000000-0000-0000-0000-000000000001", "joined": false, "started": false}
-        """);
-    List<Integer> ports = FreePorts.pick(3);
-    String address = "127.0.0.1:" + ports.get(2);
-    String yaml =
-        """
-        cluster: c
-        data: %s
-        nodes: [{id: 1, host: 127.0.0.1, port: %d, raft-port: %d, kafka-port: %d}]
-        """
-            .formatted(data, ports.get(0), ports.get(1), ports.get(2));
-
-    try (FunesNode _ = start(directory, yaml);
-        KafkaSocket socket = new KafkaSocket(address);
-        var producer =
-            new KafkaProducer<>(
-                Map.of("bootstrap.servers", address, "transactional.id", "t"),
-                new StringSerializer(),
-                new StringSerializer())) {
-      assertThatThrownBy(producer::initTransactions)
-          .hasStackTraceContaining("requires feature level 3");
-      var versions =
-          new ApiVersionsRequestData().setClientSoftwareName("test").setClientSoftwareVersion("1");
-      var response = socket.call(versions, 3, new ApiVersionsResponseData());
-      assertThat(response.finalizedFeatures()).isEmpty();
-      assertThat(response.apiKeys().find(ApiKeys.SHARE_FETCH.id)).isNull();
     }
   }
 

@@ -46,10 +46,8 @@ class ProducePipelineTest {
   private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
   private long nanos;
   private int queued;
-  private boolean canResume;
   private final ProducePipeline pipeline =
-      new ProducePipeline(
-          new RecordingAppender(), context(), tasks::add, () -> nanos, () -> canResume);
+      new ProducePipeline(new RecordingAppender(), context(), tasks::add, () -> nanos);
 
   @Test
   void retriesABusyBatchAndThoseBehindItInOrderWhileNewOnesWait() throws InterruptedException {
@@ -92,19 +90,7 @@ class ProducePipelineTest {
   }
 
   @Test
-  void anUnknownProducerCannotResumeBelowTheFeatureLevel() {
-    for (int attempt = 0; attempt < 2; attempt++) {
-      var result = append(sequence(3));
-      complete(attempt, failed(ErrorCode.UNKNOWN_PRODUCER));
-
-      assertThat(result).isCompletedWithValue(failed(ErrorCode.UNKNOWN_PRODUCER));
-    }
-    assertThat(calls).noneMatch(call -> call.request.resumesSequence());
-  }
-
-  @Test
   void aRepeatedBatchDoesNotResumeWhileAnEarlierOneIsInFlight() {
-    canResume = true;
     var _ = append(sequence(1));
     complete(0, failed(ErrorCode.UNKNOWN_PRODUCER));
 

@@ -64,7 +64,6 @@ final class KafkaConnectionTest {
                       9,
                       ProduceRequestData.class,
                       (request, _) -> handle(request))),
-              () -> 0,
               (_, _) -> true),
           LIMITS,
           new MemoryBudget(8 * MIB),

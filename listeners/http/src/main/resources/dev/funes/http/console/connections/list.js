@@ -43,7 +43,7 @@ export default function connectionList(page) {
 
   /** @param {Api.ConnectionList} data */
   const content = ({ total, missingNodes, connections }) =>
-    html`${missingNodes.map((id) => notice("warning", `Node ${id} is not listed: it did not respond, or runs an older version.`))}
+    html`${missingNodes.map((id) => notice("warning", `Node ${id} is not listed: it did not respond.`))}
     ${total > SHOWN_MAX ? notice("info", `These are the first ${count(SHOWN_MAX)}. Search to find the others.`) : nothing}
     ${total > 0 ? connectionTable(page, connections.slice(list.offset, list.offset + list.limit)) : empty({ icon: "search", title: "No connection matches" })}
     ${list.pager(Math.min(total, SHOWN_MAX))}`;
