@@ -9,6 +9,7 @@ import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.queue.engine.rows.RowKeys;
 import dev.funes.broker.queue.engine.rows.RowValues;
 import dev.funes.broker.queue.engine.rows.UnsettledRange;
+import dev.funes.broker.queue.engine.window.PassedRecords;
 import dev.funes.broker.queue.engine.window.UnsettledWindow;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Receipt;
@@ -84,6 +85,7 @@ final class CapturedStatesTest {
     Map<Long, Long> leased = state.byOffset("leased");
 
     assertThat(test.figures().leased()).isEqualTo(leased.size());
+    assertCountsMatchRows(test.machine.partition(0).passed());
     long first = leased.keySet().iterator().next();
     assertThat(test.settle(List.of(delivery(first, leased.get(first))), ACK, 0))
         .containsExactly(SettleResponse.Result.SETTLED);
@@ -162,6 +164,16 @@ final class CapturedStatesTest {
       }
     }
     return test;
+  }
+
+  private static void assertCountsMatchRows(PassedRecords passed) {
+    List<UnsettledRange> ready =
+        passed.from(0, RECORDS).stream()
+            .filter(range -> range.state() == UnsettledRange.State.READY)
+            .toList();
+    assertThat(passed.counts().ready())
+        .isEqualTo(ready.stream().mapToLong(UnsettledRange::size).sum());
+    assertThat(ready).allMatch(range -> passed.counts().hasReady(range.traits().level()));
   }
 
   private static String key(long offset) {
