@@ -216,8 +216,7 @@ public final class BrokerParts {
             threads.fetches(),
             threads.filters(),
             decoders::ofQueue,
-            clock,
-            formerBehaviors.contains(FormerBehavior.TRUST_FUTURE_TIMESTAMPS));
+            clock);
     this.transactions =
         new TransactionCoordinator(
             new LiveCoordinatorNode(routing, peers, clock, threads.requests()),

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.funes.broker.QueuePeerApi;
 import dev.funes.client.Admin;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.log.PartitionLog;
@@ -76,8 +75,7 @@ final class DeletingCluster implements AutoCloseable {
                 .stream()
                 .map(CompletableFuture::join)
                 .toList());
-    eventually()
-        .until(() -> leader().replica().view().featureLevel() >= FeatureLevel.SETTLED_REMOVAL);
+    var _ = leader();
     admin =
         Admin.open(
             TestClients.config("127.0.0.1:%d,127.0.0.1:%d".formatted(ports.get(0), ports.get(1))));

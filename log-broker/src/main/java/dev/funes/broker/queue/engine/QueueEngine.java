@@ -101,8 +101,7 @@ public final class QueueEngine implements QueuePeerApi, AutoCloseable {
       Executor fetches,
       Executor filters,
       Function<Queue, ValueDecoder> decoder,
-      ClusterTime clock,
-      boolean trustsFutureTimestamps) {
+      ClusterTime clock) {
     Scheduler timer = new Scheduler("funes-queue-timer");
     this.jumps = new ClockJumps(clock, LATE_TIMER_MILLIS_MAX);
     this.context =
