@@ -47,6 +47,11 @@ final class LinkChecker {
     scan(this.root);
   }
 
+  /** Returns the absolute paths of all Markdown files. */
+  Set<Path> pages() {
+    return pages.keySet();
+  }
+
   /** Returns the relative links of Markdown files that lead nowhere. */
   List<String> brokenLinks() {
     return broken(links);
