@@ -87,22 +87,14 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
 
   /**
    * Returns the time by which the cluster expires data. Use it instead of this machine's clock to
-   * compute what to trim or skip. A node of release 1.1 or earlier has no such time, so the result
-   * is then that of this machine.
+   * compute what to trim or skip.
    */
   public Instant clusterTime() {
-    try {
       return Instant.ofEpochMilli(
           parts
               .lookups
               .call(ClockServiceGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance())
               .getExpiryTimeMillis());
-    } catch (FunesException e) {
-      if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-        throw e;
-      }
-      return Instant.now();
-    }
   }
 
   /** Explains lag and unavailability, and checks the nodes. */
@@ -112,8 +104,7 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
 
   /**
    * Computes what up to 50,000 changes would delete together, and makes none of them. It needs
-   * DESCRIBE on what they name. With an older node, the result is not {@link Impact#isAssessed
-   * assessed}.
+   * DESCRIBE on what they name.
    *
    * @throws FunesException if a change is invalid, or names something that does not exist
    */

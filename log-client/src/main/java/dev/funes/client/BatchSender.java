@@ -337,7 +337,7 @@ final class BatchSender implements ProduceStream.Events {
         partition.appended(request.batch(), response.getAppended());
       }
       case ERROR -> {
-        CallFailure failure = CallFailure.ofProduce(response.getError(), request.sizeBytes());
+        CallFailure failure = CallFailure.of(response.getError());
         streams.rejected(partition, stream, response, failure);
         partition.failed(request.batch(), failure, nanoClock.getAsLong());
       }

@@ -43,21 +43,6 @@ record CallFailure(
         null);
   }
 
-  /** A node of an earlier release takes the announcement of a large batch for an empty request. */
-  static CallFailure ofProduce(Error error, int batchBytes) {
-    if (batchBytes <= RecordBatch.UNSPLIT_BYTES_MAX || !error.getField().equals("payload")) {
-      return of(error);
-    }
-    return of(
-        Error.newBuilder()
-            .setCode(dev.funes.proto.v1.ErrorCode.BATCH_TOO_LARGE)
-            .setField("batch.length")
-            .setLimit(RecordBatch.UNSPLIT_BYTES_MAX)
-            .setMessage(
-                "the batch has %d bytes, but the node runs an older version of Funes with a limit of %d"
-                    .formatted(batchBytes, RecordBatch.UNSPLIT_BYTES_MAX))
-            .build());
-  }
 
   /** Returns the failure for a request without a response, whose outcome is unknown. */
   static CallFailure lost(String message) {
@@ -96,7 +81,7 @@ record CallFailure(
           // A peer that is not a Funes node also causes UNKNOWN.
           case UNAVAILABLE, UNKNOWN, CANCELLED, ABORTED -> ErrorCode.UNREACHABLE;
           case DEADLINE_EXCEEDED -> ErrorCode.TIMEOUT;
-          case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION -> ErrorCode.INVALID_ARGUMENT;
+          case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION, UNIMPLEMENTED -> ErrorCode.INVALID_ARGUMENT;
           case RESOURCE_EXHAUSTED -> ErrorCode.LIMIT_EXCEEDED;
           case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
           case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;
@@ -122,6 +107,10 @@ record CallFailure(
       return "no response in time"; // gRPC's description lists its internal state.
     }
     String description = status.getDescription();
+    if (status.getCode() == Status.Code.UNIMPLEMENTED) {
+      return "the node does not have this call (%s); if it runs an older version of Funes, upgrade every node, then run 'funes cluster upgrade'"
+          .formatted(String.valueOf(description).lines().findFirst().orElse(""));
+    }
     Throwable cause = status.getCause();
     String text =
         cause != null && cause.getMessage() != null

@@ -39,12 +39,6 @@ final class CleanupMessages {
   }
 
   static CleanupSettings of(Topic topic) {
-    if (!topic.hasCleanup()) {
-      // An older node never compacts, but it turns retention off if the policy lacks "delete".
-      boolean hasRetention =
-          topic.getConfigsOrDefault("cleanup.policy", "delete").contains("delete");
-      return CleanupSettings.of(hasRetention ? CleanupPolicy.DELETE : CleanupPolicy.NONE);
-    }
     var message = topic.getCleanup();
     return new CleanupSettings(
         policy(message.getPolicy()),

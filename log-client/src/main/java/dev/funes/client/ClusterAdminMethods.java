@@ -68,8 +68,7 @@ public abstract sealed class ClusterAdminMethods extends GroupAdminMethods permi
   }
 
   /**
-   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes. From
-   * feature level 5 on, it also adds Raft groups until each active node can lead one.
+   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes. It also adds Raft groups until each active node can lead one.
    *
    * @param dryRun if true, returns the moves without starting them
    */
@@ -83,8 +82,7 @@ public abstract sealed class ClusterAdminMethods extends GroupAdminMethods permi
    *
    * @param total the number of data Raft groups afterwards
    * @param dryRun if true, returns the moves without starting them
-   * @throws FunesException INVALID_ARGUMENT if the total is too low or too high, or the cluster is
-   *     below feature level 5
+   * @throws FunesException INVALID_ARGUMENT if the total is too low or too high
    */
   public List<RaftGroupMove> addRaftGroups(int total, boolean dryRun) {
     return parts.cluster.addRaftGroups(total, dryRun);
@@ -135,8 +133,7 @@ public abstract sealed class ClusterAdminMethods extends GroupAdminMethods permi
    *
    * @param full true to also upload chunks that the store has intact
    * @param bytesPerSecond the upload rate of each node, at least 1,024; 0 for no limit
-   * @throws FunesException INVALID_ARGUMENT if the node has no object store, or the cluster is
-   *     below feature level 5
+   * @throws FunesException INVALID_ARGUMENT if the node has no object store
    */
   public BackupProgress startBackup(boolean full, long bytesPerSecond) {
     return parts.cluster.startBackup(full, /* verifies= */ true, bytesPerSecond);

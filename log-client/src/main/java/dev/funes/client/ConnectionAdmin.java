@@ -16,7 +16,6 @@ import java.util.TreeSet;
  * Admin#clientConnections}. Thread-safe.
  */
 public final class ConnectionAdmin {
-  private static final String FEATURE = "a list of connections";
 
   private final UnaryCalls calls;
 
@@ -64,7 +63,7 @@ public final class ConnectionAdmin {
             CloseConnectionRequest.newBuilder().setId(id).build());
     CloseConnectionResponse response = result.value();
     if (response == null) {
-      throw UnaryCalls.explainUnimplemented(result.exception(), FEATURE);
+      throw result.exception();
     }
     return response.hasClosed()
         ? Optional.of(new ConnectionInfo(response.getClosed()))
@@ -72,10 +71,6 @@ public final class ConnectionAdmin {
   }
 
   private ListConnectionsResponse page(ListConnectionsRequest request) {
-    try {
       return calls.callSlow(ConnectionServiceGrpc.getListConnectionsMethod(), request);
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, FEATURE);
-    }
   }
 }

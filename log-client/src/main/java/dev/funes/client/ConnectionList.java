@@ -18,7 +18,7 @@ public final class ConnectionList {
     return connections;
   }
 
-  /** The nodes whose connections are missing, because they are down or run an older version. */
+  /** The nodes whose connections are missing, because they did not respond. */
   public List<Integer> missingNodes() {
     return missingNodes;
   }

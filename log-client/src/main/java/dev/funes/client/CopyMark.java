@@ -99,15 +99,14 @@ final class CopyMark {
     return parse(record, POSITION, CopyMark::partition);
   }
 
-  /** The source topic ids that a record carries; empty when an earlier version wrote it. */
+  /** The source topic ids that a record carries; empty for a position without that header. */
   static Map<String, Long> topicIds(LogRecord record) {
     SortedMap<String, Long> ids = parse(record, TOPIC_IDS, name -> name);
     return ids == null ? Map.of() : ids;
   }
 
   /**
-   * The partition count that a record with a position carries, or 0. Version 0.1.0 keeps this
-   * header of a source record, but adds its own after it.
+   * The partition count that a record with a position carries, or 0. Only the last header counts, because a stored copy can have its source's before its own position.
    */
   static int partitionCount(LogRecord record) {
     List<Header> headers = record.headers();

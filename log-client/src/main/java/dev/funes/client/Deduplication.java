@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * For how long a topic confirms a record without storing it, if it has stored one with the same
- * {@linkplain ProducerRecord#withIdempotencyKey id}. It requires feature level 18. Immutable.
+ * {@linkplain ProducerRecord#withIdempotencyKey id}.  Immutable.
  */
 public final class Deduplication {
-  static final int FEATURE_LEVEL = 18;
+  
 
   /** Sets nothing: a new topic stores every record, and an existing one keeps its settings. */
   public static final Deduplication DEFAULTS =

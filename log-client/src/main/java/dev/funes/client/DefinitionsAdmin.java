@@ -105,8 +105,7 @@ public final class DefinitionsAdmin {
   }
 
   /**
-   * Like {@link #apply}, but the node first computes the {@link DefinitionsPlan#impact} again. An
-   * older node skips that.
+   * Like {@link #apply}, but the node first computes the {@link DefinitionsPlan#impact} again. 
    *
    * @throws FunesException INVALID_ARGUMENT if records are at risk; nothing is changed then
    */
@@ -122,7 +121,7 @@ public final class DefinitionsAdmin {
         calls.executeLong(
             DefinitionsServiceGrpc.getApplyDefinitionsMethod(), PROBE, method, request, repeatable);
     if (result.value() == null) {
-      throw UnaryCalls.explainUnimplemented(result.exception(), "definitions files");
+      throw result.exception();
     }
     return result.value();
   }

@@ -42,7 +42,7 @@ public final class DefinitionsPlan {
 
   /** Returns what the changes would delete, as of the time of planning. */
   public Impact impact() {
-    return response.hasImpact() ? new Impact(response.getImpact(), true) : Impact.NOT_ASSESSED;
+    return new Impact(response.getImpact());
   }
 
   ApplyDefinitionsRequest request() {

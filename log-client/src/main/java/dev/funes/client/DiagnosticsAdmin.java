@@ -26,12 +26,8 @@ public final class DiagnosticsAdmin {
    * @throws FunesException UNKNOWN_TOPIC, UNKNOWN_PARTITION or INVALID_ARGUMENT
    */
   public TracePage trace(TraceQuery query) {
-    try {
       return new TracePage(
           query, calls.callSlow(TraceServiceGrpc.getTraceMessagesMethod(), query.request));
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "traces");
-    }
   }
 
   /**
@@ -75,7 +71,7 @@ public final class DiagnosticsAdmin {
    * DESCRIBE on the cluster. The nodes are ordered by id.
    */
   public List<CheckedNode> checkNodes() {
-    return call(
+    return calls.callSlow(
             DiagnosticsServiceGrpc.getCheckNodesMethod(), CheckNodesRequest.getDefaultInstance())
         .getNodesList()
         .stream()
@@ -84,20 +80,7 @@ public final class DiagnosticsAdmin {
   }
 
   private Explanation explain(ExplainRequest.Builder request) {
-    return new Explanation(call(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
+    return new Explanation(calls.callSlow(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
   }
 
-  private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
-    try {
-      return calls.callSlow(method, request);
-    } catch (FunesException e) {
-      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-        throw new FunesException(
-            e.code(),
-            "the node runs an older version of Funes without diagnostics; connect to an upgraded node",
-            e);
-      }
-      throw e;
-    }
-  }
 }

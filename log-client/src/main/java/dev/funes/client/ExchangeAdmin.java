@@ -13,10 +13,10 @@ import java.util.List;
 public final class ExchangeAdmin {
   private static final int BINDINGS_MAX = 10_000;
 
-  private final QueueCalls calls;
+  private final UnaryCalls calls;
 
   ExchangeAdmin(UnaryCalls calls) {
-    this.calls = new QueueCalls(calls);
+    this.calls = calls;
   }
 
   /**
@@ -27,7 +27,7 @@ public final class ExchangeAdmin {
     ListExchangesRequest.Builder request = ListExchangesRequest.newBuilder();
     while (true) {
       ListExchangesResponse page =
-          calls.call(ExchangeServiceGrpc.getListExchangesMethod(), request.build());
+          calls.callSlow(ExchangeServiceGrpc.getListExchangesMethod(), request.build());
       page.getExchangesList().forEach(each -> all.add(new ExchangeInfo(each)));
       if (!page.getMore() || page.getExchangesCount() == 0) {
         return List.copyOf(all);
@@ -44,7 +44,7 @@ public final class ExchangeAdmin {
    */
   public ExchangeDescription describe(String virtualHost, String name) {
     return new ExchangeDescription(
-        calls.call(
+        calls.callSlow(
             ExchangeServiceGrpc.getDescribeExchangeMethod(),
             DescribeExchangeRequest.newBuilder()
                 .setVirtualHost(virtualHost)
@@ -52,12 +52,12 @@ public final class ExchangeAdmin {
                 .build()));
   }
 
-  /** Like {@link #describe}, which returns at most 1,000 bindings. An older node still does. */
+  /** Like {@link #describe}, which returns at most 1,000 bindings.  */
   public ExchangeDescription describeWithAllBindings(String virtualHost, String name) {
     var request = DescribeExchangeRequest.newBuilder().setVirtualHost(virtualHost).setName(name);
     request.getBindingPageBuilder().setLimit(BINDINGS_MAX);
     return new ExchangeDescription(
-        calls.call(ExchangeServiceGrpc.getDescribeExchangeMethod(), request.build()));
+        calls.callSlow(ExchangeServiceGrpc.getDescribeExchangeMethod(), request.build()));
   }
 
   /**
@@ -66,7 +66,7 @@ public final class ExchangeAdmin {
    */
   public boolean create(NewExchange exchange) {
     return calls
-        .call(
+        .callSlow(
             ExchangeServiceGrpc.getCreateExchangeMethod(),
             CreateExchangeRequest.newBuilder().setExchange(exchange.message()).build())
         .getChanged();
@@ -87,7 +87,7 @@ public final class ExchangeAdmin {
    * a missing end.
    */
   public boolean bind(NewBinding binding) {
-    return calls.call(ExchangeServiceGrpc.getCreateBindingMethod(), binding.message()).getChanged();
+    return calls.callSlow(ExchangeServiceGrpc.getCreateBindingMethod(), binding.message()).getChanged();
   }
 
   /**
@@ -100,6 +100,6 @@ public final class ExchangeAdmin {
 
   /** Deletes a binding. Returns false if it does not exist. */
   public boolean unbind(NewBinding binding) {
-    return calls.call(ExchangeServiceGrpc.getDeleteBindingMethod(), binding.message()).getChanged();
+    return calls.callSlow(ExchangeServiceGrpc.getDeleteBindingMethod(), binding.message()).getChanged();
   }
 }

@@ -10,13 +10,6 @@ import java.util.List;
  * people, and their wording may change. Immutable.
  */
 public final class Impact {
-  static final Impact NOT_ASSESSED =
-      new Impact(
-          AssessChangesResponse.newBuilder()
-              .addNotes(
-                  "the node runs an older version of Funes, which cannot tell what this deletes")
-              .build(),
-          false);
 
   /**
    * A topic, queue, exchange or group.
@@ -57,17 +50,13 @@ public final class Impact {
   public record Reference(Resource source, String relation, Resource target, String description) {}
 
   private final AssessChangesResponse response;
-  private final boolean assessed;
+  
 
-  Impact(AssessChangesResponse response, boolean assessed) {
+  Impact(AssessChangesResponse response) {
     this.response = response;
-    this.assessed = assessed;
+    
   }
 
-  /** False if the node is too old to assess changes. The result then has only a note. */
-  public boolean isAssessed() {
-    return assessed;
-  }
 
   /** True if records may be lost that could not be counted, as when a partition has no leader. */
   public boolean isIncomplete() {

@@ -10,14 +10,6 @@ record ImpactCalls(UnaryCalls calls) {
   Impact assess(List<ProposedChange> changes) {
     var request = AssessChangesRequest.newBuilder();
     changes.forEach(change -> request.addChanges(change.message));
-    try {
-      return new Impact(
-          calls.callSlow(ImpactServiceGrpc.getAssessChangesMethod(), request.build()), true);
-    } catch (FunesException e) {
-      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-        return Impact.NOT_ASSESSED;
-      }
-      throw e;
-    }
+return new Impact(calls.callSlow(ImpactServiceGrpc.getAssessChangesMethod(), request.build()));
   }
 }

@@ -47,16 +47,12 @@ public final class KeyQuery {
 
   Optional<ConsumedRecord> run(UnaryCalls calls) {
     LookUpKeyResponse response = LookUpKeyResponse.getDefaultInstance();
-    try {
       do {
         response =
             calls.callSlow(
                 TraceServiceGrpc.getLookUpKeyMethod(),
                 request.toBuilder().setCursor(response.getCursor()).build());
       } while (response.hasCursor());
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "lookups by key");
-    }
     if (response.hasRemoved()) {
       throw new FunesException(ErrorCode.OFFSET_OUT_OF_RANGE, response.getRemoved(), "at", 0, null);
     }

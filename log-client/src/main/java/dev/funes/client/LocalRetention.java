@@ -52,10 +52,8 @@ public final class LocalRetention {
   }
 
   static LocalRetention of(dev.funes.proto.v1.Topic topic) {
-    return topic.hasLocalRetention()
-        ? new LocalRetention(
-            topic.getLocalRetention().getMillis(), topic.getLocalRetention().getBytes())
-        : OFF;
+    return new LocalRetention(
+            topic.getLocalRetention().getMillis(), topic.getLocalRetention().getBytes());
   }
 
   dev.funes.proto.v1.LocalRetention toProto() {

@@ -63,7 +63,7 @@ public final class MirrorAdmin {
             .setSourceId(sourceId)
             .addAllStartOffsets(startOffsets);
     return new MirrorInfo(
-        call(
+        calls.callSlow(
                 MirrorServiceGrpc.getCreateMirrorMethod(),
                 CreateMirrorRequest.newBuilder().setTopic(topic).setOrigin(origin).build())
             .getMirror());
@@ -85,12 +85,12 @@ public final class MirrorAdmin {
   }
 
   /**
-   * Returns the topics that were promoted at feature level 10 or later, and that the caller may
+   * Returns the topics that were promoted, and that the caller may
    * describe, sorted by name.
    */
   public List<PromotedTopic> listPromoted() {
-    // An older node responds with its mirrors.
-    return list(true).stream().filter(Mirror::hasPromotion).map(PromotedTopic::new).toList();
+    
+    return list(true).stream().map(PromotedTopic::new).toList();
   }
 
   private List<Mirror> list(boolean promoted) {
@@ -98,7 +98,7 @@ public final class MirrorAdmin {
     ListMirrorsResponse page;
     do {
       page =
-          call(
+          calls.callSlow(
               MirrorServiceGrpc.getListMirrorsMethod(),
               ListMirrorsRequest.newBuilder()
                   .setPromoted(promoted)
@@ -124,8 +124,7 @@ public final class MirrorAdmin {
   /**
    * Stores batches unchanged at the end offset {@code from}, all or none. Each begins where the
    * previous one ends, whatever its base offset, and must have no producer id. Together they have
-   * the limits of one batch. Unless the mirror {@link MirrorInfo#keepsAges keeps ages}, it takes
-   * one batch at a time.
+   * the limits of one batch. 
    *
    * @return the new end offset
    * @throws FunesException as the other {@code append} does
@@ -141,7 +140,7 @@ public final class MirrorAdmin {
    * partition's newest one are skipped, so a call is safe to repeat.
    *
    * @param ids with rising offsets below the partition's end offset
-   * @throws FunesException INVALID_ARGUMENT below feature level 19, and as {@code append} does
+   * @throws FunesException INVALID_ARGUMENT until {@link Admin#upgradeCluster} has enabled it, and as {@code append} does
    */
   public void importIds(TopicInfo topic, int partition, List<StoredDeduplicationId> ids) {
     var request = ImportIdsRequest.newBuilder();
@@ -173,11 +172,7 @@ public final class MirrorAdmin {
 
   private void importIds(TopicInfo topic, int partition, ImportIdsRequest.Builder request) {
     request.setTopic(topic.name()).setTopicId(topic.topicId()).setPartition(partition);
-    try {
       calls.callSlow(DeduplicationServiceGrpc.getImportIdsMethod(), request.build());
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "the restore of deduplication ids");
-    }
   }
 
   /**
@@ -204,7 +199,7 @@ public final class MirrorAdmin {
    *     copied in one of these partitions
    */
   public void copyOffsets(String group, Collection<CommittedOffset> offsets, boolean promoting) {
-    call(
+    calls.callSlow(
         OffsetServiceGrpc.getCopyOffsetsMethod(),
         CopyOffsetsRequest.newBuilder()
             .setGroup(group)
@@ -236,17 +231,13 @@ public final class MirrorAdmin {
             .putAllStartOffsets(startOffsets)
             .putAllConfigs(configs)
             .setPromoting(promoting);
-    try {
       calls.callSlow(MirrorServiceGrpc.getCopyShareGroupMethod(), request.build());
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "copies of share groups");
-    }
   }
 
   /** Stores the results of {@link MirrorInfo#withProgress}, for status and metrics. */
   public void report(List<MirrorInfo> mirrors) {
     for (int i = 0; i < mirrors.size(); i += REPORTS_MAX) {
-      call(
+      calls.callSlow(
           MirrorServiceGrpc.getReportMirrorsMethod(),
           ReportMirrorsRequest.newBuilder()
               .addAllReports(
@@ -279,7 +270,7 @@ public final class MirrorAdmin {
   }
 
   private void change(MirrorInfo mirror, ChangeMirrorRequest.Step step, List<Long> endOffsets) {
-    call(
+    calls.callSlow(
         MirrorServiceGrpc.getChangeMirrorMethod(),
         ChangeMirrorRequest.newBuilder()
             .setTopic(mirror.topic())
@@ -289,11 +280,4 @@ public final class MirrorAdmin {
             .build());
   }
 
-  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    try {
-      return calls.callSlow(method, request);
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "mirrors");
-    }
-  }
 }

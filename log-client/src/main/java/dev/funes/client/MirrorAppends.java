@@ -57,18 +57,13 @@ final class MirrorAppends {
     List<RecordBatch> batches = dated.batches();
     long to = from + batches.stream().mapToLong(batch -> batch.lastOffsetDelta() + 1L).sum();
     requireInOrder(from, List.of(), to);
-    if (batches.size() > 1 && !mirror.keepsAges()) {
-      throw NodeFeatures.unsupported("an append of several batches requires feature level 10");
-    }
     var unused = router.routes().topic(mirror.topic());
     ProduceRequest.Builder request = request(mirror, partition, from, join(batches));
-    if (mirror.keepsAges()) {
       request
           .getAgesBuilder()
           .addAllAppendMillis(dated.appendMillis())
           .setFullSegments(dated.fullSegments())
           .setRememberIds(dated.remembersIds());
-    }
     send(request.build(), to);
     return to;
   }

@@ -58,10 +58,6 @@ public final class MirrorInfo {
     };
   }
 
-  /** Returns whether the cluster is at feature level 10, from which copies keep their age. */
-  public boolean keepsAges() {
-    return message.getKeepsAges();
-  }
 
   /** Returns how many offsets of the source were not copied yet. */
   public long lag() {

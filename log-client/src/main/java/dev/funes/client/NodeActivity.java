@@ -20,10 +20,6 @@ public final class NodeActivity {
     return message.getReachable();
   }
 
-  /** True if the node is running a version that reports no activity. */
-  public boolean isUnsupported() {
-    return message.getUnsupported();
-  }
 
   /** The traffic of the node's own clients; null if unknown. */
   public @Nullable ActivityRates rates() {

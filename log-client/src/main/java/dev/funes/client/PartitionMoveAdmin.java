@@ -16,7 +16,7 @@ import java.util.Map;
  *
  * <p>A change returns when it is durable. The cluster then copies one partition at a time, and
  * continues after a node failure. To producers and consumers, a move looks like a change of leader.
- * Changes need ALTER on the cluster, and moves need feature level 12.
+ * Changes need ALTER on the cluster.
  */
 public final class PartitionMoveAdmin {
   private final UnaryCalls calls;
@@ -45,7 +45,7 @@ public final class PartitionMoveAdmin {
             .setPartition(partition.partition())
             .setToRaftGroup(raftGroup));
     return moves(
-        call(ClusterServiceGrpc.getStartPartitionMovesMethod(), request.build()).getMovesList());
+        calls.callSlow(ClusterServiceGrpc.getStartPartitionMovesMethod(), request.build()).getMovesList());
   }
 
   /**
@@ -55,7 +55,7 @@ public final class PartitionMoveAdmin {
    */
   public List<PartitionMove> list() {
     return moves(
-        call(
+        calls.callSlow(
                 ClusterServiceGrpc.getListPartitionMovesMethod(),
                 ListPartitionMovesRequest.getDefaultInstance())
             .getMovesList());
@@ -103,34 +103,24 @@ public final class PartitionMoveAdmin {
   private List<PartitionMove> balance(BalancePartitionsRequest.Builder request) {
     var method = ClusterServiceGrpc.getBalancePartitionsMethod();
     if (request.getDryRun()) {
-      return moves(call(method, request.build()).getMovesList());
+      return moves(calls.callSlow(method, request.build()).getMovesList());
     }
     // A repetition would be rejected because of the moves that the first attempt has started.
     var result = calls.executeOnce(method, request.build());
     if (result.value() == null) {
-      throw explained(result.exception());
+      throw result.exception();
     }
     return moves(result.value().getMovesList());
   }
 
   private List<PartitionMove> cancel(CancelPartitionMovesRequest.Builder request) {
     return moves(
-        call(ClusterServiceGrpc.getCancelPartitionMovesMethod(), request.build()).getMovesList());
+        calls.callSlow(ClusterServiceGrpc.getCancelPartitionMovesMethod(), request.build()).getMovesList());
   }
 
-  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    try {
-      return calls.callSlow(method, request);
-    } catch (FunesException e) {
-      throw explained(e);
-    }
-  }
 
   private static List<PartitionMove> moves(List<PartitionMoveStatus> moves) {
     return moves.stream().map(PartitionMove::new).toList();
   }
 
-  private static FunesException explained(FunesException failure) {
-    return UnaryCalls.explainUnimplemented(failure, "partition moves");
-  }
 }

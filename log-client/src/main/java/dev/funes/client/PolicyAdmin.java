@@ -11,21 +11,19 @@ import java.util.List;
  * once; {@link Admin#assess} tells beforehand. Thread-safe.
  */
 public final class PolicyAdmin {
-  private static final String FEATURE = "policies";
 
-  private final QueueCalls calls;
+  private final UnaryCalls calls;
 
   PolicyAdmin(UnaryCalls calls) {
-    this.calls = new QueueCalls(calls);
+    this.calls = calls;
   }
 
   /** Returns the policies and operator policies, sorted by virtual host, kind and name. */
   public List<Policy> list() {
     return calls
-        .call(
+        .callSlow(
             PolicyServiceGrpc.getListPoliciesMethod(),
-            ListPoliciesRequest.getDefaultInstance(),
-            FEATURE)
+            ListPoliciesRequest.getDefaultInstance())
         .getPoliciesList()
         .stream()
         .map(Policy::new)
@@ -34,7 +32,7 @@ public final class PolicyAdmin {
 
   /** Creates or replaces policies, atomically. */
   public void set(Policy... policies) {
-    calls.call(PolicyServiceGrpc.getChangePoliciesMethod(), setting(List.of(policies)), FEATURE);
+    calls.callSlow(PolicyServiceGrpc.getChangePoliciesMethod(), setting(List.of(policies)));
   }
 
   /** Deletes a policy or an operator policy. Returns false if it does not exist. */
@@ -42,8 +40,7 @@ public final class PolicyAdmin {
     return calls
             .callOnce(
                 PolicyServiceGrpc.getChangePoliciesMethod(),
-                deletion(virtualHost, name, operator),
-                FEATURE)
+                deletion(virtualHost, name, operator))
             .getDeleted()
         > 0;
   }

@@ -71,15 +71,7 @@ final class PositionCalls {
             add(request, partition).setOffset(offset).setCountUntil(to.offset(partition));
           }
         });
-    long records = 0;
-    for (dev.funes.proto.v1.ListedOffset listed : lookUp(request)) {
-      // An older node does not count, and its logs have no gaps.
-      records +=
-          listed.hasRecords()
-              ? listed.getRecords()
-              : Math.max(0, to.offset(partition(listed)) - listed.getOffset());
-    }
-    return records;
+return lookUp(request).stream().mapToLong(dev.funes.proto.v1.ListedOffset::getRecords).sum();
   }
 
   static dev.funes.proto.v1.Isolation message(Isolation isolation) {

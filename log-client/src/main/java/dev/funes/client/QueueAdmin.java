@@ -30,14 +30,13 @@ import java.util.List;
  * effect, because that could affect newer records. They then fail with UNKNOWN_OUTCOME.
  */
 public final class QueueAdmin {
-  private static final int LEASE_LISTS_FEATURE_LEVEL = 18;
 
   private static final int POSITIONS_MAX = 1_000;
 
-  private final QueueCalls calls;
+  private final UnaryCalls calls;
 
   QueueAdmin(UnaryCalls calls) {
-    this.calls = new QueueCalls(calls);
+    this.calls = calls;
   }
 
   /** Creates a queue on the topic of the same name, as {@link #create(NewQueue)} does. */
@@ -52,9 +51,8 @@ public final class QueueAdmin {
    */
   public QueueInfo create(NewQueue queue) {
     CreateQueueRequest request = queue.request;
-    calls.requireSupport(request.getSettings());
     UnaryCalls.Result<CreateQueueResponse> result =
-        calls.execute(QueueServiceGrpc.getCreateQueueMethod(), request);
+        calls.execute(QueueServiceGrpc.getCreateQueueMethod(), request, true);
     if (result.failedWith(ErrorCode.QUEUE_EXISTS) && result.maybeRepeated()) {
       // An earlier attempt, whose response was lost, may have created it.
       QueueInfo existing = describe(request.getName()).summary().info();
@@ -68,7 +66,7 @@ public final class QueueAdmin {
         return existing;
       }
     }
-    return applied(request.getSettings(), QueueCalls.value(result).getQueue());
+    return new QueueInfo( result.get().getQueue());
   }
 
   /**
@@ -77,10 +75,8 @@ public final class QueueAdmin {
    * @throws FunesException INVALID_ARGUMENT
    */
   public QueueInfo alter(String name, QueueSettings settings) {
-    calls.requireSupport(settings.message);
-    return applied(
-        settings.message,
-        calls.call(QueueServiceGrpc.getAlterQueueMethod(), alteration(name, settings)).getQueue());
+    return new QueueInfo(
+        calls.callSlow(QueueServiceGrpc.getAlterQueueMethod(), alteration(name, settings)).getQueue());
   }
 
   static AlterQueueRequest alteration(String name, QueueSettings settings) {
@@ -91,17 +87,6 @@ public final class QueueAdmin {
     return AlterQueueRequest.newBuilder().setName(name).setSettings(changes).build();
   }
 
-  /** No feature level shows whether a node knows discard_expired, so this checks its response. */
-  private static QueueInfo applied(dev.funes.proto.v1.QueueSettings sent, Queue queue) {
-    if (sent.hasDiscardExpired()
-        && sent.getDiscardExpired() != queue.getSettings().getDeadLetters().getDiscardExpired()) {
-      throw NodeFeatures.unsupported(
-          "a node that runs an earlier release applied the request for queue "
-              + queue.getName()
-              + ", except for discard_expired");
-    }
-    return new QueueInfo(queue);
-  }
 
   /**
    * Deletes a queue. Its topic is deleted too, if it was created for the queue and no other queue
@@ -113,9 +98,9 @@ public final class QueueAdmin {
     UnaryCalls.Result<DeleteQueueResponse> result =
         calls.execute(
             QueueServiceGrpc.getDeleteQueueMethod(),
-            DeleteQueueRequest.newBuilder().setName(name).build());
+            DeleteQueueRequest.newBuilder().setName(name).build(), true);
     boolean deletedEarlier = result.failedWith(ErrorCode.UNKNOWN_QUEUE) && result.maybeRepeated();
-    return !deletedEarlier && QueueCalls.value(result).getTopicDeleted();
+    return !deletedEarlier && result.get().getTopicDeleted();
   }
 
   /** Returns the queues that the principal may describe, sorted by name. */
@@ -140,7 +125,7 @@ public final class QueueAdmin {
   private List<QueueSummary> readPages(ListQueuesRequest.Builder request) {
     List<QueueSummary> all = new ArrayList<>();
     while (true) {
-      ListQueuesResponse page = calls.call(QueueServiceGrpc.getListQueuesMethod(), request.build());
+      ListQueuesResponse page = calls.callSlow(QueueServiceGrpc.getListQueuesMethod(), request.build());
       page.getQueuesList().forEach(each -> all.add(new QueueSummary(each)));
       if (!page.getMore() || page.getQueuesCount() == 0) {
         return List.copyOf(all);
@@ -152,7 +137,7 @@ public final class QueueAdmin {
   /** Returns a queue with its figures, partitions and consumers. */
   public QueueDescription describe(String name) {
     return new QueueDescription(
-        calls.call(
+        calls.callSlow(
             QueueServiceGrpc.getDescribeQueueMethod(),
             DescribeQueueRequest.newBuilder().setName(name).setConsumerDetails(true).build()));
   }
@@ -166,22 +151,20 @@ public final class QueueAdmin {
   public PeekPage peek(String name, QueuePosition from, int countMax) {
     var request = PeekQueueRequest.newBuilder().setQueue(name).setFrom(from.toMessage());
     return new PeekPage(
-        calls.call(
+        calls.callSlow(
             QueueServiceGrpc.getPeekQueueMethod(),
-            request.setRecordsMax(countMax).build(),
-            "peek"));
+            request.setRecordsMax(countMax).build()));
   }
 
   /**
-   * Like {@link #peek}, for the records that consumers hold. Requires feature level 18.
+   * Like {@link #peek}, for the records that consumers hold. 
    *
    * @param holder a {@link QueueHolder#id}, or an empty string for all
    */
   public PeekPage leased(String name, String holder, QueuePosition from, int countMax) {
-    calls.requireNode(LEASE_LISTS_FEATURE_LEVEL, "lists of leased records");
     var request = PeekQueueRequest.newBuilder().setQueue(name).setFrom(from.toMessage());
     return new PeekPage(
-        calls.call(
+        calls.callSlow(
             QueueServiceGrpc.getPeekQueueMethod(),
             request.setLeased(true).setHolder(holder).setRecordsMax(countMax).build()));
   }
@@ -194,7 +177,7 @@ public final class QueueAdmin {
    */
   public DeadLetterPage deadLetters(String name, QueuePosition from, int countMax) {
     return new DeadLetterPage(
-        calls.call(
+        calls.callSlow(
             QueueServiceGrpc.getListDeadLettersMethod(),
             ListDeadLettersRequest.newBuilder()
                 .setQueue(name)
@@ -259,8 +242,7 @@ public final class QueueAdmin {
         response =
             calls.callOnce(
                 QueueServiceGrpc.getSendBackMethod(),
-                request.build(),
-                "the redrive of forwarded dead letters");
+                request.build());
       } catch (FunesException e) {
         if (count == 0) {
           throw e;

@@ -35,7 +35,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class QueueConsumer implements AutoCloseable {
   private static final long MAINTAIN_MILLIS_MIN = 10;
   private static final long MAINTAIN_MILLIS_MAX = 250;
-  private static final int SELECTORS_FEATURE_LEVEL = 16;
   private static final Duration POLL_MAX = Duration.ofNanos(Long.MAX_VALUE);
 
   private final String id = "consumer-" + UUID.randomUUID();
@@ -91,9 +90,6 @@ public final class QueueConsumer implements AutoCloseable {
       ClientConfig config, String queue, QueueOptions options, WaitListener waits) {
     QueueConsumer consumer = new QueueConsumer(config, queue, options, waits);
     try {
-      if (!options.selector().isEmpty()) { // An older node would ignore it.
-        NodeFeatures.requireOfCluster(consumer.calls, SELECTORS_FEATURE_LEVEL, "selectors");
-      }
       consumer.start(waits);
       return consumer;
     } catch (RuntimeException e) {

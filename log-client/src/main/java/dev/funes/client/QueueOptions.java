@@ -114,8 +114,7 @@ public final class QueueOptions {
   }
 
   /**
-   * Returns a copy with the given {@link #selector}, such as {@code region = 'eu'}. Requires
-   * feature level 16.
+   * Returns a copy with the given {@link #selector}, such as {@code region = 'eu'}. 
    */
   public QueueOptions withSelector(String condition) {
     return new QueueOptions(prefetch, lease, autoExtend, exclusive, priority, condition.strip());

@@ -10,14 +10,13 @@ import java.util.List;
 /**
  * Creates queues with the state that they had in a backup, as {@code funes topic restore} does. Its
  * arguments are encoded messages of {@code queue_restore.proto}. Obtain it from {@link
- * QueueAdmin#restores}. Requires feature level 19. Thread-safe.
+ * QueueAdmin#restores}. It fails until {@link Admin#upgradeCluster} has enabled it. Thread-safe.
  */
 public final class QueueRestoreAdmin {
-  private static final String FEATURE = "restores of queues";
 
-  private final QueueCalls calls;
+  private final UnaryCalls calls;
 
-  QueueRestoreAdmin(QueueCalls calls) {
+  QueueRestoreAdmin(UnaryCalls calls) {
     this.calls = calls;
   }
 
@@ -30,10 +29,9 @@ public final class QueueRestoreAdmin {
    */
   public long begin(byte[] request) {
     return calls
-        .call(
+        .callSlow(
             QueueRestoreServiceGrpc.getBeginQueueRestoreMethod(),
-            EncodedMessages.parse(BeginQueueRestoreRequest.parser(), request, "request"),
-            FEATURE)
+            EncodedMessages.parse(BeginQueueRestoreRequest.parser(), request, "request"))
         .getRestoreId();
   }
 
@@ -43,14 +41,13 @@ public final class QueueRestoreAdmin {
    * @param page a {@code QueueStatePage}
    */
   public void write(String topic, long restoreId, byte[] page) {
-    calls.call(
+    calls.callSlow(
         QueueRestoreServiceGrpc.getWriteQueueStateMethod(),
         WriteQueueStateRequest.newBuilder()
             .setTopic(topic)
             .setRestoreId(restoreId)
             .setPage(EncodedMessages.parse(QueueStatePage.parser(), page, "page"))
-            .build(),
-        FEATURE);
+            .build());
   }
 
   /**
@@ -60,13 +57,12 @@ public final class QueueRestoreAdmin {
    */
   public List<QueueInfo> finish(String topic, List<Long> restoreIds) {
     return calls
-        .call(
+        .callSlow(
             QueueRestoreServiceGrpc.getFinishQueueRestoresMethod(),
             FinishQueueRestoresRequest.newBuilder()
                 .setTopic(topic)
                 .addAllRestoreIds(restoreIds)
-                .build(),
-            FEATURE)
+                .build())
         .getQueuesList()
         .stream()
         .map(QueueInfo::new)

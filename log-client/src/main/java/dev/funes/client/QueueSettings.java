@@ -62,7 +62,7 @@ public final class QueueSettings {
 
   /**
    * Returns whether the keys of a partition take turns, so that the backlog of one does not delay
-   * the others. The default is false. It cannot be altered, and requires feature level 18.
+   * the others. The default is false. It cannot be altered.
    */
   public @Nullable Boolean fair() {
     return message.hasFair() ? message.getFair() : null;
@@ -136,7 +136,7 @@ public final class QueueSettings {
   /**
    * Returns whether the cluster rejects changes that would drop the queue's records. The default is
    * false. Turning it off takes an alteration that changes nothing else, and the permission {@link
-   * AccessRule.Operation#UNPROTECT}. It requires feature level 18.
+   * AccessRule.Operation#UNPROTECT}.
    */
   public @Nullable Boolean protect() {
     return message.hasProtect() ? message.getProtect() : null;
@@ -205,7 +205,7 @@ public final class QueueSettings {
 
   /**
    * Returns the most records that all consumers together get in a second, up to 1,000,000, or
-   * {@link #UNLIMITED}, the default. 0 pauses the queue. A limit requires feature level 18.
+   * {@link #UNLIMITED}, the default. 0 pauses the queue.
    */
   public @Nullable Integer deliveryRate() {
     return message.hasDeliveryRate() ? message.getDeliveryRate() : null;

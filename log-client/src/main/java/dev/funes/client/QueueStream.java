@@ -206,7 +206,7 @@ final class QueueStream {
     // A token that expired under an open stream may have been renewed since.
     boolean expired = attempt.isOpen && failure.code() == ErrorCode.UNAUTHENTICATED;
     if (!failure.isTransient() && !expired) {
-      end(QueueCalls.explained(failure.exception()));
+      end(failure.exception());
       return;
     }
     if (!failure.fromNode()) {

@@ -49,16 +49,16 @@ public final class Removal {
     return new Removal(request.toBuilder().setDryRun(dryRun));
   }
 
-  RemovalResult fromQueue(QueueCalls calls, String queue) {
+  RemovalResult fromQueue(UnaryCalls calls, String queue) {
     return run(calls, request.toBuilder().setQueue(queue));
   }
 
-  RemovalResult fromExchange(QueueCalls calls, String virtualHost, String exchange) {
+  RemovalResult fromExchange(UnaryCalls calls, String virtualHost, String exchange) {
     return run(calls, request.toBuilder().setVirtualHost(virtualHost).setExchange(exchange));
   }
 
   /** A repeated request could remove a newer message with the same key, so none is repeated. */
-  private static RemovalResult run(QueueCalls calls, RemoveMessagesRequest.Builder request) {
+  private static RemovalResult run(UnaryCalls calls, RemoveMessagesRequest.Builder request) {
     RemovalResult result = RemovalResult.EMPTY;
     do {
       RemoveMessagesResponse page;
@@ -66,8 +66,7 @@ public final class Removal {
         page =
             calls.callOnce(
                 RemovalServiceGrpc.getRemoveMessagesMethod(),
-                request.build(),
-                "the removal of single messages");
+                request.build());
       } catch (FunesException e) {
         throw request.getDryRun() || result.removed() == 0 ? e : interrupted(result, e);
       }

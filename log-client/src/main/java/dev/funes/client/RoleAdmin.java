@@ -21,12 +21,11 @@ import java.util.List;
  * Manages roles. Obtain it from {@link Admin#roles}; it blocks, retries and fails as that class
  * describes. Thread-safe.
  *
- * <p>A change is atomic, requires feature level 18, and is in force on every reachable node when
+ * <p>A change is atomic, and is in force on every reachable node when
  * the method returns. It fails with LIMIT_EXCEEDED at a limit, and with UNKNOWN_ROLE if it needs a
  * role that does not exist. After a lost response, the returned list may lack some changes.
  */
 public final class RoleAdmin {
-  private static final String FEATURE = "roles";
 
   private final UnaryCalls calls;
 
@@ -56,7 +55,7 @@ public final class RoleAdmin {
             result.exception());
       }
     } else if (result.value() == null) {
-      throw UnaryCalls.explainUnimplemented(result.exception(), FEATURE);
+      throw result.exception();
     }
   }
 
@@ -74,7 +73,7 @@ public final class RoleAdmin {
             true);
     if (result.value() == null
         && !(result.failedWith(ErrorCode.UNKNOWN_ROLE) && result.maybeRepeated())) {
-      throw UnaryCalls.explainUnimplemented(result.exception(), FEATURE);
+      throw result.exception();
     }
   }
 
@@ -104,7 +103,7 @@ public final class RoleAdmin {
   /** Returns a role, or throws UNKNOWN_ROLE. */
   public Role describe(String name) {
     DescribeRoleRequest request = DescribeRoleRequest.newBuilder().setName(name).build();
-    return role(call(RoleServiceGrpc.getDescribeRoleMethod(), request).getRole());
+    return role(calls.call(RoleServiceGrpc.getDescribeRoleMethod(), request).getRole());
   }
 
   /** Returns all roles, sorted by name. */
@@ -161,32 +160,17 @@ public final class RoleAdmin {
   }
 
   private List<Role> select(ListRolesRequest.Builder request) {
-    try {
-      return calls
-          .call(RoleServiceGrpc.getListRolesMethod(), request.build())
+    return calls.call(RoleServiceGrpc.getListRolesMethod(), request.build())
           .getRolesList()
           .stream()
           .map(RoleAdmin::role)
           .toList();
-    } catch (FunesException e) {
-      if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-        return List.of(); // A cluster that has an older node cannot have roles.
-      }
-      throw e;
-    }
   }
 
   private AlterRoleResponse alter(AlterRoleRequest.Builder request) {
-    return call(RoleServiceGrpc.getAlterRoleMethod(), request.build());
+    return calls.call(RoleServiceGrpc.getAlterRoleMethod(), request.build());
   }
 
-  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    try {
-      return calls.call(method, request);
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, FEATURE);
-    }
-  }
 
   private static boolean changes(AlterRoleResponse response) {
     return !response.equals(AlterRoleResponse.getDefaultInstance());

@@ -23,14 +23,13 @@ import dev.funes.proto.v1.SetSemanticsRequest;
 import dev.funes.proto.v1.SkipSchemaIdsRequest;
 import dev.funes.record.EncodedPart;
 import dev.funes.record.SchemaHeader;
-import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the schema registry, and converts record values to and from JSON. Obtain it from {@link
- * Admin#schemas}. Thread-safe. Changes require feature level 4.
+ * Admin#schemas}. Thread-safe.
  */
 public final class SchemaAdmin {
   /** The version number that stands for a subject's latest version. */
@@ -49,7 +48,7 @@ public final class SchemaAdmin {
    */
   public RegisteredSchema register(String subject, Schema schema) {
     RegisterSchemaResponse response =
-        call(
+        calls.callSlow(
             SchemaServiceGrpc.getRegisterSchemaMethod(),
             RegisterSchemaRequest.newBuilder()
                 .setSubject(subject)
@@ -67,7 +66,8 @@ public final class SchemaAdmin {
    */
   public RegisteredSchema importSchema(String subject, int version, int id, Schema schema) {
     RegisterSchemaResponse response =
-        call(
+        calls
+            .callSlow(
                 SchemaServiceGrpc.getImportSchemaMethod(),
                 ImportSchemaRequest.newBuilder()
                     .setSubject(subject)
@@ -86,7 +86,7 @@ public final class SchemaAdmin {
    */
   public RegisteredSchema lookUp(String subject, Schema schema, boolean includeDeleted) {
     LookUpSchemaResponse response =
-        call(
+        calls.callSlow(
             SchemaServiceGrpc.getLookUpSchemaMethod(),
             LookUpSchemaRequest.newBuilder()
                 .setSubject(subject)
@@ -116,7 +116,7 @@ public final class SchemaAdmin {
 
   private SchemaCheck check(CheckSchemaRequest.Builder request, String subject, Schema schema) {
     return new SchemaCheck(
-        call(
+        calls.callSlow(
             SchemaServiceGrpc.getCheckSchemaMethod(),
             request.setSubject(subject).setSchema(schema.message()).build()));
   }
@@ -128,7 +128,7 @@ public final class SchemaAdmin {
    */
   public RegisteredSchema get(String subject, int version) {
     GetSubjectVersionResponse response =
-        call(
+        calls.callSlow(
             SchemaServiceGrpc.getGetSubjectVersionMethod(),
             GetSubjectVersionRequest.newBuilder().setSubject(subject).setVersion(version).build());
     return new RegisteredSchema(response.getVersion(), response.getSchema(), false);
@@ -141,7 +141,8 @@ public final class SchemaAdmin {
    */
   public Schema get(int id) {
     return new Schema(
-        call(
+        calls
+            .callSlow(
                 SchemaServiceGrpc.getGetSchemaMethod(),
                 GetSchemaRequest.newBuilder().setId(id).build())
             .getSchema());
@@ -153,7 +154,8 @@ public final class SchemaAdmin {
     ListSubjectsRequest.Builder request =
         ListSubjectsRequest.newBuilder().setIncludeDeleted(includeDeleted);
     while (true) {
-      ListSubjectsResponse page = call(SchemaServiceGrpc.getListSubjectsMethod(), request.build());
+      ListSubjectsResponse page =
+          calls.callSlow(SchemaServiceGrpc.getListSubjectsMethod(), request.build());
       page.getSubjectsList().forEach(each -> all.add(new SubjectInfo(each)));
       if (!page.getMore() || page.getSubjectsCount() == 0) {
         return List.copyOf(all);
@@ -169,7 +171,8 @@ public final class SchemaAdmin {
    */
   public SubjectInfo describe(String subject, boolean includeDeleted) {
     return new SubjectInfo(
-        call(
+        calls
+            .callSlow(
                 SchemaServiceGrpc.getDescribeSubjectMethod(),
                 DescribeSubjectRequest.newBuilder()
                     .setSubject(subject)
@@ -202,7 +205,7 @@ public final class SchemaAdmin {
             SchemaServiceGrpc.getDeleteSchemasMethod(),
             request.setSubject(subject).setPermanent(permanent).build());
     if (result.value() == null) {
-      throw UnaryCalls.explainUnimplemented(result.exception(), "schemas");
+      throw result.exception();
     }
     return List.copyOf(result.value().getVersionsList());
   }
@@ -210,7 +213,8 @@ public final class SchemaAdmin {
   /** Returns the mode that applies to a subject, or the default if the subject is empty. */
   public Compatibility compatibility(String subject) {
     return SchemaMessages.of(
-        call(
+        calls
+            .callSlow(
                 SchemaServiceGrpc.getGetCompatibilityMethod(),
                 GetCompatibilityRequest.newBuilder().setSubject(subject).build())
             .getCompatibility());
@@ -229,21 +233,23 @@ public final class SchemaAdmin {
       request.setCompatibility(SchemaMessages.toProto(mode));
     }
     return SchemaMessages.of(
-        call(SchemaServiceGrpc.getSetCompatibilityMethod(), request.build()).getCompatibility());
+        calls
+            .callSlow(SchemaServiceGrpc.getSetCompatibilityMethod(), request.build())
+            .getCompatibility());
   }
 
   /** Returns the changes that a subject accepts, or the default if the subject is empty. */
   public RegistryMode mode(String subject) {
     return SchemaMessages.of(
-        call(
+        calls
+            .callSlow(
                 SchemaServiceGrpc.getGetRegistryModeMethod(),
                 GetRegistryModeRequest.newBuilder().setSubject(subject).build())
             .getMode());
   }
 
   /**
-   * Sets the changes that a subject accepts, and returns the mode that now applies. Requires
-   * feature level 7.
+   * Sets the changes that a subject accepts, and returns the mode that now applies.
    *
    * @param subject empty for the default
    * @param mode null removes the subject's own mode, or returns the default to READWRITE
@@ -256,7 +262,7 @@ public final class SchemaAdmin {
       request.setMode(SchemaMessages.toProto(mode));
     }
     return SchemaMessages.of(
-        call(SchemaServiceGrpc.getSetRegistryModeMethod(), request.build()).getMode());
+        calls.callSlow(SchemaServiceGrpc.getSetRegistryModeMethod(), request.build()).getMode());
   }
 
   /**
@@ -327,7 +333,7 @@ public final class SchemaAdmin {
    */
   public Semantics semantics(String subject) {
     GetSubjectVersionResponse response =
-        call(
+        calls.callSlow(
             SchemaServiceGrpc.getGetSubjectVersionMethod(),
             GetSubjectVersionRequest.newBuilder()
                 .setSubject(subject)
@@ -360,26 +366,14 @@ public final class SchemaAdmin {
    * @param count 1 to 20,000,000
    */
   public void skipIds(int count) {
-    try {
-      calls.callSlow(
-          SchemaServiceGrpc.getSkipSchemaIdsMethod(),
-          SkipSchemaIdsRequest.newBuilder().setCount(count).build());
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "gaps in schema ids");
-    }
+    calls.callSlow(
+        SchemaServiceGrpc.getSkipSchemaIdsMethod(),
+        SkipSchemaIdsRequest.newBuilder().setCount(count).build());
   }
 
   private ValueConverter converter() {
     return new ValueConverter(
-        request -> call(SchemaServiceGrpc.getEncodeValuesMethod(), request),
-        request -> call(SchemaServiceGrpc.getDecodeValuesMethod(), request));
-  }
-
-  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    try {
-      return calls.callSlow(method, request);
-    } catch (FunesException e) {
-      throw UnaryCalls.explainUnimplemented(e, "schemas");
-    }
+        request -> calls.callSlow(SchemaServiceGrpc.getEncodeValuesMethod(), request),
+        request -> calls.callSlow(SchemaServiceGrpc.getDecodeValuesMethod(), request));
   }
 }

@@ -33,7 +33,7 @@ import java.util.TreeMap;
  * Manages users, access keys, access rules and quotas. Obtain it from {@link Admin#security}; it
  * blocks, retries and fails as that class describes. Thread-safe.
  *
- * <p>A change is atomic, requires feature level 2, and is in force on every reachable node when the
+ * <p>A change is atomic, and is in force on every reachable node when the
  * method returns.
  */
 public final class SecurityAdmin {
@@ -50,22 +50,15 @@ public final class SecurityAdmin {
 
   /**
    * Returns the provider of the cluster's single sign-on. This needs no credentials. The result is
-   * empty if the contacted node has none, or is of an older version.
+   * empty if the contacted node has none.
    */
   public Optional<LoginProvider> loginProvider() {
-    try {
       return Optional.of(
               calls.call(
                   LoginServiceGrpc.getDescribeLoginMethod(),
                   DescribeLoginRequest.getDefaultInstance()))
           .filter(response -> !response.getIssuer().isEmpty())
           .map(LoginProvider::new);
-    } catch (FunesException e) {
-      if (Status.fromThrowable(e).getCode() != Status.Code.UNIMPLEMENTED) {
-        throw e;
-      }
-      return Optional.empty();
-    }
   }
 
   /**
@@ -78,22 +71,8 @@ public final class SecurityAdmin {
    *     does not use TLS
    */
   public void createUser(String name, String password) {
-    UnaryCalls.Result<AlterUserResponse> result =
-        calls.execute(
-            SecurityServiceGrpc.getAlterUserMethod(),
-            withPassword(name, password, UserCondition.USER_CONDITION_ABSENT),
-            true);
-    if (result.failedWith(ErrorCode.USER_EXISTS) && result.maybeRepeated()) {
-      // A node of an earlier release does not recognize a retry by its salt.
-      throw new FunesException(
-          ErrorCode.UNKNOWN_OUTCOME,
-          "user %s exists, but a response was lost, so it may have another password; set it again"
-              .formatted(name),
-          result.exception());
-    }
-    if (result.value() == null) {
-      throw result.exception();
-    }
+    // The node recognizes a retry by its salt.
+    calls.call(SecurityServiceGrpc.getAlterUserMethod(), withPassword(name, password, UserCondition.USER_CONDITION_ABSENT));
   }
 
   /**
@@ -141,7 +120,7 @@ public final class SecurityAdmin {
   }
 
   /**
-   * Creates a key with which AWS clients sign their requests as the user. Requires feature level 4.
+   * Creates a key with which AWS clients sign their requests as the user. 
    *
    * @throws FunesException UNKNOWN_USER; LIMIT_EXCEEDED if the user has 5 keys; INVALID_ARGUMENT if
    *     this client does not use TLS; UNKNOWN_OUTCOME if the response was lost, in which case the

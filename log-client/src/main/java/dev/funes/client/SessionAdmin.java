@@ -34,9 +34,7 @@ public final class SessionAdmin {
             page -> !page.isEmpty(),
             page -> page(virtualHost, page.get(page.size() - 1).getClientId()))
         .flatMap(List::stream)
-        .map(SessionInfo::new)
-        // An older node ignores the virtual host.
-        .filter(each -> each.virtualHost().equals(virtualHost));
+        .map(SessionInfo::new);
   }
 
   /**
@@ -59,13 +57,12 @@ public final class SessionAdmin {
     }
     var result = calls.executeOnce(SessionServiceGrpc.getDeleteSessionMethod(), request.build());
     if (result.value() == null) {
-      throw explained(result.exception());
+      throw result.exception();
     }
     return result.value().getDeleted();
   }
 
   private List<SessionSummary> page(String virtualHost, String after) {
-    try {
       return calls
           .callSlow(
               SessionServiceGrpc.getListSessionsMethod(),
@@ -74,12 +71,6 @@ public final class SessionAdmin {
                   .setAfterClientId(after)
                   .build())
           .getSessionsList();
-    } catch (FunesException e) {
-      throw explained(e);
-    }
   }
 
-  private static FunesException explained(FunesException failure) {
-    return UnaryCalls.explainUnimplemented(failure, "MQTT sessions");
-  }
 }

@@ -28,8 +28,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
   /**
    * Creates a topic with a cleanup policy or compaction settings.
    *
-   * @throws FunesException as {@link #createTopic(String, int, TopicSettings)} does; also
-   *     INVALID_ARGUMENT if {@code cleanup} has a value and the cluster is below feature level 3
+   * @throws FunesException as {@link #createTopic(String, int, TopicSettings)} does
    */
   public TopicInfo createTopic(
       String name, int partitionCount, TopicSettings settings, CleanupSettings cleanup) {
@@ -39,8 +38,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
   /**
    * Creates a topic that accepts only values that match a subject.
    *
-   * @throws FunesException as the other overloads do; also if the subject does not exist, or if the
-   *     cluster is below feature level 4
+   * @throws FunesException as the other overloads do; also if the subject does not exist
    */
   public TopicInfo createTopic(
       String name,
@@ -55,8 +53,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * Creates a topic that may keep its old segments in the object store only.
    *
    * @throws FunesException as the other overloads do; also INVALID_ARGUMENT if {@code local} has a
-   *     limit and the topic is compacted, the cluster has no object store, or it is below feature
-   *     level 5
+   *     limit and the topic is compacted, or the cluster has no object store
    */
   public TopicInfo createTopic(
       String name,
@@ -72,8 +69,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
   /**
    * Creates a topic that may store a resent record once.
    *
-   * @throws FunesException as the other overloads do; also INVALID_ARGUMENT if {@code
-   *     deduplication} has a value and the cluster is below feature level 18
+   * @throws FunesException as the other overloads do
    */
   public TopicInfo createTopic(
       String name,
@@ -124,8 +120,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * Changes a topic's settings and cleanup settings atomically. Null values are left unchanged. A
    * policy with retention applies the topic's retention settings at once, also their defaults.
    *
-   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid value, or if {@code
-   *     cleanup} has a value and the cluster is below feature level 3
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid value
    */
   public TopicInfo alterTopic(String name, TopicSettings settings, CleanupSettings cleanup) {
     return alterTopic(name, settings, cleanup, TopicSchema.UNCHANGED);
@@ -142,7 +137,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * the local retention.
    *
    * @throws FunesException also INVALID_ARGUMENT if {@code local} has a limit and the topic is
-   *     compacted, the cluster has no object store, or it is below feature level 5
+   *     compacted, or the cluster has no object store
    */
   public TopicInfo alterTopic(
       String name,
@@ -155,9 +150,6 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
 
   /**
    * Also changes the deduplication.
-   *
-   * @throws FunesException also INVALID_ARGUMENT if {@code deduplication} has a value and the
-   *     cluster is below feature level 18
    */
   public TopicInfo alterTopic(
       String name,
@@ -173,8 +165,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    * Changes a topic's configs atomically and returns the updated topic. Configs have Kafka's names.
    *
    * @param delete the configs that return to their defaults
-   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid name or value, or if the
-   *     cluster is below feature level 1
+   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT for an invalid name or value
    */
   public TopicInfo alterTopicConfigs(
       String name, Map<String, String> set, Collection<String> delete) {
@@ -184,7 +175,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
   /**
    * Makes the cluster reject every deletion, trim and setting that would drop the topic's records.
    *
-   * @throws FunesException UNKNOWN_TOPIC; INVALID_ARGUMENT if the cluster is below feature level 18
+   * @throws FunesException UNKNOWN_TOPIC
    */
   public TopicInfo protectTopic(String name) {
     return alterTopicConfigs(name, Map.of(TopicInfo.PROTECT_CONFIG, "true"), List.of());
@@ -206,8 +197,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    *
    * @param partitionCount the new total
    * @throws FunesException UNKNOWN_TOPIC; LIMIT_EXCEEDED; INVALID_ARGUMENT if the count is not
-   *     greater than the current one, if the topic is a mirror, or if the cluster is below feature
-   *     level 1
+   *     greater than the current one, or if the topic is a mirror
    */
   public TopicInfo addPartitions(String name, int partitionCount) {
     return parts.topics.addPartitions(name, partitionCount, /* mirrorTopicId= */ 0);

@@ -20,9 +20,6 @@ import java.util.Map;
 
 /** The {@link Admin} requests for topics. Thread-safe; calls block. */
 final class TopicCalls {
-  private static final int COMPACTION_FEATURE_LEVEL = 3;
-  private static final int SCHEMAS_FEATURE_LEVEL = 4;
-  private static final int TIERING_FEATURE_LEVEL = 5;
 
   private final UnaryCalls calls;
 
@@ -44,30 +41,21 @@ final class TopicCalls {
             .setPartitionCount(partitionCount)
             .setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      NodeFeatures.require(calls, COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
     }
     if (!schema.equals(TopicSchema.NONE) && !schema.equals(TopicSchema.UNCHANGED)) {
-      NodeFeatures.require(calls, SCHEMAS_FEATURE_LEVEL, "schemas");
       request.setSchema(SchemaMessages.toProto(schema));
     }
     if (!local.equals(LocalRetention.DEFAULTS)) {
-      NodeFeatures.require(calls, TIERING_FEATURE_LEVEL, "tiered storage");
       request.setLocalRetention(local.toProto());
     }
     if (!deduplication.equals(Deduplication.DEFAULTS)) {
-      NodeFeatures.require(calls, Deduplication.FEATURE_LEVEL, "deduplication");
       request.setDeduplication(deduplication.message);
     }
     UnaryCalls.Result<CreateTopicResponse> result =
         calls.execute(TopicServiceGrpc.getCreateTopicMethod(), request.build(), true);
     if (result.value() != null) {
-      return changed(
-          result.value().getTopic(),
-          request.hasCleanup(),
-          request.getSchema().getSubject(),
-          request.hasLocalRetention(),
-          request.hasDeduplication());
+      return FromProto.topic(result.value().getTopic());
     }
     if (result.failedWith(ErrorCode.TOPIC_EXISTS) && result.maybeRepeated()) {
       // An earlier attempt, whose response was lost, probably created it.
@@ -116,62 +104,20 @@ final class TopicCalls {
     AlterTopicRequest.Builder request =
         AlterTopicRequest.newBuilder().setName(name).setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
-      NodeFeatures.require(calls, COMPACTION_FEATURE_LEVEL, "compaction");
       request.setCleanup(CleanupMessages.toProto(cleanup));
     }
     if (!schema.equals(TopicSchema.UNCHANGED)) {
-      NodeFeatures.require(calls, SCHEMAS_FEATURE_LEVEL, "schemas");
       request.setSchema(SchemaMessages.toProto(schema));
     }
     if (!local.equals(LocalRetention.DEFAULTS)) {
-      NodeFeatures.require(calls, TIERING_FEATURE_LEVEL, "tiered storage");
       request.setLocalRetention(local.toProto());
     }
     if (!deduplication.equals(Deduplication.DEFAULTS)) {
-      NodeFeatures.require(calls, Deduplication.FEATURE_LEVEL, "deduplication");
       request.setDeduplication(deduplication.message);
     }
-    return changed(
-        calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic(),
-        request.hasCleanup(),
-        request.getSchema().getSubject(),
-        request.hasLocalRetention(),
-        request.hasDeduplication());
+    return FromProto.topic(calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic());
   }
 
-  /** The request may have reached another node than the one that {@link NodeFeatures} asked. */
-  private static TopicInfo changed(
-      Topic topic,
-      boolean sentCleanup,
-      String sentSubject,
-      boolean sentLocal,
-      boolean sentDeduplication) {
-    if (sentDeduplication && !topic.hasDeduplication()) {
-      throw NodeFeatures.unsupported(
-          "a node that runs a release without deduplication applied the request for topic "
-              + topic.getName()
-              + ", except for the deduplication");
-    }
-    if (!sentSubject.isEmpty() && !topic.hasSchema()) {
-      throw NodeFeatures.unsupported(
-          "a node that runs a release without schemas applied the request for topic "
-              + topic.getName()
-              + ", except for the schema");
-    }
-    if (sentLocal && !topic.hasLocalRetention()) {
-      throw NodeFeatures.unsupported(
-          "a node that runs a release without tiered storage applied the request for topic "
-              + topic.getName()
-              + ", except for the local retention");
-    }
-    if (sentCleanup && !topic.hasCleanup()) {
-      throw NodeFeatures.unsupported(
-          "a node that runs a release without compaction applied the request for topic "
-              + topic.getName()
-              + ", except for the cleanup settings");
-    }
-    return FromProto.topic(topic);
-  }
 
   TopicInfo alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
     return FromProto.topic(

@@ -52,7 +52,7 @@ public final class TransactionAdmin {
     List<TransactionInfo> all = new ArrayList<>();
     while (true) {
       ListTransactionsResponse page =
-          call(TransactionServiceGrpc.getListTransactionsMethod(), request.build());
+          calls.call(TransactionServiceGrpc.getListTransactionsMethod(), request.build());
       page.getTransactionsList().forEach(each -> all.add(new TransactionInfo(each)));
       if (!page.getTruncated() || page.getTransactionsCount() == 0) {
         return List.copyOf(all);
@@ -68,7 +68,7 @@ public final class TransactionAdmin {
    */
   public TransactionDetails describe(String transactionalId) {
     return new TransactionDetails(
-        call(
+        calls.call(
             TransactionServiceGrpc.getDescribeTransactionMethod(),
             DescribeTransactionRequest.newBuilder().setTransactionalId(transactionalId).build()));
   }
@@ -110,14 +110,7 @@ public final class TransactionAdmin {
             .setNumber(number)
             .build();
     return new TransactionInfo(
-        call(TransactionServiceGrpc.getAbortTransactionMethod(), request).getTransaction());
+        calls.call(TransactionServiceGrpc.getAbortTransactionMethod(), request).getTransaction());
   }
 
-  private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
-    try {
-      return calls.call(method, request);
-    } catch (FunesException e) {
-      throw TransactionCalls.explained(e);
-    }
-  }
 }

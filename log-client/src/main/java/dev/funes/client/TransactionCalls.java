@@ -96,7 +96,7 @@ final class TransactionCalls {
                 .build(),
             retryFor);
     if (result.value() == null) {
-      throw UnaryCalls.explainUnimplemented(result.exception(), "acknowledgements in transactions");
+      throw result.exception();
     }
     return result.value();
   }
@@ -146,8 +146,4 @@ final class TransactionCalls {
     }
   }
 
-  /** Replaces gRPC's error for an unknown method with one that names the cause. */
-  static FunesException explained(FunesException failure) {
-    return UnaryCalls.explainUnimplemented(failure, "transactions");
-  }
 }

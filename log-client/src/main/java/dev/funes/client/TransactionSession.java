@@ -45,7 +45,7 @@ final class TransactionSession {
     UnaryCalls.Result<InitTransactionsResponse> result = calls.init(null, Duration.ZERO);
     InitTransactionsResponse response = result.value();
     if (response == null) {
-      throw TransactionCalls.explained(result.exception());
+      throw result.exception();
     }
     this.identity = calls.identity(response.getProducer());
     this.batchBytesMax = response.getBatchBytesMax();

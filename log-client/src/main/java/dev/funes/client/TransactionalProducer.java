@@ -30,7 +30,7 @@ public final class TransactionalProducer implements AutoCloseable {
   public static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(60);
 
   /**
-   * The longest transaction timeout that every release accepts by default: 15 minutes. A node's
+   * The longest transaction timeout that a node accepts by default: 15 minutes. A node's
    * {@code transaction-timeout-millis-max}, one hour by default, is the actual limit.
    */
   public static final Duration TIMEOUT_MAX = Duration.ofMinutes(15);
@@ -61,8 +61,7 @@ public final class TransactionalProducer implements AutoCloseable {
    * @param timeout how long a transaction may stay open after its first write before the cluster
    *     aborts it, from 1 millisecond to the node's {@code transaction-timeout-millis-max}
    * @throws IllegalArgumentException if the timeout is out of range
-   * @throws FunesException INVALID_ARGUMENT if the id is invalid, or the cluster is below feature
-   *     level 3; PERMISSION_DENIED without WRITE on the id
+   * @throws FunesException INVALID_ARGUMENT if the id is invalid; PERMISSION_DENIED without WRITE on the id
    */
   public static TransactionalProducer open(
       ClientConfig config, String transactionalId, Duration timeout) {

@@ -58,6 +58,14 @@ final class UnaryCalls {
       return failure != null && failure.code() == code;
     }
 
+    /** Returns the response, or throws the error. */
+    A get() {
+      if (value == null) {
+        throw exception();
+      }
+      return value;
+    }
+
     FunesException exception() {
       if (failure == null) {
         throw new IllegalStateException("the call did not fail");
@@ -78,12 +86,12 @@ final class UnaryCalls {
    */
   <Q, A> A callUntil(
       MethodDescriptor<Q, A> method, Q request, Function<A, Optional<CallFailure>> findTransient) {
-    return value(execute(method, request, true, ATTEMPTS_IN_TIMEOUT, findTransient));
+    return execute(method, request, true, ATTEMPTS_IN_TIMEOUT, findTransient).get();
   }
 
   /** Like {@link #call}, with longer attempts for a node that itself waits for other nodes. */
   <Q, A> A callSlow(MethodDescriptor<Q, A> method, Q request) {
-    return value(execute(method, request, true, 2, result -> Optional.empty()));
+    return execute(method, request, true, 2, result -> Optional.empty()).get();
   }
 
   DescribeClusterResponse describeCluster() {
@@ -101,18 +109,17 @@ final class UnaryCalls {
         (int)
             Math.max(
                 1, Math.min(timeout.toMillis() / STATUS_ATTEMPT_MILLIS_MIN, ATTEMPTS_IN_TIMEOUT));
-    return value(execute(method, request, true, attempts, result -> Optional.empty()));
+    return execute(method, request, true, attempts, result -> Optional.empty()).get();
   }
 
-  private static <A> A value(Result<A> result) {
-    if (result.value() == null) {
-      throw result.exception();
-    }
-    return result.value();
-  }
 
   <Q, A> Result<A> execute(MethodDescriptor<Q, A> method, Q request, boolean repeatable) {
     return execute(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, result -> Optional.empty());
+  }
+
+  /** Like {@link #executeOnce}, but throws the error. */
+  <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
+    return executeOnce(method, request).get();
   }
 
   /** Sends a slow, non-idempotent request. An attempt that may have been applied is not retried. */
@@ -308,16 +315,6 @@ final class UnaryCalls {
         last.cause());
   }
 
-  /** Replaces gRPC's error for an unknown method with one that names the missing feature. */
-  static FunesException explainUnimplemented(FunesException failure, String feature) {
-    return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-        ? new FunesException(
-            ErrorCode.INVALID_ARGUMENT,
-            "the node runs an older version of Funes without %s; upgrade every node, and then raise the feature level"
-                .formatted(feature),
-            failure)
-        : failure;
-  }
 
   static FunesException unreachable(Set<ServerAddress> tried, CallFailure last) {
     return new FunesException(

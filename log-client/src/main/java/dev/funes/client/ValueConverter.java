@@ -20,10 +20,6 @@ record ValueConverter(
   private static final int REQUEST_VALUES_MAX = 1_000;
   private static final int REQUEST_BYTES_MAX = 1024 * 1024;
 
-  private static final ConvertedValue OLD_NODE =
-      new ConvertedValue(
-          DecodedValue.newBuilder().setProblem("the node cannot convert keys; upgrade it").build());
-
   /** The origins are empty, or parallel to the documents. */
   List<ConvertedValue> encode(
       String topic, boolean keys, String message, List<byte[]> documents, List<String> origins) {
@@ -44,7 +40,7 @@ record ValueConverter(
           documents.subList(from, to).forEach(each -> request.addValues(ByteString.copyFrom(each)));
           EncodeValuesResponse response = encoder.apply(request.build());
           return response.getValuesList().stream()
-              .map(each -> response.getKeys() != keys ? OLD_NODE : new ConvertedValue(each))
+              .map(ConvertedValue::new)
               .toList();
         });
   }
@@ -62,7 +58,7 @@ record ValueConverter(
           }
           DecodeValuesResponse response = decoder.apply(request.build());
           return response.getValuesList().stream()
-              .map(each -> response.getKeys() != keys ? OLD_NODE : new ConvertedValue(each))
+              .map(ConvertedValue::new)
               .toList();
         });
   }

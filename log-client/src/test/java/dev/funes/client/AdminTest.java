@@ -54,17 +54,6 @@ class AdminTest {
     }
   }
 
-  @Test
-  void createsNoCompactedTopicOnANodeThatWouldIgnoreThePolicy() {
-    CleanupSettings compact = CleanupSettings.of(CleanupPolicy.COMPACT);
-    try (Admin admin = Admin.open(cluster.config().build())) {
-      assertThatExceptionOfType(FunesException.class)
-          .isThrownBy(() -> admin.createTopic("prices", 1, TopicSettings.DEFAULTS, compact))
-          .withMessageContaining("runs a release without compaction")
-          .satisfies(e -> assertThat(e.field()).isEqualTo("feature_level"));
-      assertThat(cluster.topics).isEmpty();
-    }
-  }
 
   @Test
   void waitsOutAnElection() {

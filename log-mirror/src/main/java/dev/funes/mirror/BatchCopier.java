@@ -48,12 +48,7 @@ final class BatchCopier {
   private Compression builderCodec = Compression.NONE;
   private long builderMillis;
 
-  /**
-   * @param rebuildsAll true if the destination takes one batch at a time, so that small ones must
-   *     be merged
-   */
-  BatchCopier(Destination destination, long end, boolean rebuildsAll) {
-    this(destination, end, rebuildsAll, REBUILT_BYTES_MAX);
+  BatchCopier(Destination destination, long end) { this(destination, end, /* rebuildsAll= */ false, REBUILT_BYTES_MAX);
   }
 
   private BatchCopier(Destination destination, long end, boolean rebuildsAll, int rebuiltBytesMax) {

@@ -27,7 +27,7 @@ final class FetchedBatches {
    *
    * @param agesByTimestamp true if the source counts ages from the timestamps of records, as Kafka
    *     does
-   * @throws KafkaException if the first batch is corrupt
+   * @throws KafkaException if the first batch is corrupt, or another source reports no age for its records
    */
   static List<SourceBatch> of(PartitionData data, boolean agesByTimestamp) {
     MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(data);
@@ -52,6 +52,10 @@ final class FetchedBatches {
       if (batches.isEmpty()) {
         throw e;
       }
+    }
+    if (!agesByTimestamp && reported < 0 && batches.stream().anyMatch(SourceBatch::hasRecords)) {
+      throw new KafkaException(
+          "it runs a version of Funes that does not report the age of its records; upgrade it");
     }
     inheritTimes(batches.reversed());
     inheritTimes(batches);

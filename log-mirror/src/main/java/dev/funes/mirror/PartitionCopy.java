@@ -70,7 +70,7 @@ final class PartitionCopy {
                   mirror, partition.partition(), from, origin.dated(copies, appendMillis));
           copies.forEach(each -> counter.add(each.recordCount(), each.sizeBytes()));
         };
-    new BatchCopier(destination, end, /* rebuildsAll= */ !mirror.keepsAges()).copy(batches, limit);
+    new BatchCopier(destination, end).copy(batches, limit);
   }
 
   void fail(KafkaException failure) {

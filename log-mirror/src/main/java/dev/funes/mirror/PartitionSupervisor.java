@@ -77,10 +77,6 @@ final class PartitionSupervisor {
 
   private MirrorInfo update(
       MirrorInfo mirror, List<PartitionState> partitions, List<PartitionState> healthy) {
-    if (!mirror.keepsAges()) {
-      notices.note(
-          "below feature level 10, copied records do not keep their age; see 'funes cluster upgrade'");
-    }
     List<String> errors = new ArrayList<>();
     for (PartitionState state : partitions) {
       String error = update(state);

@@ -23,6 +23,8 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import dev.funes.record.MirroredBatches;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +44,7 @@ class BatchCopierTest {
   void batchesKeepTheirBytesAndShareAnAppend(CompressionType codec) {
     MemoryRecords first = batch(2, codec, 0, 5, 7);
 
-    copier(0, false).copy(fetched(first, batch(2, codec, 2, 9)), Long.MAX_VALUE);
+    copier(0).copy(fetched(first, batch(2, codec, 2, 9)), Long.MAX_VALUE);
 
     assertThat(stored.getFirst().bytes()).isEqualTo(first.buffer());
     assertThat(times).containsExactly(7L, 9L);
@@ -60,11 +62,24 @@ class BatchCopierTest {
             .setAbortedTransactions(
                 List.of(new AbortedTransaction().setProducerId(7).setFirstOffset(0)));
 
-    copier(0, false).copy(FetchedBatches.of(data, true), Long.MAX_VALUE);
+    copier(0).copy(FetchedBatches.of(data, true), Long.MAX_VALUE);
 
     assertThat(offsets()).containsExactly(2L);
     assertThat(stored).map(RecordBatch::nextOffset).containsExactly(2L, 3L, 4L);
     assertThat(times).containsExactly(50L, 50L, 60L);
+  }
+
+  @Test
+  void aFunesSourceMustReportTheAgeOfItsRecords() {
+    var data = response(batch(2, CompressionType.NONE, 0, 1));
+    assertThatThrownBy(() -> FetchedBatches.of(data, /* agesByTimestamp= */ false))
+        .hasMessageContaining("does not report the age");
+
+    byte[] millis = ByteBuffer.allocate(Long.BYTES).putLong(42).array();
+    data.unknownTaggedFields().add(new RawTaggedField(MirroredBatches.APPEND_TIME_TAG, millis));
+    assertThat(FetchedBatches.of(data, /* agesByTimestamp= */ false))
+        .map(SourceBatch::appendMillis)
+        .containsExactly(42L);
   }
 
   @Test
@@ -78,7 +93,7 @@ class BatchCopierTest {
     builder.appendWithOffset((1L << 32) + 3, new SimpleRecord(1, VALUE));
     builder.overrideLastOffset((1L << 32) + 9);
 
-    copier(0, false).copy(fetched(builder.build()), Long.MAX_VALUE);
+    copier(0).copy(fetched(builder.build()), Long.MAX_VALUE);
 
     assertThat(offsets()).containsExactly((1L << 32) + 3);
     assertThat(stored.getLast().nextOffset()).isEqualTo((1L << 32) + 10);
@@ -87,28 +102,18 @@ class BatchCopierTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void aPartOfABatchIsRebuiltInItsCodec(int format) {
-    copier(11, false).copy(fetched(batch(format, CompressionType.GZIP, 10, 1, 2, 3, 4)), 13);
+    copier(11).copy(fetched(batch(format, CompressionType.GZIP, 10, 1, 2, 3, 4)), 13);
 
     assertThat(offsets()).containsExactly(11L, 12L);
     assertThat(stored).map(each -> each.compression().lowerCaseName()).containsExactly("gzip");
   }
 
-  @Test
-  void smallBatchesAreMergedForAClusterThatTakesOneAtATime() {
-    copier(0, true)
-        .copy(
-            fetched(batch(2, CompressionType.ZSTD, 0, 1), batch(2, CompressionType.ZSTD, 5, 1)),
-            Long.MAX_VALUE);
-
-    assertThat(offsets()).containsExactly(0L, 5L);
-    assertThat(stored).map(each -> each.compression().lowerCaseName()).containsExactly("zstd");
-  }
 
   @Test
   void aBatchThatExpandsBeyondTheLimitOfTheNodeIsSplit() {
     validator = new BatchValidator(1000, 1000, 2000);
 
-    copier(0, false)
+    copier(0)
         .copy(
             fetched(
                 batch(2, CompressionType.ZSTD, 0, 1),
@@ -127,7 +132,7 @@ class BatchCopierTest {
                 new SimpleRecord(VALUE),
                 new SimpleRecord(new byte[RecordBatch.BYTES_MAX])));
 
-    assertThatThrownBy(() -> copier(0, false).copy(batches, Long.MAX_VALUE))
+    assertThatThrownBy(() -> copier(0).copy(batches, Long.MAX_VALUE))
         .hasMessageContainingAll("offset 1", "the limit is " + RecordBatch.BYTES_MAX);
     assertThat(offsets()).containsExactly(0L);
   }
@@ -155,8 +160,8 @@ class BatchCopierTest {
     assertThatThrownBy(() -> fetched(corrupt)).hasMessageContaining("corrupt");
   }
 
-  private BatchCopier copier(long end, boolean rebuildsAll) {
-    return new BatchCopier(this::append, end, rebuildsAll);
+  private BatchCopier copier(long end) {
+    return new BatchCopier(this::append, end);
   }
 
   private void append(long from, List<RecordBatch> batches, List<Long> appendMillis) {

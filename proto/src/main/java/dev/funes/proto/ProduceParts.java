@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /** Sends the requests of a Produce stream, a large batch in parts. */
 public final class ProduceParts {
-  /** Nodes of every release accept a batch of this size in one request. */
+  /** A node accepts a batch of this size in one request. */
   private static final int WHOLE_BYTES_MAX = 4 << 20;
 
   private static final int PART_BYTES = 512 << 10;

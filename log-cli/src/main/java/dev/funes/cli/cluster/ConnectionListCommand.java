@@ -59,7 +59,7 @@ final class ConnectionListCommand implements Callable<Integer> {
       }
       for (int missing : list.missingNodes()) {
         err.println(
-            "node " + missing + " is not listed: it did not respond, or runs an older version");
+            "node " + missing + " is not listed: it did not respond");
       }
     }
     return ExitCode.OK;

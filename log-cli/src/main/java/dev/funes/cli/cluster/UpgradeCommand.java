@@ -77,13 +77,13 @@ final class UpgradeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  /** An old node that gets the call would find nothing to raise, or not know the call at all. */
+  /** If a node that is not upgraded yet got the call, it would find nothing to raise. */
   private static void requireUpgradedNodes(ClusterDescription cluster) {
     int newest =
         cluster.nodes().stream().mapToInt(node -> node.supportedFeatureLevel()).max().orElse(0);
     List<Integer> old =
         cluster.nodes().stream()
-            .filter(node -> node.reachable() && node.supportedFeatureLevel() < Math.max(1, newest))
+            .filter(node -> node.reachable() && node.supportedFeatureLevel() < newest)
             .map(node -> node.address().nodeId())
             .toList();
     if (!old.isEmpty()) {

@@ -54,18 +54,12 @@ public final class ImpactPrinter {
     }
     print(impact, out);
     out.println(
-        impact.isAssessed() && !impact.risksDataLoss()
-            ? "dry run: no records would be deleted"
-            : "dry run: nothing was changed");
+        impact.risksDataLoss() ? "dry run: nothing was changed" : "dry run: no records would be deleted");
     out.flush();
   }
 
-  /** Writes the field {@code impact}, which is null if the node is too old to compute it. */
+  /** Writes the field {@code impact}. */
   public static void write(Impact impact, JsonGenerator json) throws IOException {
-    if (!impact.isAssessed()) {
-      json.writeNullField("impact");
-      return;
-    }
     json.writeObjectFieldStart("impact");
     json.writeBooleanField("incomplete", impact.isIncomplete());
     array("losses", impact.losses(), json, each -> _ -> writeLoss(each, json));

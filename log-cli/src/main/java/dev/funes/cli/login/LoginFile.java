@@ -35,8 +35,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file with the login of one profile. It is apart from the profiles, which earlier versions
- * must still be able to read. Errors never quote it. Thread-safe.
+ * The file with the login of one profile.  Errors never quote it. Thread-safe.
  */
 final class LoginFile {
   private static final int BYTES_MAX = 4 << 20;

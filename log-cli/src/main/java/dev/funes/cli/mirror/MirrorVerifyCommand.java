@@ -106,7 +106,7 @@ final class MirrorVerifyCommand implements Callable<Integer> {
     json.writeNumberField("to", result.to());
     json.writeNumberField("equal", result.equal());
     json.writeNumberField("lag", result.lag());
-    json.writeNumberField("unchecked", 0); // Kept for existing scripts.
+    json.writeNumberField("unchecked", 0); // Every record is compared.
     json.writeStringField("difference", result.difference());
   }
 

@@ -148,23 +148,8 @@ final class PromoteCommand implements Callable<Integer> {
       List<String> topics = mirrors.stream().map(MirrorInfo::topic).toList();
       Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
       dataLoss.check(impact, spec.commandLine().getErr());
-      if (!impact.isAssessed() && !dataLoss.isAllowed()) {
-        topics.forEach(this::requireNoSizeLimit);
-      }
     }
 
-    /**
-     * On an older node, records age from their copy, but may take more space than in the source.
-     */
-    private void requireNoSizeLimit(String topic) {
-      if (!admin.topic(topic).configs().getOrDefault("retention.bytes", "-1").startsWith("-")) {
-        throw new CommandFailure(
-            ExitCode.USAGE,
-            "no topic was promoted, because this node cannot tell what retention.bytes would delete from topic "
-                + topic
-                + "; upgrade the cluster, or add --allow-data-loss");
-      }
-    }
 
     @Override
     public void promoted(String topic) {

@@ -34,7 +34,7 @@ final class CopyId {
             filter,
             until == null ? "" : until);
     if (isolation != Isolation.READ_COMMITTED) {
-      all += "\0" + isolation; // The default keeps the ids of copies that an earlier version began.
+      all += "\0" + isolation; // Stored ids of copies leave out the default.
     }
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(all.getBytes(UTF_8));

@@ -96,10 +96,7 @@ final class RecordSchemas {
     Schema file = parse(name.writerId());
     Schema writer = name.message().isEmpty() ? file : file.message(name.message());
     Schema reader = writer;
-    if (currentId == 0 && isBinary(writer)) {
-      warnings.add(
-          "the node is too old to name the latest version, so each record is read with its own schema");
-    } else if (currentId != 0 && currentId != name.writerId()) {
+    if (currentId != name.writerId()) {
       reader = Objects.requireNonNullElse(parse(currentId).counterpart(writer), writer);
       reader.problemsReading(writer).stream()
           .limit(warnings.size() < WARNINGS_MAX ? 1 : 0)

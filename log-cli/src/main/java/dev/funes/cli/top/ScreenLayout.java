@@ -82,7 +82,7 @@ final class ScreenLayout {
       lines.add(new Line(Terminal.printable(staleness), Style.WARNING));
     }
     List<NodeActivity> nodes = activity.nodes();
-    long up = nodes.stream().filter(node -> node.isReachable() || node.isUnsupported()).count();
+    long up = nodes.stream().filter(NodeActivity::isReachable).count();
     String title =
         TimeFormat.printTimestamp(activity.timeMillis() / 1_000 * 1_000)
             + (nodes.isEmpty() ? "" : "   nodes up: " + up + " of " + nodes.size())

@@ -99,9 +99,6 @@ final class TopTables {
   }
 
   private static String state(NodeActivity node) {
-    if (node.isUnsupported()) {
-      return "old version";
-    }
     return node.isReachable() ? "up" : "DOWN";
   }
 }
