@@ -2,7 +2,6 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.ClockServiceGrpc;
 import dev.funes.proto.v1.ReadClockRequest;
-import io.grpc.Status;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +35,7 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
 
   /** Like {@link #open(ClientConfig)}, and reports what the client is waiting for. */
   public static Admin open(ClientConfig config, WaitListener waits) {
-    return new Admin(new NodeConnections(config.servers(), System::nanoTime, waits), config, true);
+    return new Admin(new NodeConnections(config, System::nanoTime, waits), config, true);
   }
 
   /** Creates an admin client on the connections of a producer or consumer, which closes them. */
@@ -90,11 +89,11 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
    * compute what to trim or skip.
    */
   public Instant clusterTime() {
-      return Instant.ofEpochMilli(
-          parts
-              .lookups
-              .call(ClockServiceGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance())
-              .getExpiryTimeMillis());
+    return Instant.ofEpochMilli(
+        parts
+            .lookups
+            .call(ClockServiceGrpc.getReadClockMethod(), ReadClockRequest.getDefaultInstance())
+            .getExpiryTimeMillis());
   }
 
   /** Explains lag and unavailability, and checks the nodes. */

@@ -3,7 +3,6 @@ package dev.funes.client;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.proto.v1.Error;
-import dev.funes.record.RecordBatch;
 import io.grpc.Status;
 import io.grpc.protobuf.StatusProto;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -43,7 +42,6 @@ record CallFailure(
         null);
   }
 
-
   /** Returns the failure for a request without a response, whose outcome is unknown. */
   static CallFailure lost(String message) {
     return new CallFailure(ErrorCode.UNREACHABLE, message, "", 0, false, false, 0, null, null);
@@ -81,7 +79,8 @@ record CallFailure(
           // A peer that is not a Funes node also causes UNKNOWN.
           case UNAVAILABLE, UNKNOWN, CANCELLED, ABORTED -> ErrorCode.UNREACHABLE;
           case DEADLINE_EXCEEDED -> ErrorCode.TIMEOUT;
-          case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION, UNIMPLEMENTED -> ErrorCode.INVALID_ARGUMENT;
+          case INVALID_ARGUMENT, OUT_OF_RANGE, FAILED_PRECONDITION, UNIMPLEMENTED ->
+              ErrorCode.INVALID_ARGUMENT;
           case RESOURCE_EXHAUSTED -> ErrorCode.LIMIT_EXCEEDED;
           case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
           case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
  * Settings shared by all clients. Immutable; create one with {@link #builder()}. The methods of
  * {@link Builder} describe each setting with its default and range.
  *
- * @param servers the bootstrap addresses. The list also carries the TLS settings, credentials and
- *     isolation, so passing it to the constructor keeps them
+ * @param servers the bootstrap addresses
+ * @param security the TLS settings and credentials
  * @param requestTimeout the time limit for one request, including retries
  * @param deliveryTimeout how long producers and consumers retry after transient failures
  * @param maxBlock how long {@link Producer#send} waits for buffer space
@@ -28,9 +28,11 @@ import java.util.function.Supplier;
  * @param prefetchBytes how much a consumer fetches ahead of {@link Consumer#poll}
  * @param fetchResponseBytesMax the size limit of one fetch response
  * @param offsetReset what a consumer does when its position is out of range
+ * @param isolation which records of transactions consumers get
  */
 public record ClientConfig(
     List<ServerAddress> servers,
+    ClientSecurity security,
     Duration requestTimeout,
     Duration deliveryTimeout,
     Duration maxBlock,
@@ -43,7 +45,8 @@ public record ClientConfig(
     int inFlightPerPartition,
     long prefetchBytes,
     int fetchResponseBytesMax,
-    OffsetReset offsetReset) {
+    OffsetReset offsetReset,
+    Isolation isolation) {
   private static final int BATCH_BYTES_MIN = 1 << 10;
   private static final int BATCH_BYTES_MAX = 4 << 20;
   private static final int IN_FLIGHT_MAX = 5;
@@ -54,9 +57,7 @@ public record ClientConfig(
    * @throws IllegalArgumentException if a value is out of range; the message names the setting
    */
   public ClientConfig {
-    servers =
-        new BootstrapServers(
-            servers, BootstrapServers.securityOf(servers), BootstrapServers.isolationOf(servers));
+    servers = List.copyOf(servers);
     if (servers.isEmpty()) {
       throw new IllegalArgumentException("servers: at least one address is required");
     }
@@ -86,8 +87,8 @@ public record ClientConfig(
   public Builder toBuilder() {
     Builder builder = new Builder();
     builder.servers = servers;
-    builder.security = BootstrapServers.securityOf(servers);
-    builder.isolation = isolation();
+    builder.security = security;
+    builder.isolation = isolation;
     builder.requestTimeout = requestTimeout;
     builder.deliveryTimeout = deliveryTimeout;
     builder.maxBlock = maxBlock;
@@ -106,43 +107,7 @@ public record ClientConfig(
 
   /** Returns whether clients connect with TLS. */
   public boolean usesTls() {
-    return BootstrapServers.securityOf(servers).tls();
-  }
-
-  /** Returns which records of transactions consumers get. */
-  public Isolation isolation() {
-    return BootstrapServers.isolationOf(servers);
-  }
-
-  /** Compares all settings, including the TLS settings and credentials. */
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof ClientConfig config && values().equals(config.values());
-  }
-
-  @Override
-  public int hashCode() {
-    return values().hashCode();
-  }
-
-  private List<Object> values() {
-    return List.of(
-        servers,
-        BootstrapServers.securityOf(servers),
-        isolation(),
-        requestTimeout,
-        deliveryTimeout,
-        maxBlock,
-        linger,
-        lingerAdapts,
-        batchBytes,
-        recordBytesMax,
-        compression,
-        bufferBytes,
-        inFlightPerPartition,
-        prefetchBytes,
-        fetchResponseBytesMax,
-        offsetReset);
+    return security.tls;
   }
 
   private static void positive(String name, Duration value) {
@@ -396,7 +361,8 @@ public record ClientConfig(
      */
     public ClientConfig build() {
       return new ClientConfig(
-          new BootstrapServers(servers, security, isolation),
+          servers,
+          security,
           requestTimeout,
           deliveryTimeout,
           maxBlock,
@@ -409,7 +375,8 @@ public record ClientConfig(
           inFlightPerPartition,
           prefetchBytes,
           fetchResponseBytesMax,
-          offsetReset);
+          offsetReset,
+          isolation);
     }
   }
 }

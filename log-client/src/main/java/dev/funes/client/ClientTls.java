@@ -93,12 +93,12 @@ final class ClientTls {
     boolean usesNative = prefersNative;
     // gRPC verifies the host name on every connection.
     SslContextBuilder builder = SslContextBuilder.forClient();
-    if (security.ca() != null) {
-      builder.trustManager(PemFiles.certificates(security.ca()));
+    if (security.ca != null) {
+      builder.trustManager(PemFiles.certificates(security.ca));
     }
-    if (security.identity() != null) {
-      List<X509Certificate> chain = PemFiles.certificates(security.identity().certificate());
-      builder.keyManager(PemFiles.privateKey(security.identity().key(), chain.get(0)), chain);
+    if (security.identity != null) {
+      List<X509Certificate> chain = PemFiles.certificates(security.identity.certificate());
+      builder.keyManager(PemFiles.privateKey(security.identity.key(), chain.get(0)), chain);
       usesNative &= isNativeKey(chain.get(0).getPublicKey());
     }
     try {
@@ -118,10 +118,10 @@ final class ClientTls {
   }
 
   private static List<String> stamps(ClientSecurity security) {
-    ClientSecurity.CertificateFiles identity = security.identity();
+    ClientSecurity.CertificateFiles identity = security.identity;
     Stream<Path> own =
         identity == null ? Stream.of() : Stream.of(identity.certificate(), identity.key());
-    return Stream.concat(Stream.ofNullable(security.ca()), own)
+    return Stream.concat(Stream.ofNullable(security.ca), own)
         .map(Path::toFile)
         .map(file -> file.lastModified() + "/" + file.length())
         .toList();

@@ -68,7 +68,8 @@ public abstract sealed class ClusterAdminMethods extends GroupAdminMethods permi
   }
 
   /**
-   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes. It also adds Raft groups until each active node can lead one.
+   * Spreads the replicas and leaders of the data Raft groups evenly over zones and nodes. It also
+   * adds Raft groups until each active node can lead one.
    *
    * @param dryRun if true, returns the moves without starting them
    */

@@ -71,6 +71,6 @@ public final class ConnectionAdmin {
   }
 
   private ListConnectionsResponse page(ListConnectionsRequest request) {
-      return calls.callSlow(ConnectionServiceGrpc.getListConnectionsMethod(), request);
+    return calls.callSlow(ConnectionServiceGrpc.getListConnectionsMethod(), request);
   }
 }

@@ -39,7 +39,7 @@ public final class Consumer implements AutoCloseable {
       ClientConfig config, @Nullable String group, GroupOptions options, WaitListener waits) {
     this.config = config;
     this.options = options;
-    this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);
+    this.connections = new NodeConnections(config, System::nanoTime, waits);
     this.admin = Admin.over(connections, config);
     this.positions = new ReadPositions(admin, group);
     this.offsets = new StandaloneGroupOffsets(admin, positions, group);

@@ -106,7 +106,8 @@ final class CopyMark {
   }
 
   /**
-   * The partition count that a record with a position carries, or 0. Only the last header counts, because a stored copy can have its source's before its own position.
+   * The partition count that a record with a position carries, or 0. Only the last header counts,
+   * because a stored copy can have its source's before its own position.
    */
   static int partitionCount(LogRecord record) {
     List<Header> headers = record.headers();

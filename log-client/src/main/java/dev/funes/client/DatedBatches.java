@@ -42,8 +42,8 @@ public final class DatedBatches {
   }
 
   /**
-   * Returns a copy whose deduplication ids a mirror with a window stores, once {@link Admin#upgradeCluster} has enabled that.
-   * An append then takes at most 25,000 records with an id.
+   * Returns a copy whose deduplication ids a mirror with a window stores, once {@link
+   * Admin#upgradeCluster} has enabled that. An append then takes at most 25,000 records with an id.
    */
   public DatedBatches withRememberedIds() {
     return new DatedBatches(batches, appendMillis, fullSegments, /* remembersIds= */ true);

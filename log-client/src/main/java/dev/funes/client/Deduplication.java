@@ -6,10 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * For how long a topic confirms a record without storing it, if it has stored one with the same
- * {@linkplain ProducerRecord#withIdempotencyKey id}.  Immutable.
+ * {@linkplain ProducerRecord#withIdempotencyKey id}. Immutable.
  */
 public final class Deduplication {
-  
 
   /** Sets nothing: a new topic stores every record, and an existing one keeps its settings. */
   public static final Deduplication DEFAULTS =

@@ -105,7 +105,7 @@ public final class DefinitionsAdmin {
   }
 
   /**
-   * Like {@link #apply}, but the node first computes the {@link DefinitionsPlan#impact} again. 
+   * Like {@link #apply}, but the node first computes the {@link DefinitionsPlan#impact} again.
    *
    * @throws FunesException INVALID_ARGUMENT if records are at risk; nothing is changed then
    */

@@ -4,8 +4,6 @@ import dev.funes.proto.v1.CheckNodesRequest;
 import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.ExplainRequest;
 import dev.funes.proto.v1.TraceServiceGrpc;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.List;
 
 /**
@@ -26,8 +24,8 @@ public final class DiagnosticsAdmin {
    * @throws FunesException UNKNOWN_TOPIC, UNKNOWN_PARTITION or INVALID_ARGUMENT
    */
   public TracePage trace(TraceQuery query) {
-      return new TracePage(
-          query, calls.callSlow(TraceServiceGrpc.getTraceMessagesMethod(), query.request));
+    return new TracePage(
+        query, calls.callSlow(TraceServiceGrpc.getTraceMessagesMethod(), query.request));
   }
 
   /**
@@ -71,7 +69,8 @@ public final class DiagnosticsAdmin {
    * DESCRIBE on the cluster. The nodes are ordered by id.
    */
   public List<CheckedNode> checkNodes() {
-    return calls.callSlow(
+    return calls
+        .callSlow(
             DiagnosticsServiceGrpc.getCheckNodesMethod(), CheckNodesRequest.getDefaultInstance())
         .getNodesList()
         .stream()
@@ -80,7 +79,7 @@ public final class DiagnosticsAdmin {
   }
 
   private Explanation explain(ExplainRequest.Builder request) {
-    return new Explanation(calls.callSlow(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
+    return new Explanation(
+        calls.callSlow(DiagnosticsServiceGrpc.getExplainMethod(), request.build()));
   }
-
 }

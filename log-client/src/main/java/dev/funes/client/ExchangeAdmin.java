@@ -52,7 +52,7 @@ public final class ExchangeAdmin {
                 .build()));
   }
 
-  /** Like {@link #describe}, which returns at most 1,000 bindings.  */
+  /** Like {@link #describe}, which returns at most 1,000 bindings. */
   public ExchangeDescription describeWithAllBindings(String virtualHost, String name) {
     var request = DescribeExchangeRequest.newBuilder().setVirtualHost(virtualHost).setName(name);
     request.getBindingPageBuilder().setLimit(BINDINGS_MAX);
@@ -87,7 +87,9 @@ public final class ExchangeAdmin {
    * a missing end.
    */
   public boolean bind(NewBinding binding) {
-    return calls.callSlow(ExchangeServiceGrpc.getCreateBindingMethod(), binding.message()).getChanged();
+    return calls
+        .callSlow(ExchangeServiceGrpc.getCreateBindingMethod(), binding.message())
+        .getChanged();
   }
 
   /**
@@ -100,6 +102,8 @@ public final class ExchangeAdmin {
 
   /** Deletes a binding. Returns false if it does not exist. */
   public boolean unbind(NewBinding binding) {
-    return calls.callSlow(ExchangeServiceGrpc.getDeleteBindingMethod(), binding.message()).getChanged();
+    return calls
+        .callSlow(ExchangeServiceGrpc.getDeleteBindingMethod(), binding.message())
+        .getChanged();
   }
 }

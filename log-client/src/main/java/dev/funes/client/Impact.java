@@ -50,13 +50,10 @@ public final class Impact {
   public record Reference(Resource source, String relation, Resource target, String description) {}
 
   private final AssessChangesResponse response;
-  
 
   Impact(AssessChangesResponse response) {
     this.response = response;
-    
   }
-
 
   /** True if records may be lost that could not be counted, as when a partition has no leader. */
   public boolean isIncomplete() {

@@ -2,7 +2,6 @@ package dev.funes.client;
 
 import dev.funes.proto.v1.AssessChangesRequest;
 import dev.funes.proto.v1.ImpactServiceGrpc;
-import io.grpc.Status;
 import java.util.List;
 
 /** The {@link Admin} request that assesses changes. Thread-safe; calls block. */
@@ -10,6 +9,6 @@ record ImpactCalls(UnaryCalls calls) {
   Impact assess(List<ProposedChange> changes) {
     var request = AssessChangesRequest.newBuilder();
     changes.forEach(change -> request.addChanges(change.message));
-return new Impact(calls.callSlow(ImpactServiceGrpc.getAssessChangesMethod(), request.build()));
+    return new Impact(calls.callSlow(ImpactServiceGrpc.getAssessChangesMethod(), request.build()));
   }
 }

@@ -47,12 +47,12 @@ public final class KeyQuery {
 
   Optional<ConsumedRecord> run(UnaryCalls calls) {
     LookUpKeyResponse response = LookUpKeyResponse.getDefaultInstance();
-      do {
-        response =
-            calls.callSlow(
-                TraceServiceGrpc.getLookUpKeyMethod(),
-                request.toBuilder().setCursor(response.getCursor()).build());
-      } while (response.hasCursor());
+    do {
+      response =
+          calls.callSlow(
+              TraceServiceGrpc.getLookUpKeyMethod(),
+              request.toBuilder().setCursor(response.getCursor()).build());
+    } while (response.hasCursor());
     if (response.hasRemoved()) {
       throw new FunesException(ErrorCode.OFFSET_OUT_OF_RANGE, response.getRemoved(), "at", 0, null);
     }

@@ -53,7 +53,7 @@ public final class LocalRetention {
 
   static LocalRetention of(dev.funes.proto.v1.Topic topic) {
     return new LocalRetention(
-            topic.getLocalRetention().getMillis(), topic.getLocalRetention().getBytes());
+        topic.getLocalRetention().getMillis(), topic.getLocalRetention().getBytes());
   }
 
   dev.funes.proto.v1.LocalRetention toProto() {

@@ -15,7 +15,6 @@ import dev.funes.proto.v1.MirrorServiceGrpc;
 import dev.funes.proto.v1.OffsetServiceGrpc;
 import dev.funes.proto.v1.ReportMirrorsRequest;
 import dev.funes.record.LogRecord;
-import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -63,7 +62,8 @@ public final class MirrorAdmin {
             .setSourceId(sourceId)
             .addAllStartOffsets(startOffsets);
     return new MirrorInfo(
-        calls.callSlow(
+        calls
+            .callSlow(
                 MirrorServiceGrpc.getCreateMirrorMethod(),
                 CreateMirrorRequest.newBuilder().setTopic(topic).setOrigin(origin).build())
             .getMirror());
@@ -84,12 +84,9 @@ public final class MirrorAdmin {
     return list(false).stream().map(MirrorInfo::new).toList();
   }
 
-  /**
-   * Returns the topics that were promoted, and that the caller may
-   * describe, sorted by name.
-   */
+  /** Returns the topics that were promoted, and that the caller may describe, sorted by name. */
   public List<PromotedTopic> listPromoted() {
-    
+
     return list(true).stream().map(PromotedTopic::new).toList();
   }
 
@@ -124,7 +121,7 @@ public final class MirrorAdmin {
   /**
    * Stores batches unchanged at the end offset {@code from}, all or none. Each begins where the
    * previous one ends, whatever its base offset, and must have no producer id. Together they have
-   * the limits of one batch. 
+   * the limits of one batch.
    *
    * @return the new end offset
    * @throws FunesException as the other {@code append} does
@@ -140,7 +137,8 @@ public final class MirrorAdmin {
    * partition's newest one are skipped, so a call is safe to repeat.
    *
    * @param ids with rising offsets below the partition's end offset
-   * @throws FunesException INVALID_ARGUMENT until {@link Admin#upgradeCluster} has enabled it, and as {@code append} does
+   * @throws FunesException INVALID_ARGUMENT until {@link Admin#upgradeCluster} has enabled it, and
+   *     as {@code append} does
    */
   public void importIds(TopicInfo topic, int partition, List<StoredDeduplicationId> ids) {
     var request = ImportIdsRequest.newBuilder();
@@ -172,7 +170,7 @@ public final class MirrorAdmin {
 
   private void importIds(TopicInfo topic, int partition, ImportIdsRequest.Builder request) {
     request.setTopic(topic.name()).setTopicId(topic.topicId()).setPartition(partition);
-      calls.callSlow(DeduplicationServiceGrpc.getImportIdsMethod(), request.build());
+    calls.callSlow(DeduplicationServiceGrpc.getImportIdsMethod(), request.build());
   }
 
   /**
@@ -231,7 +229,7 @@ public final class MirrorAdmin {
             .putAllStartOffsets(startOffsets)
             .putAllConfigs(configs)
             .setPromoting(promoting);
-      calls.callSlow(MirrorServiceGrpc.getCopyShareGroupMethod(), request.build());
+    calls.callSlow(MirrorServiceGrpc.getCopyShareGroupMethod(), request.build());
   }
 
   /** Stores the results of {@link MirrorInfo#withProgress}, for status and metrics. */
@@ -279,5 +277,4 @@ public final class MirrorAdmin {
             .setPromotion(MirrorPromotion.newBuilder().addAllEndOffsets(endOffsets))
             .build());
   }
-
 }

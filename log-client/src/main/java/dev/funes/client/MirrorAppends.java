@@ -59,11 +59,11 @@ final class MirrorAppends {
     requireInOrder(from, List.of(), to);
     var unused = router.routes().topic(mirror.topic());
     ProduceRequest.Builder request = request(mirror, partition, from, join(batches));
-      request
-          .getAgesBuilder()
-          .addAllAppendMillis(dated.appendMillis())
-          .setFullSegments(dated.fullSegments())
-          .setRememberIds(dated.remembersIds());
+    request
+        .getAgesBuilder()
+        .addAllAppendMillis(dated.appendMillis())
+        .setFullSegments(dated.fullSegments())
+        .setRememberIds(dated.remembersIds());
     send(request.build(), to);
     return to;
   }

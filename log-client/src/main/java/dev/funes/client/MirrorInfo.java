@@ -58,7 +58,6 @@ public final class MirrorInfo {
     };
   }
 
-
   /** Returns how many offsets of the source were not copied yet. */
   public long lag() {
     return message.getReport().getLag();

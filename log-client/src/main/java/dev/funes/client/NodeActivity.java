@@ -20,7 +20,6 @@ public final class NodeActivity {
     return message.getReachable();
   }
 
-
   /** The traffic of the node's own clients; null if unknown. */
   public @Nullable ActivityRates rates() {
     return message.hasRates() ? new ActivityRates(message.getRates()) : null;

@@ -67,14 +67,15 @@ final class NodeConnections implements AutoCloseable {
   private boolean closed;
 
   NodeConnections(List<ServerAddress> servers, LongSupplier nanoClock) {
-    this(servers, nanoClock, WaitListener.NONE);
+    this(ClientConfig.builder().servers(servers).build(), nanoClock, WaitListener.NONE);
   }
 
-  NodeConnections(List<ServerAddress> servers, LongSupplier nanoClock, WaitListener waitListener) {
-    this.security = BootstrapServers.securityOf(servers);
-    this.tls = security.tls() ? new ClientTls(security) : null;
+  NodeConnections(ClientConfig config, LongSupplier nanoClock, WaitListener waitListener) {
+    List<ServerAddress> servers = config.servers();
+    this.security = config.security();
+    this.tls = security.tls ? new ClientTls(security) : null;
     this.credentials =
-        security.credentials() == null ? null : new CredentialsInterceptor(security.credentials());
+        security.credentials == null ? null : new CredentialsInterceptor(security.credentials);
     this.eventLoops = newEventLoops();
     this.nanoClock = nanoClock;
     this.waitListener = waitListener;

@@ -6,7 +6,6 @@ import dev.funes.proto.v1.ClusterServiceGrpc;
 import dev.funes.proto.v1.ListPartitionMovesRequest;
 import dev.funes.proto.v1.PartitionMoveStatus;
 import dev.funes.proto.v1.StartPartitionMovesRequest;
-import io.grpc.MethodDescriptor;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,9 @@ public final class PartitionMoveAdmin {
             .setPartition(partition.partition())
             .setToRaftGroup(raftGroup));
     return moves(
-        calls.callSlow(ClusterServiceGrpc.getStartPartitionMovesMethod(), request.build()).getMovesList());
+        calls
+            .callSlow(ClusterServiceGrpc.getStartPartitionMovesMethod(), request.build())
+            .getMovesList());
   }
 
   /**
@@ -55,7 +56,8 @@ public final class PartitionMoveAdmin {
    */
   public List<PartitionMove> list() {
     return moves(
-        calls.callSlow(
+        calls
+            .callSlow(
                 ClusterServiceGrpc.getListPartitionMovesMethod(),
                 ListPartitionMovesRequest.getDefaultInstance())
             .getMovesList());
@@ -115,12 +117,12 @@ public final class PartitionMoveAdmin {
 
   private List<PartitionMove> cancel(CancelPartitionMovesRequest.Builder request) {
     return moves(
-        calls.callSlow(ClusterServiceGrpc.getCancelPartitionMovesMethod(), request.build()).getMovesList());
+        calls
+            .callSlow(ClusterServiceGrpc.getCancelPartitionMovesMethod(), request.build())
+            .getMovesList());
   }
-
 
   private static List<PartitionMove> moves(List<PartitionMoveStatus> moves) {
     return moves.stream().map(PartitionMove::new).toList();
   }
-
 }

@@ -22,8 +22,7 @@ public final class PolicyAdmin {
   public List<Policy> list() {
     return calls
         .callSlow(
-            PolicyServiceGrpc.getListPoliciesMethod(),
-            ListPoliciesRequest.getDefaultInstance())
+            PolicyServiceGrpc.getListPoliciesMethod(), ListPoliciesRequest.getDefaultInstance())
         .getPoliciesList()
         .stream()
         .map(Policy::new)
@@ -39,8 +38,7 @@ public final class PolicyAdmin {
   public boolean delete(String virtualHost, String name, boolean operator) {
     return calls
             .callOnce(
-                PolicyServiceGrpc.getChangePoliciesMethod(),
-                deletion(virtualHost, name, operator))
+                PolicyServiceGrpc.getChangePoliciesMethod(), deletion(virtualHost, name, operator))
             .getDeleted()
         > 0;
   }

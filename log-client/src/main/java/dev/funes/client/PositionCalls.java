@@ -71,7 +71,7 @@ final class PositionCalls {
             add(request, partition).setOffset(offset).setCountUntil(to.offset(partition));
           }
         });
-return lookUp(request).stream().mapToLong(dev.funes.proto.v1.ListedOffset::getRecords).sum();
+    return lookUp(request).stream().mapToLong(dev.funes.proto.v1.ListedOffset::getRecords).sum();
   }
 
   static dev.funes.proto.v1.Isolation message(Isolation isolation) {

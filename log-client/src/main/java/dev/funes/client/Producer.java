@@ -77,8 +77,7 @@ public final class Producer implements AutoCloseable {
 
   /** Like {@link #open(ClientConfig)}, and reports what the producer is waiting for. */
   public static Producer open(ClientConfig config, WaitListener waits) {
-    Producer producer =
-        new Producer(config, new NodeConnections(config.servers(), System::nanoTime, waits));
+    Producer producer = new Producer(config, new NodeConnections(config, System::nanoTime, waits));
     producer.sender.start();
     var unused = WaitReporter.poll(producer.connections, waits, producer::awaited);
     return producer;

@@ -11,7 +11,6 @@ import dev.funes.proto.v1.ListQueuesRequest;
 import dev.funes.proto.v1.ListQueuesResponse;
 import dev.funes.proto.v1.PeekQueueRequest;
 import dev.funes.proto.v1.PurgeQueueRequest;
-import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.QueueServiceGrpc;
 import dev.funes.proto.v1.RedriveRequest;
 import dev.funes.proto.v1.RedriveResponse;
@@ -66,7 +65,7 @@ public final class QueueAdmin {
         return existing;
       }
     }
-    return new QueueInfo( result.get().getQueue());
+    return new QueueInfo(result.get().getQueue());
   }
 
   /**
@@ -76,7 +75,9 @@ public final class QueueAdmin {
    */
   public QueueInfo alter(String name, QueueSettings settings) {
     return new QueueInfo(
-        calls.callSlow(QueueServiceGrpc.getAlterQueueMethod(), alteration(name, settings)).getQueue());
+        calls
+            .callSlow(QueueServiceGrpc.getAlterQueueMethod(), alteration(name, settings))
+            .getQueue());
   }
 
   static AlterQueueRequest alteration(String name, QueueSettings settings) {
@@ -86,7 +87,6 @@ public final class QueueAdmin {
     }
     return AlterQueueRequest.newBuilder().setName(name).setSettings(changes).build();
   }
-
 
   /**
    * Deletes a queue. Its topic is deleted too, if it was created for the queue and no other queue
@@ -98,7 +98,8 @@ public final class QueueAdmin {
     UnaryCalls.Result<DeleteQueueResponse> result =
         calls.execute(
             QueueServiceGrpc.getDeleteQueueMethod(),
-            DeleteQueueRequest.newBuilder().setName(name).build(), true);
+            DeleteQueueRequest.newBuilder().setName(name).build(),
+            true);
     boolean deletedEarlier = result.failedWith(ErrorCode.UNKNOWN_QUEUE) && result.maybeRepeated();
     return !deletedEarlier && result.get().getTopicDeleted();
   }
@@ -125,7 +126,8 @@ public final class QueueAdmin {
   private List<QueueSummary> readPages(ListQueuesRequest.Builder request) {
     List<QueueSummary> all = new ArrayList<>();
     while (true) {
-      ListQueuesResponse page = calls.callSlow(QueueServiceGrpc.getListQueuesMethod(), request.build());
+      ListQueuesResponse page =
+          calls.callSlow(QueueServiceGrpc.getListQueuesMethod(), request.build());
       page.getQueuesList().forEach(each -> all.add(new QueueSummary(each)));
       if (!page.getMore() || page.getQueuesCount() == 0) {
         return List.copyOf(all);
@@ -152,12 +154,11 @@ public final class QueueAdmin {
     var request = PeekQueueRequest.newBuilder().setQueue(name).setFrom(from.toMessage());
     return new PeekPage(
         calls.callSlow(
-            QueueServiceGrpc.getPeekQueueMethod(),
-            request.setRecordsMax(countMax).build()));
+            QueueServiceGrpc.getPeekQueueMethod(), request.setRecordsMax(countMax).build()));
   }
 
   /**
-   * Like {@link #peek}, for the records that consumers hold. 
+   * Like {@link #peek}, for the records that consumers hold.
    *
    * @param holder a {@link QueueHolder#id}, or an empty string for all
    */
@@ -239,10 +240,7 @@ public final class QueueAdmin {
     while (true) {
       SendBackResponse response;
       try {
-        response =
-            calls.callOnce(
-                QueueServiceGrpc.getSendBackMethod(),
-                request.build());
+        response = calls.callOnce(QueueServiceGrpc.getSendBackMethod(), request.build());
       } catch (FunesException e) {
         if (count == 0) {
           throw e;

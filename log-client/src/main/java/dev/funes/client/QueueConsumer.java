@@ -62,7 +62,7 @@ public final class QueueConsumer implements AutoCloseable {
             .setSelector(options.selector());
     this.config = config;
     this.queue = queue;
-    this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);
+    this.connections = new NodeConnections(config, System::nanoTime, waits);
     this.calls = new UnaryCalls(connections, config.requestTimeout());
     this.settler = new SettlementBatcher(connections, loop, queue, config);
     this.leases = new HeldLeases(options, System::nanoTime, settler::submit, this::grantSoon);

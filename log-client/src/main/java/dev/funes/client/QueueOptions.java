@@ -113,9 +113,7 @@ public final class QueueOptions {
     return selector;
   }
 
-  /**
-   * Returns a copy with the given {@link #selector}, such as {@code region = 'eu'}. 
-   */
+  /** Returns a copy with the given {@link #selector}, such as {@code region = 'eu'}. */
   public QueueOptions withSelector(String condition) {
     return new QueueOptions(prefetch, lease, autoExtend, exclusive, priority, condition.strip());
   }

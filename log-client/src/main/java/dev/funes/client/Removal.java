@@ -63,10 +63,7 @@ public final class Removal {
     do {
       RemoveMessagesResponse page;
       try {
-        page =
-            calls.callOnce(
-                RemovalServiceGrpc.getRemoveMessagesMethod(),
-                request.build());
+        page = calls.callOnce(RemovalServiceGrpc.getRemoveMessagesMethod(), request.build());
       } catch (FunesException e) {
         throw request.getDryRun() || result.removed() == 0 ? e : interrupted(result, e);
       }

@@ -65,7 +65,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private volatile boolean stopped;
 
   private Replay(ClientConfig config, ReplayRange range, WaitListener waits) {
-    this.connections = new NodeConnections(config.servers(), System::nanoTime, waits);
+    this.connections = new NodeConnections(config, System::nanoTime, waits);
     this.range = range;
     this.admin = Admin.over(connections, config);
     int count = range.from().offsets().size();

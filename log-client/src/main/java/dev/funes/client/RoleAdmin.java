@@ -12,8 +12,6 @@ import dev.funes.proto.v1.RoleServiceGrpc;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.TestAccessRequest;
 import dev.funes.proto.v1.TestAccessResponse;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import java.util.Collection;
 import java.util.List;
 
@@ -21,9 +19,9 @@ import java.util.List;
  * Manages roles. Obtain it from {@link Admin#roles}; it blocks, retries and fails as that class
  * describes. Thread-safe.
  *
- * <p>A change is atomic, and is in force on every reachable node when
- * the method returns. It fails with LIMIT_EXCEEDED at a limit, and with UNKNOWN_ROLE if it needs a
- * role that does not exist. After a lost response, the returned list may lack some changes.
+ * <p>A change is atomic, and is in force on every reachable node when the method returns. It fails
+ * with LIMIT_EXCEEDED at a limit, and with UNKNOWN_ROLE if it needs a role that does not exist.
+ * After a lost response, the returned list may lack some changes.
  */
 public final class RoleAdmin {
 
@@ -160,17 +158,14 @@ public final class RoleAdmin {
   }
 
   private List<Role> select(ListRolesRequest.Builder request) {
-    return calls.call(RoleServiceGrpc.getListRolesMethod(), request.build())
-          .getRolesList()
-          .stream()
-          .map(RoleAdmin::role)
-          .toList();
+    return calls.call(RoleServiceGrpc.getListRolesMethod(), request.build()).getRolesList().stream()
+        .map(RoleAdmin::role)
+        .toList();
   }
 
   private AlterRoleResponse alter(AlterRoleRequest.Builder request) {
     return calls.call(RoleServiceGrpc.getAlterRoleMethod(), request.build());
   }
-
 
   private static boolean changes(AlterRoleResponse response) {
     return !response.equals(AlterRoleResponse.getDefaultInstance());

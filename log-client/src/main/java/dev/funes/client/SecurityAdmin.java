@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.funes.proto.v1.AddAclsRequest;
 import dev.funes.proto.v1.AlterQuotaRequest;
 import dev.funes.proto.v1.AlterUserRequest;
-import dev.funes.proto.v1.AlterUserResponse;
 import dev.funes.proto.v1.CreateAccessKeyRequest;
 import dev.funes.proto.v1.CreateAccessKeyResponse;
 import dev.funes.proto.v1.DeleteAccessKeyRequest;
@@ -20,7 +19,6 @@ import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.proto.v1.SecurityServiceGrpc;
 import dev.funes.proto.v1.UserCondition;
 import dev.funes.proto.v1.UserInfo;
-import io.grpc.Status;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,8 +31,7 @@ import java.util.TreeMap;
  * Manages users, access keys, access rules and quotas. Obtain it from {@link Admin#security}; it
  * blocks, retries and fails as that class describes. Thread-safe.
  *
- * <p>A change is atomic, and is in force on every reachable node when the
- * method returns.
+ * <p>A change is atomic, and is in force on every reachable node when the method returns.
  */
 public final class SecurityAdmin {
   private static final int SALT_BYTES = 24;
@@ -53,12 +50,12 @@ public final class SecurityAdmin {
    * empty if the contacted node has none.
    */
   public Optional<LoginProvider> loginProvider() {
-      return Optional.of(
-              calls.call(
-                  LoginServiceGrpc.getDescribeLoginMethod(),
-                  DescribeLoginRequest.getDefaultInstance()))
-          .filter(response -> !response.getIssuer().isEmpty())
-          .map(LoginProvider::new);
+    return Optional.of(
+            calls.call(
+                LoginServiceGrpc.getDescribeLoginMethod(),
+                DescribeLoginRequest.getDefaultInstance()))
+        .filter(response -> !response.getIssuer().isEmpty())
+        .map(LoginProvider::new);
   }
 
   /**
@@ -72,7 +69,9 @@ public final class SecurityAdmin {
    */
   public void createUser(String name, String password) {
     // The node recognizes a retry by its salt.
-    calls.call(SecurityServiceGrpc.getAlterUserMethod(), withPassword(name, password, UserCondition.USER_CONDITION_ABSENT));
+    calls.call(
+        SecurityServiceGrpc.getAlterUserMethod(),
+        withPassword(name, password, UserCondition.USER_CONDITION_ABSENT));
   }
 
   /**
@@ -120,7 +119,7 @@ public final class SecurityAdmin {
   }
 
   /**
-   * Creates a key with which AWS clients sign their requests as the user. 
+   * Creates a key with which AWS clients sign their requests as the user.
    *
    * @throws FunesException UNKNOWN_USER; LIMIT_EXCEEDED if the user has 5 keys; INVALID_ARGUMENT if
    *     this client does not use TLS; UNKNOWN_OUTCOME if the response was lost, in which case the

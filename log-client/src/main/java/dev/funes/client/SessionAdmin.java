@@ -63,14 +63,13 @@ public final class SessionAdmin {
   }
 
   private List<SessionSummary> page(String virtualHost, String after) {
-      return calls
-          .callSlow(
-              SessionServiceGrpc.getListSessionsMethod(),
-              ListSessionsRequest.newBuilder()
-                  .setVirtualHost(virtualHost)
-                  .setAfterClientId(after)
-                  .build())
-          .getSessionsList();
+    return calls
+        .callSlow(
+            SessionServiceGrpc.getListSessionsMethod(),
+            ListSessionsRequest.newBuilder()
+                .setVirtualHost(virtualHost)
+                .setAfterClientId(after)
+                .build())
+        .getSessionsList();
   }
-
 }

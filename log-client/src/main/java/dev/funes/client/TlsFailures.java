@@ -36,9 +36,9 @@ final class TlsFailures {
     }
     if (has(causes, CertPathBuilderException.class, "")
         || has(causes, CertPathValidatorException.class, "")) {
-      return security.ca() == null
+      return security.ca == null
           ? certificate + " is not trusted by the system's roots; set the cluster's CA file"
-          : certificate + " was not issued by an authority in " + security.ca();
+          : certificate + " was not issued by an authority in " + security.ca;
     }
     if (has(causes, CertificateException.class, "No name matching")
         || has(causes, CertificateException.class, "No subject alternative")) {
@@ -48,9 +48,9 @@ final class TlsFailures {
     if (has(causes, CertificateException.class, "")) {
       return certificate + " was rejected: " + causes.get(causes.size() - 1).getMessage();
     }
-    if (security.identity() != null && isCertificateAlert(causes)) {
+    if (security.identity != null && isCertificateAlert(causes)) {
       return "%s rejected the client certificate %s; it has expired or is from another authority"
-          .formatted(node, security.identity().certificate());
+          .formatted(node, security.identity.certificate());
     }
     return null;
   }

@@ -148,9 +148,7 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
     return alterTopic(name, settings, cleanup, schema, local, Deduplication.DEFAULTS);
   }
 
-  /**
-   * Also changes the deduplication.
-   */
+  /** Also changes the deduplication. */
   public TopicInfo alterTopic(
       String name,
       TopicSettings settings,

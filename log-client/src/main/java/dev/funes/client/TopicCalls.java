@@ -10,7 +10,6 @@ import dev.funes.proto.v1.DeleteTopicRequest;
 import dev.funes.proto.v1.DeleteTopicResponse;
 import dev.funes.proto.v1.DescribeTopicRequest;
 import dev.funes.proto.v1.ListTopicsRequest;
-import dev.funes.proto.v1.Topic;
 import dev.funes.proto.v1.TopicServiceGrpc;
 import dev.funes.proto.v1.TrimPosition;
 import dev.funes.proto.v1.TrimTopicRequest;
@@ -115,9 +114,9 @@ final class TopicCalls {
     if (!deduplication.equals(Deduplication.DEFAULTS)) {
       request.setDeduplication(deduplication.message);
     }
-    return FromProto.topic(calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic());
+    return FromProto.topic(
+        calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic());
   }
-
 
   TopicInfo alterConfigs(String name, Map<String, String> set, Collection<String> delete) {
     return FromProto.topic(

@@ -82,7 +82,7 @@ public final class Transaction implements AutoCloseable {
    * Acknowledges a record of a queue if this transaction commits. Otherwise the queue delivers it
    * again, which counts toward its delivery limit. The commit fails with NOT_OWNER if the record
    * has been leased again, so at most one transaction processes it. The record no longer counts
-   * against its consumer's prefetch. Keep that consumer open until the commit. 
+   * against its consumer's prefetch. Keep that consumer open until the commit.
    *
    * @throws IllegalStateException if the transaction has ended, or the record is already settled
    */

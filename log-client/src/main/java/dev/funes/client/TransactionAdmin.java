@@ -5,7 +5,6 @@ import dev.funes.proto.v1.DescribeTransactionRequest;
 import dev.funes.proto.v1.ListTransactionsRequest;
 import dev.funes.proto.v1.ListTransactionsResponse;
 import dev.funes.proto.v1.TransactionServiceGrpc;
-import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,5 +111,4 @@ public final class TransactionAdmin {
     return new TransactionInfo(
         calls.call(TransactionServiceGrpc.getAbortTransactionMethod(), request).getTransaction());
   }
-
 }

@@ -145,5 +145,4 @@ final class TransactionCalls {
       throw last;
     }
   }
-
 }

@@ -30,8 +30,8 @@ public final class TransactionalProducer implements AutoCloseable {
   public static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(60);
 
   /**
-   * The longest transaction timeout that a node accepts by default: 15 minutes. A node's
-   * {@code transaction-timeout-millis-max}, one hour by default, is the actual limit.
+   * The longest transaction timeout that a node accepts by default: 15 minutes. A node's {@code
+   * transaction-timeout-millis-max}, one hour by default, is the actual limit.
    */
   public static final Duration TIMEOUT_MAX = Duration.ofMinutes(15);
 
@@ -61,7 +61,8 @@ public final class TransactionalProducer implements AutoCloseable {
    * @param timeout how long a transaction may stay open after its first write before the cluster
    *     aborts it, from 1 millisecond to the node's {@code transaction-timeout-millis-max}
    * @throws IllegalArgumentException if the timeout is out of range
-   * @throws FunesException INVALID_ARGUMENT if the id is invalid; PERMISSION_DENIED without WRITE on the id
+   * @throws FunesException INVALID_ARGUMENT if the id is invalid; PERMISSION_DENIED without WRITE
+   *     on the id
    */
   public static TransactionalProducer open(
       ClientConfig config, String transactionalId, Duration timeout) {

@@ -8,7 +8,6 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -111,7 +110,6 @@ final class UnaryCalls {
                 1, Math.min(timeout.toMillis() / STATUS_ATTEMPT_MILLIS_MIN, ATTEMPTS_IN_TIMEOUT));
     return execute(method, request, true, attempts, result -> Optional.empty()).get();
   }
-
 
   <Q, A> Result<A> execute(MethodDescriptor<Q, A> method, Q request, boolean repeatable) {
     return execute(method, request, repeatable, ATTEMPTS_IN_TIMEOUT, result -> Optional.empty());
@@ -314,7 +312,6 @@ final class UnaryCalls {
         "timed out after %d ms: %s".formatted(timeout.toMillis(), last.message()),
         last.cause());
   }
-
 
   static FunesException unreachable(Set<ServerAddress> tried, CallFailure last) {
     return new FunesException(

@@ -3,7 +3,6 @@ package dev.funes.client;
 import com.google.protobuf.ByteString;
 import dev.funes.proto.v1.DecodeValuesRequest;
 import dev.funes.proto.v1.DecodeValuesResponse;
-import dev.funes.proto.v1.DecodedValue;
 import dev.funes.proto.v1.EncodeValuesRequest;
 import dev.funes.proto.v1.EncodeValuesResponse;
 import dev.funes.record.EncodedPart;
@@ -39,9 +38,7 @@ record ValueConverter(
                   .addAllOrigins(origins.isEmpty() ? origins : origins.subList(from, to));
           documents.subList(from, to).forEach(each -> request.addValues(ByteString.copyFrom(each)));
           EncodeValuesResponse response = encoder.apply(request.build());
-          return response.getValuesList().stream()
-              .map(ConvertedValue::new)
-              .toList();
+          return response.getValuesList().stream().map(ConvertedValue::new).toList();
         });
   }
 
@@ -57,9 +54,7 @@ record ValueConverter(
                 .addSchemaHeaders(ByteString.copyFrom(part.header()));
           }
           DecodeValuesResponse response = decoder.apply(request.build());
-          return response.getValuesList().stream()
-              .map(ConvertedValue::new)
-              .toList();
+          return response.getValuesList().stream().map(ConvertedValue::new).toList();
         });
   }
 

@@ -54,7 +54,6 @@ class AdminTest {
     }
   }
 
-
   @Test
   void waitsOutAnElection() {
     cluster.topic("orders", 1);

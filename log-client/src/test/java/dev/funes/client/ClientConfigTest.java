@@ -68,7 +68,6 @@ class ClientConfigTest {
     assertThat(copy.usesTls()).isTrue();
     assertThat(copy).isEqualTo(config).hasSameHashCodeAs(config);
     assertThat(copy.toBuilder().password("bob", "planted").build()).isNotEqualTo(config);
-    assertThat(config + " " + BootstrapServers.securityOf(config.servers()))
-        .doesNotContain("planted");
+    assertThat(config.toString()).doesNotContain("planted");
   }
 }

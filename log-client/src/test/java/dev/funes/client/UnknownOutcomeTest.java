@@ -53,7 +53,7 @@ class UnknownOutcomeTest {
     Server node = start(new FadingNode());
     ClientConfig config = ClientConfig.builder().servers("127.0.0.1:" + node.getPort()).build();
     try (NodeConnections connections =
-        new NodeConnections(config.servers(), System::nanoTime, WaitListener.NONE)) {
+        new NodeConnections(config, System::nanoTime, WaitListener.NONE)) {
       Admin.over(connections, config).drainNode(0, true); // Connects without a tight timeout.
       Admin admin =
           Admin.over(connections, config.toBuilder().requestTimeout(Duration.ofSeconds(1)).build());

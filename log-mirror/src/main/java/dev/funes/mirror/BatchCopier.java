@@ -48,7 +48,8 @@ final class BatchCopier {
   private Compression builderCodec = Compression.NONE;
   private long builderMillis;
 
-  BatchCopier(Destination destination, long end) { this(destination, end, /* rebuildsAll= */ false, REBUILT_BYTES_MAX);
+  BatchCopier(Destination destination, long end) {
+    this(destination, end, /* rebuildsAll= */ false, REBUILT_BYTES_MAX);
   }
 
   private BatchCopier(Destination destination, long end, boolean rebuildsAll, int rebuiltBytesMax) {

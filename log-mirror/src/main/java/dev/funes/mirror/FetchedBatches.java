@@ -27,7 +27,8 @@ final class FetchedBatches {
    *
    * @param agesByTimestamp true if the source counts ages from the timestamps of records, as Kafka
    *     does
-   * @throws KafkaException if the first batch is corrupt, or another source reports no age for its records
+   * @throws KafkaException if the first batch is corrupt, or another source reports no age for its
+   *     records
    */
   static List<SourceBatch> of(PartitionData data, boolean agesByTimestamp) {
     MemoryRecords records = (MemoryRecords) FetchResponse.recordsOrFail(data);

@@ -7,6 +7,7 @@ import dev.funes.client.ErrorCode;
 import dev.funes.client.Rejections;
 import dev.funes.record.BatchValidator;
 import dev.funes.record.LogRecord;
+import dev.funes.record.MirroredBatches;
 import dev.funes.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
@@ -23,8 +25,6 @@ import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
-import org.apache.kafka.common.protocol.types.RawTaggedField;
-import dev.funes.record.MirroredBatches;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -107,7 +107,6 @@ class BatchCopierTest {
     assertThat(offsets()).containsExactly(11L, 12L);
     assertThat(stored).map(each -> each.compression().lowerCaseName()).containsExactly("gzip");
   }
-
 
   @Test
   void aBatchThatExpandsBeyondTheLimitOfTheNodeIsSplit() {

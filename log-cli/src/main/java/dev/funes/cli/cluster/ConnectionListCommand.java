@@ -58,8 +58,7 @@ final class ConnectionListCommand implements Callable<Integer> {
         case TABLE -> ConnectionOutput.printTable(list.connections(), out, err);
       }
       for (int missing : list.missingNodes()) {
-        err.println(
-            "node " + missing + " is not listed: it did not respond");
+        err.println("node " + missing + " is not listed: it did not respond");
       }
     }
     return ExitCode.OK;

@@ -54,7 +54,9 @@ public final class ImpactPrinter {
     }
     print(impact, out);
     out.println(
-        impact.risksDataLoss() ? "dry run: nothing was changed" : "dry run: no records would be deleted");
+        impact.risksDataLoss()
+            ? "dry run: nothing was changed"
+            : "dry run: no records would be deleted");
     out.flush();
   }
 

@@ -34,9 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The file with the login of one profile.  Errors never quote it. Thread-safe.
- */
+/** The file with the login of one profile. Errors never quote it. Thread-safe. */
 final class LoginFile {
   private static final int BYTES_MAX = 4 << 20;
   private static final long LOCK_POLL_MILLIS = 20;

@@ -1,6 +1,5 @@
 package dev.funes.cli.mirror;
 
-import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DataLossOption;
 import dev.funes.cli.common.ExitCode;
@@ -149,7 +148,6 @@ final class PromoteCommand implements Callable<Integer> {
       Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
       dataLoss.check(impact, spec.commandLine().getErr());
     }
-
 
     @Override
     public void promoted(String topic) {

@@ -44,7 +44,7 @@ final class ActivityJson {
     json.writeStartObject();
     json.writeNumberField("id", node.nodeId());
     json.writeBooleanField("reachable", known);
-    
+
     json.writeObjectField("connections", known ? node.connections() : null);
     json.writeObjectField("ledRaftGroups", known ? node.ledRaftGroups() : null);
     json.writeObjectField("ledPartitions", known ? node.ledPartitions() : null);
