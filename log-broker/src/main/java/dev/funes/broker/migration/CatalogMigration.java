@@ -20,7 +20,7 @@ public final class CatalogMigration {
 
   /** Each step is a pure function, which plans nothing once its changes are applied. */
   private static final List<Function<Catalog, List<CatalogChange>>> STEPS =
-      List.of(DatedSemantics::plan);
+      List.of(DatedSemantics::plan, OlderDeclarations::plan, AttachedSubscribers::plan);
 
   private CatalogMigration() {}
 
