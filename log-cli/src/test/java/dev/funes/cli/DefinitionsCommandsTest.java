@@ -48,10 +48,14 @@ class DefinitionsCommandsTest {
         .containsExactly("no changes");
     assertThat(
             cli.runWithInput(
-                    file.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_16), "apply", "-")
+                    ("\uFEFF" + file.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_8),
+                    "apply",
+                    "-")
                 .succeeded()
                 .lines())
         .containsExactly("no changes");
+    cli.runWithInput(file.getBytes(StandardCharsets.UTF_16), "apply", "-")
+        .failedWith(ExitCode.USAGE, "is not UTF-8 text (line 1); save it as UTF-8");
     assertThat(
             apply(
                     file.replace("lease: 1m", "").replace("partitions: 3", "partitions: 4"),

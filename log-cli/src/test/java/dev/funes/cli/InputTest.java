@@ -1,6 +1,7 @@
 package dev.funes.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +14,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -79,18 +80,15 @@ class InputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void aFileWithAByteOrderMarkReadsLikeTheCleanOne(Charset charset) {
-    // Longer than any buffer, so that characters straddle their ends.
-    String lines = "Müller:grüß 😀\n".repeat(3_000);
+  void jsonReadsAlikeInEveryUnicodeEncoding(Charset charset) {
     String offset = "{\"topic\":\"%s\",\"partition\":0,\"offset\":2}\r\n".formatted(topic);
 
-    assertThat(produce((BOM + lines).getBytes(charset), "-K", ":").succeeded().err()).isEmpty();
     produce((BOM + "{\"key\":\"ü\"}\r\n").getBytes(charset), "-f", "json").succeeded();
     produce("{\"key\":\"ö\"}".getBytes(charset), "-f", "json").succeeded();
     cli.runWithInput((BOM + offset).getBytes(charset), "offsets", "import", topic, "--yes")
         .succeeded();
 
-    assertThat(stored("%k:%v\\n").text()).isEqualTo(lines + "ü:\nö:\n");
+    assertThat(stored("%k:%v\\n").text()).isEqualTo("ü:\nö:\n");
     assertThat(cli.run("offsets", "export", topic).text()).contains("\"offset\":2");
   }
 
@@ -99,7 +97,7 @@ class InputTest {
     FutureTask<Cli.Result> replier =
         new FutureTask<>(() -> cli.run("reply", topic, "--exec", "cat", "-n", "3"));
     Thread.ofPlatform().daemon().start(replier);
-    byte[] input = (BOM + "ä\r\nb\r\n").getBytes(UTF_16LE);
+    byte[] input = (BOM + "ä\r\nb\r\n").getBytes(UTF_8);
 
     Cli.Result kept = cli.runWithInput(input, "request", topic).succeeded();
     assertThat(kept.text()).isEqualTo("ä\r\nb\r\n");
@@ -107,6 +105,8 @@ class InputTest {
     assertThat(cli.runWithInput(input, "request", topic, "--crlf").text()).isEqualTo("ä\nb\n");
     assertThat(cli.runWithInput(input, "request", topic, "--raw", "-f", "raw").out())
         .isEqualTo(input);
+    cli.runWithInput((BOM + "ä").getBytes(UTF_16LE), "request", topic)
+        .failedWith(ExitCode.USAGE, "not UTF-8 text");
     replier.get().succeeded();
   }
 
@@ -133,14 +133,37 @@ class InputTest {
   }
 
   @Test
-  void brokenOrUnmarkedUtf16IsRejected() {
-    byte[] marked = (BOM + "a\nb\nc").getBytes(UTF_16LE);
+  void linesWithAByteOrderMarkReadLikeTheCleanOnes() {
+    String lines = "Müller:grüß 😀\n".repeat(3_000);
 
-    produce("key:value\n".getBytes(UTF_16LE)).failedWith(ExitCode.USAGE, "looks like UTF-16LE");
-    produce(Arrays.copyOf(marked, marked.length - 1))
-        .failedWith(ExitCode.USAGE, "line 3: the input starts as UTF-16LE");
+    assertThat(produce((BOM + lines).getBytes(UTF_8), "-K", ":").succeeded().err()).isEmpty();
+    produce(BOM.getBytes(UTF_8)).succeeded();
 
-    assertThat(stored("%v|").text()).isEqualTo("a|b|");
+    assertThat(stored("%k:%v\\n").text()).isEqualTo(lines);
+  }
+
+  @Test
+  void linesInUtf16AreRejected() {
+    for (String text : List.of(BOM + "a\nb\n", "key:value\n")) {
+      for (Charset charset : List.of(UTF_16LE, UTF_16BE)) {
+        produce(text.getBytes(charset))
+            .failedWith(ExitCode.USAGE, "line 1: the input is not UTF-8 text");
+      }
+    }
+
+    assertThat(stored("raw").out()).isEmpty();
+  }
+
+  @Test
+  void linesInAnotherEncodingKeepTheirBytesWithOneWarning() {
+    byte[] input = "a\nKöln\nMüller\n".getBytes(ISO_8859_1);
+
+    assertThat(produce(input).succeeded().err().lines())
+        .singleElement()
+        .asString()
+        .contains("line 2 is not UTF-8 text", "--raw");
+
+    assertThat(stored("%v\\n").out()).isEqualTo(input);
   }
 
   @Test

@@ -135,7 +135,7 @@ class SecureMirrorTest {
         Files.writeString(
             directory.resolve("client.properties"),
             "\ufeff" + properties.replace("\n", " \r\n"),
-            StandardCharsets.UTF_16LE);
+            StandardCharsets.UTF_8);
     return " --from-kafka %s --from-registry https://%s --source-config %s"
         .formatted(SOURCE.addresses("kafka"), SOURCE.addresses("http"), file);
   }

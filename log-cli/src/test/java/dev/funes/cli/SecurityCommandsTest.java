@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.funes.security.tls.Pem;
 import dev.funes.server.NodeConfig;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
@@ -98,24 +96,21 @@ class SecurityCommandsTest {
 
   static Stream<Arguments> layouts() {
     return Stream.of(
-        Arguments.of(UTF_8, "\uFEFF" + CONFIG.replace("\n", "\r\n"), "\r\n"),
-        Arguments.of(UTF_8, CONFIG + "# no line break", "\n"),
-        Arguments.of(UTF_8, "---\n" + CONFIG.indent(2), "\n"),
-        Arguments.of(StandardCharsets.UTF_16LE, "\uFEFF" + CONFIG.replace("\n", "\r\n"), "\r\n"),
-        Arguments.of(StandardCharsets.UTF_32BE, "\uFEFF" + CONFIG, "\n"));
+        Arguments.of("\uFEFF" + CONFIG.replace("\n", "\r\n"), "\r\n"),
+        Arguments.of(CONFIG + "# no line break", "\n"),
+        Arguments.of("---\n" + CONFIG.indent(2), "\n"));
   }
 
   @ParameterizedTest
   @MethodSource("layouts")
-  void initKeepsEveryByteOfTheFile(Charset charset, String text, String newline)
-      throws IOException {
-    Files.writeString(config, text, charset);
+  void initKeepsEveryByteOfTheFile(String text, String newline) throws IOException {
+    Files.writeString(config, text);
 
     init("").succeeded();
 
     assertThat(Files.readAllBytes(config))
-        .startsWith(text.getBytes(charset))
-        .endsWith(("[admin]" + newline).getBytes(charset));
+        .startsWith(text.getBytes(UTF_8))
+        .endsWith(("[admin]" + newline).getBytes(UTF_8));
     assertEveryNodeLoadsItsFiles();
   }
 

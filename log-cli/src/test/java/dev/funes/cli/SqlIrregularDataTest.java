@@ -1,6 +1,5 @@
 package dev.funes.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.funes.cli.common.ExitCode;
@@ -258,12 +257,11 @@ class SqlIrregularDataTest extends SqlFixture {
         .containsExactly("1,2");
     assertThat(rows("pivot visits on json.city using count(json.city) group by partition; -- all"))
         .containsExactly("0,2,1");
-    for (var charset : List.of(UTF_8, StandardCharsets.UTF_16LE)) {
-      Path file =
-          Files.writeString(
-              directory.resolve("q.sql"), "\uFEFF-- a comment\r\nselect 'é';\r\n", charset);
-      assertThat(rows("--file=" + file)).containsExactly("é");
-    }
+    String query = "\uFEFF-- a comment\r\nselect 'é';\r\n";
+    Path file = Files.writeString(directory.resolve("q.sql"), query);
+    assertThat(rows("--file=" + file)).containsExactly("é");
+    Files.writeString(file, query, StandardCharsets.UTF_16LE);
+    cli.run("sql", "--file=" + file).failedWith(ExitCode.USAGE, "--file is not UTF-8 text");
     cli.run("sql").failedWith(ExitCode.USAGE, "missing QUERY");
   }
 

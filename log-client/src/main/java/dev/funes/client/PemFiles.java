@@ -1,10 +1,11 @@
 package dev.funes.client;
 
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -171,8 +172,11 @@ final class PemFiles {
     if (mark == 0x3081 || mark == 0x3082) {
       throw problem(file, "is binary (DER or PKCS #12); convert it to PEM with openssl");
     }
-    boolean utf16 = mark == 0xfffe || mark == 0xfeff;
-    return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    try {
+      return Utf8Text.decode(bytes);
+    } catch (NotUtf8Exception e) {
+      throw problem(file, String.valueOf(e.getMessage()));
+    }
   }
 
   private static IllegalArgumentException problem(Path file, String problem) {

@@ -1,20 +1,20 @@
 package dev.funes.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.funes.server.config.ConfigFile;
 import dev.funes.server.config.ConfigVariables;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * A section that is about to be added to a configuration file. Every existing byte of the file is
- * kept, and the section gets the file's encoding, line ending and indentation.
+ * kept, and the section gets the file's line ending and indentation.
  */
 public final class ConfigAddition {
   /** The indentation of the first line that is not blank, a comment, a directive or a marker. */
@@ -40,11 +40,7 @@ public final class ConfigAddition {
       throw new StartException(
           file + " says 'security: off'; remove that and run the command again");
     }
-    byte[] bytes = StartException.onConfigError(() -> ConfigFile.bytes(file));
-    Charset charset = ConfigFile.charset(bytes);
-    // Java drops the byte order mark of UTF-32 when it decodes.
-    String text = new String(bytes, charset);
-    int markBytes = bytes.length - text.getBytes(charset).length;
+    String text = new String(StartException.onConfigError(() -> ConfigFile.bytes(file)), UTF_8);
     Matcher first = FIRST_KEY.matcher(text);
     boolean isBlockStyle = first.find() && text.charAt(first.end() - 1) != '{';
     if (!isBlockStyle || !Files.isWritable(file)) {
@@ -58,10 +54,7 @@ public final class ConfigAddition {
       changed.append(newline);
     }
     lines.forEach(line -> changed.append(first.group(1)).append(line).append(newline));
-    byte[] encoded = changed.append(text.substring(at)).toString().getBytes(charset);
-    byte[] content = Arrays.copyOf(bytes, markBytes + encoded.length);
-    System.arraycopy(encoded, 0, content, markBytes, encoded.length);
-    return new ConfigAddition(file, content);
+    return new ConfigAddition(file, changed.append(text.substring(at)).toString().getBytes(UTF_8));
   }
 
   /**

@@ -1,8 +1,7 @@
 package dev.funes.store;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ final class S3Credentials implements AwsCredentialsProvider {
       throw SdkClientException.create(
           "no credentials; set " + variable + " or " + setting + ", or use a web identity");
     }
-    String value = text.replace("\uFEFF", "").strip();
+    String value = text.strip();
     if (!value.matches("[!-~]{1,1024}")) {
       throw SdkClientException.create(
           (file == null ? variable : file) + " must hold only the key, as one line of ASCII text");
@@ -55,12 +54,11 @@ final class S3Credentials implements AwsCredentialsProvider {
     return value;
   }
 
-  /** Also accepts the UTF-16 that Windows tools write. */
   static String content(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(FILE_BYTES_MAX);
-      boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-      return new String(bytes, utf16 ? UTF_16 : UTF_8);
+      return Utf8Text.decode(in.readNBytes(FILE_BYTES_MAX));
+    } catch (NotUtf8Exception e) {
+      throw SdkClientException.create(file + " " + e.getMessage());
     } catch (IOException e) {
       String reason = Files.exists(file) ? "it cannot be read" : "no such file";
       throw SdkClientException.create("no credentials in " + file + ": " + reason);

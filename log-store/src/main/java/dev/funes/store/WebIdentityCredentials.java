@@ -113,7 +113,7 @@ final class WebIdentityCredentials implements AwsCredentialsProvider {
         setting(identity.tokenFile(), TOKEN_VARIABLE, Path::of)
             .orElseThrow(() ->
                 SdkClientException.create("set " + TOKEN_VARIABLE + " or web-identity-token-file"));
-    String token = S3Credentials.content(file).replace("\uFEFF", "").strip();
+    String token = S3Credentials.content(file).strip();
     if (token.length() > TOKEN_LENGTH_MAX || !token.matches("[!-~]+")) {
       throw SdkClientException.create(
           "%s must hold only the token, as one line of up to %d ASCII characters"

@@ -1,6 +1,5 @@
 package dev.funes.store;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -99,7 +98,7 @@ final class WebIdentityTest {
     lifetime = DUE_FOR_RENEWAL;
     try (ObjectStore store = open(UNSET)) {
       assertThat(credentials(store)).contains("session-1");
-      Files.writeString(token, "rotated\r\n", UTF_16);
+      Files.writeString(token, "\uFEFFrotated\r\n");
 
       assertThat(credentials(store)).contains("session-2");
       assertThat(exchanges.getLast()).endsWith("WebIdentityToken=rotated");

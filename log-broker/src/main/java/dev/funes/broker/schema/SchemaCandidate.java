@@ -14,6 +14,8 @@ import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaLimits;
 import dev.funes.schema.parser.SchemaParser;
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -207,8 +209,13 @@ record SchemaCandidate(
     if (!given.getText().isEmpty()) {
       throw invalid("a schema must have either a text or a file, not both");
     }
+    byte[] file = given.getFile().toByteArray();
     try {
-      return SchemaParser.textOf(given.getFile().toByteArray());
+      return given.getType() == SchemaType.SCHEMA_TYPE_XSD
+          ? SchemaParser.textOfXml(file)
+          : Utf8Text.decode(file);
+    } catch (NotUtf8Exception e) {
+      throw invalid("the schema " + e.getMessage());
     } catch (InvalidSchemaException e) {
       throw invalid(String.valueOf(e.getMessage()));
     }

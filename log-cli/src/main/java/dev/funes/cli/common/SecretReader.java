@@ -1,12 +1,11 @@
 package dev.funes.cli.common;
 
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
@@ -38,14 +37,9 @@ public final class SecretReader {
     }
     String secret;
     try {
-      secret =
-          StandardCharsets.UTF_8
-              .newDecoder()
-              .decode(ByteBuffer.wrap(line.toByteArray()))
-              .toString()
-              .replaceAll("^\uFEFF|\r$", "");
-    } catch (CharacterCodingException e) {
-      throw invalid(name, "is not UTF-8");
+      secret = Utf8Text.decode(line.toByteArray()).lines().findFirst().orElse("");
+    } catch (NotUtf8Exception e) {
+      throw new CommandFailure(ExitCode.USAGE, name + " " + e.getMessage());
     }
     if (secret.isEmpty()) {
       throw invalid(name, "is empty");

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import dev.funes.record.Header;
 import dev.funes.record.SchemaHeader;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
@@ -27,17 +28,25 @@ import org.jspecify.annotations.Nullable;
 public final class JsonSource implements RecordSource {
   private static final JsonFactory COPIES = new JsonFactory();
 
-  private final JsonParser json;
+  private final InputStream in;
+
+  /** Opening it reads from the input, where a password may come first. */
+  @SuppressWarnings("NullAway.Init") // the first call of next() sets it
+  private JsonParser json;
+
   private long line;
 
   /** Reads objects from the input, usually one per line. */
-  public JsonSource(InputStream in) throws IOException {
-    json = UserJson.open(in);
+  public JsonSource(InputStream in) {
+    this.in = in;
   }
 
   @Override
   public @Nullable InputRecord next() throws IOException {
     try {
+      if (json == null) {
+        json = UserJson.open(in);
+      }
       JsonToken token = json.nextToken();
       if (token == null) {
         return null;
@@ -49,6 +58,8 @@ public final class JsonSource implements RecordSource {
       return record();
     } catch (JsonProcessingException e) {
       throw UserJson.explain(e, json, line);
+    } catch (CharConversionException _) {
+      throw UserJson.notText(line);
     }
   }
 
@@ -211,6 +222,6 @@ public final class JsonSource implements RecordSource {
 
   @Override
   public void close() throws IOException {
-    json.close();
+    in.close();
   }
 }

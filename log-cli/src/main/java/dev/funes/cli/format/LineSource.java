@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one record per line. The newline is removed and is optional on the last line. {@link
- * LineEnds} decides whether to keep a carriage return before it. If a key separator is set, its
+ * LineRules} decides whether to keep a carriage return before it. If a key separator is set, its
  * first occurrence splits the line into key and value; a line without it has no key.
  */
 public final class LineSource implements RecordSource {
@@ -21,7 +21,7 @@ public final class LineSource implements RecordSource {
 
   private final InputStream in;
   private final byte @Nullable [] keySeparator;
-  private final LineEnds lineEnds;
+  private final LineRules rules;
   private byte[] buffer = new byte[BUFFER_BYTES];
   private int from;
   private int to;
@@ -29,12 +29,12 @@ public final class LineSource implements RecordSource {
   private long lineNumber;
 
   /** Reads lines from the input; the separator is null when lines have no key. */
-  public LineSource(InputStream in, byte @Nullable [] keySeparator, LineEnds lineEnds) {
+  public LineSource(InputStream in, byte @Nullable [] keySeparator, LineRules rules) {
     if (keySeparator != null && keySeparator.length == 0) {
       throw new IllegalArgumentException("the key separator is empty");
     }
     this.in = in;
-    this.lineEnds = lineEnds;
+    this.rules = rules;
     this.keySeparator = keySeparator;
   }
 
@@ -43,11 +43,14 @@ public final class LineSource implements RecordSource {
     int searched = from;
     while (true) {
       int newline = indexOfNewline(searched);
+      if (lineNumber == 0 && from == 0 && (newline >= 0 || ended)) {
+        from = rules.markLength(buffer, to);
+      }
       if (newline >= 0) {
         boolean dropsCr =
             newline > from
                 && buffer[newline - 1] == '\r'
-                && !lineEnds.keepsCarriageReturn(lineNumber + 1);
+                && !rules.keepsCarriageReturn(lineNumber + 1);
         InputRecord record = record(from, dropsCr ? newline - 1 : newline);
         from = newline + 1;
         return record;
@@ -57,7 +60,7 @@ public final class LineSource implements RecordSource {
           return null;
         }
         if (lineNumber == 0 && indexOf(new byte[] {'\r'}, buffer, from, to - 1) >= 0) {
-          lineEnds.foundOnlyCarriageReturns();
+          rules.foundOnlyCarriageReturns();
         }
         InputRecord record = record(from, to);
         from = to;
@@ -102,7 +105,9 @@ public final class LineSource implements RecordSource {
   }
 
   private InputRecord record(int start, int end) {
-    return split(buffer, start, end, keySeparator, ++lineNumber);
+    InputRecord record = split(buffer, start, end, keySeparator, ++lineNumber);
+    rules.read(record);
+    return record;
   }
 
   /** Creates a record from a byte range, split into key and value if it contains the separator. */

@@ -13,9 +13,7 @@ import java.util.Map;
 
 /** Opens JSON that a user supplies, and describes its syntax errors in our own words. */
 public final class UserJson {
-  // TextInput has converted the input to UTF-8.
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
+  private static final JsonFactory FACTORY = new JsonFactory();
 
   /** Jackson has no error codes. The first of these phrases in its message selects the cause. */
   private static final List<Map.Entry<String, String>> CAUSES =
@@ -37,9 +35,9 @@ public final class UserJson {
 
   private UserJson() {}
 
-  /** Returns a parser for input in UTF-8, UTF-16 or UTF-32, with or without a byte order mark. */
+  /** Jackson reads UTF-8, UTF-16 and UTF-32, with or without a byte order mark. */
   public static JsonParser open(InputStream in) throws IOException {
-    return FACTORY.createParser(new TextInput(in, TextInput.Content.JSON));
+    return FACTORY.createParser(in);
   }
 
   /**
@@ -63,6 +61,11 @@ public final class UserJson {
         failure instanceof StreamConstraintsException
             ? limits(json.streamReadConstraints())
             : syntax(message));
+  }
+
+  /** For a {@link java.io.CharConversionException}, which Jackson throws for binary input. */
+  public static BadInputException notText(long line) {
+    return new BadInputException(Math.max(1, line), "the input is not text; save it as UTF-8");
   }
 
   private static String syntax(String message) {

@@ -1,25 +1,21 @@
 package dev.funes.cli.mirror;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.InputFiles;
 import dev.funes.cli.common.Terminal;
-import dev.funes.cli.format.TextInput;
 import dev.funes.client.MirrorInfo;
 import dev.funes.mirror.KafkaSource;
 import dev.funes.mirror.MirrorScope;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.RegistrySource;
 import dev.funes.mirror.TopicSelection;
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,7 +127,7 @@ final class MirrorSourceOptions {
 
   static Map<String, String> read(Path file) throws IOException {
     Properties loaded = new Properties();
-    try (InputStream in = new TextInput(InputFiles.open(file), TextInput.Content.JSON)) {
+    try (InputStream in = InputFiles.open(file)) {
       byte[] bytes = in.readNBytes(FILE_BYTES_MAX + 1);
       if (bytes.length > FILE_BYTES_MAX) {
         throw new IllegalArgumentException("the file exceeds 1 MiB");
@@ -139,21 +135,17 @@ final class MirrorSourceOptions {
       // Spaces after a backslash would end a continued line, and cannot be seen in an editor.
       loaded.load(
           new StringReader(
-              decode(bytes).lines().map(String::stripTrailing).collect(Collectors.joining("\n"))));
+              Utf8Text.decode(bytes)
+                  .lines()
+                  .map(String::stripTrailing)
+                  .collect(Collectors.joining("\n"))));
+    } catch (NotUtf8Exception e) {
+      throw new CommandFailure(ExitCode.USAGE, file + " " + e.getMessage());
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(
           ExitCode.USAGE, "cannot read " + file + ": " + e.getMessage(), null, e);
     }
     return loaded.stringPropertyNames().stream()
         .collect(Collectors.toMap(key -> key, loaded::getProperty));
-  }
-
-  /** Editors save UTF-8, whereas Kafka's tools expect Latin-1. */
-  private static String decode(byte[] bytes) {
-    try {
-      return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-    } catch (CharacterCodingException e) {
-      return new String(bytes, ISO_8859_1);
-    }
   }
 }

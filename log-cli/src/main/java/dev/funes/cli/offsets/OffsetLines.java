@@ -8,6 +8,7 @@ import dev.funes.cli.format.BadInputException;
 import dev.funes.cli.format.UserJson;
 import dev.funes.client.OffsetTarget;
 import dev.funes.client.TopicPartition;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -59,6 +60,8 @@ final class OffsetLines {
     try (JsonParser json = UserJson.open(in)) {
       json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       return new OffsetLines(json).all();
+    } catch (CharConversionException _) {
+      throw UserJson.notText(1);
     }
   }
 

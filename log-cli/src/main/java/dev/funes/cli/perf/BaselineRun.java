@@ -6,7 +6,7 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.InputFiles;
 import dev.funes.cli.common.TextTable;
-import dev.funes.cli.format.BadInputException;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -33,7 +33,7 @@ record BaselineRun(String file, ComparableFigures figures) {
     ComparableFigures figures;
     try (InputStream in = InputFiles.open(file)) {
       figures = ComparableFigures.parse(in);
-    } catch (JsonProcessingException | BadInputException e) {
+    } catch (JsonProcessingException | CharConversionException e) {
       throw new CommandFailure(
           ExitCode.USAGE,
           "--compare: %s is not the output of 'funes perf -f json'".formatted(file),

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
  */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class SchemaFile {
-  /** The largest schema text of a node, in UTF-16. */
+  /** The largest XSD of a node, in UTF-16. */
   private static final int FILE_BYTES_MAX = 8 << 20;
 
   private static final Map<String, SchemaType> EXTENSIONS =

@@ -12,10 +12,10 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.funes.schema.TypedValue;
 import dev.funes.schema.ValueType;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,6 @@ final class JsonValues {
                   .maxNestingDepth(200)
                   .build())
           .build();
-  private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(UTF_8);
 
   private static final int NUMBER_CHARS_MAX = 1_000;
 
@@ -86,10 +85,7 @@ final class JsonValues {
 
   /** Parses one document. Of a top-level object, it keeps only the wanted fields. */
   static @Nullable Object read(byte[] bytes, Predicate<String> wanted) throws IOException {
-    int start =
-        Arrays.mismatch(bytes, BYTE_ORDER_MARK) == BYTE_ORDER_MARK.length
-            ? BYTE_ORDER_MARK.length
-            : 0;
+    int start = Utf8Text.markLength(bytes, 0, bytes.length);
     try (JsonParser in = JSON.createParser(bytes, start, bytes.length - start)) {
       if (in.nextToken() == null) {
         throw new IOException("the value is empty");

@@ -1,11 +1,9 @@
 package dev.funes.cli.sql;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
-import dev.funes.cli.format.TextInput;
-import dev.funes.cli.format.Utf8Detector;
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -61,15 +59,14 @@ final class QueryArgument {
           sql == null ? "missing QUERY or --file" : "--file cannot be used with QUERY");
     }
     try (InputStream in =
-        new TextInput(
-            file.toString().equals("-") ? standardInput : Files.newInputStream(file),
-            TextInput.Content.JSON)) {
+        file.toString().equals("-") ? standardInput : Files.newInputStream(file)) {
       byte[] text = in.readNBytes(BYTES_MAX + 1);
-      if (text.length > BYTES_MAX || !Utf8Detector.isValid(text)) {
-        throw new CommandFailure(
-            ExitCode.USAGE, "--file must be UTF-8 or UTF-16 text of at most 1MiB");
+      if (text.length > BYTES_MAX) {
+        throw new CommandFailure(ExitCode.USAGE, "--file must have at most 1MiB");
       }
-      return new String(text, UTF_8).replaceAll("\\r\\n?", "\n");
+      return Utf8Text.decode(text);
+    } catch (NotUtf8Exception e) {
+      throw new CommandFailure(ExitCode.USAGE, "--file " + e.getMessage());
     }
   }
 }

@@ -143,6 +143,15 @@ class JsonRoundTripTest {
         .satisfies(thrown -> assertThat(thrown.getMessage()).doesNotContain("\n"));
   }
 
+  @Test
+  void nothingIsReadBeforeTheFirstRecordAndBinaryInputIsNamed() {
+    var in = new ByteArrayInputStream(new byte[] {0, 0, 0, '{', 0x7f, 0, 0, 0});
+    JsonSource source = new JsonSource(in);
+
+    assertThat(in.available()).isEqualTo(8);
+    assertThatThrownBy(source::next).hasMessage("the input is not text; save it as UTF-8");
+  }
+
   private static ByteArrayInputStream input(String text) {
     return new ByteArrayInputStream(bytes(text));
   }

@@ -24,7 +24,7 @@ class LineSourceTest {
 
   private static List<String> lines(InputStream in) throws IOException {
     List<String> lines = new ArrayList<>();
-    try (LineSource source = new LineSource(in, null, LineEnds.KEEP_CR)) {
+    try (LineSource source = new LineSource(in, null, LineRules.RAW)) {
       for (InputRecord record = source.next(); record != null; record = source.next()) {
         lines.add(new String(record.value() == null ? new byte[0] : record.value(), ISO_8859_1));
         assertThat(record.lineNumber()).isEqualTo(lines.size());
@@ -74,7 +74,7 @@ class LineSourceTest {
     byte[] tooLong = new byte[LineSource.LINE_BYTES_MAX * 2];
     Arrays.fill(tooLong, (byte) 'x');
     tooLong[1] = '\n';
-    LineSource source = new LineSource(new ByteArrayInputStream(tooLong), null, LineEnds.KEEP_CR);
+    LineSource source = new LineSource(new ByteArrayInputStream(tooLong), null, LineRules.RAW);
     assertThat(source.next()).isNotNull();
 
     assertThatThrownBy(source::next)
@@ -103,7 +103,7 @@ class LineSourceTest {
         new LineSource(
             new ByteArrayInputStream(line.concat("\n").getBytes(ISO_8859_1)),
             bytes(separator),
-            LineEnds.KEEP_CR);
+            LineRules.RAW);
 
     InputRecord record = Objects.requireNonNull(source.next());
 
@@ -114,7 +114,7 @@ class LineSourceTest {
   @Test
   void rejectsAnEmptySeparator() {
     assertThatThrownBy(
-            () -> new LineSource(InputStream.nullInputStream(), new byte[0], LineEnds.KEEP_CR))
+            () -> new LineSource(InputStream.nullInputStream(), new byte[0], LineRules.RAW))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("separator");
   }

@@ -8,7 +8,6 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.TextOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,9 +82,7 @@ class PayloadGeneratorTest {
 
   @Test
   void aWindowsFileGivesTheSameLines() throws IOException {
-    Path file =
-        Files.writeString(
-            directory.resolve("windows"), "\uFEFFgrüß\r\nb\r\n", StandardCharsets.UTF_16LE);
+    Path file = Files.writeString(directory.resolve("windows"), "\uFEFFgrüß\r\nb\r\n", UTF_8);
     TextOptions crlf = CommandLine.populateCommand(new TextOptions(), "--crlf");
 
     assertThat(PayloadFile.lines(file, crlf))

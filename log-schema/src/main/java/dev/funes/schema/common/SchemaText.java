@@ -1,16 +1,17 @@
 package dev.funes.schema.common;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SchemaLimits;
+import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.util.Locale;
-import java.util.regex.Matcher;
+import java.nio.charset.UnsupportedCharsetException;
 import java.util.regex.Pattern;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamException;
 
 /** Turns a schema as an editor saved it into clean text. */
 public final class SchemaText {
@@ -19,17 +20,27 @@ public final class SchemaText {
 
   private SchemaText() {}
 
-  public static String decode(byte[] file) {
+  /** The JDK's parser names the encoding, as the XML specification defines it. */
+  public static String ofXml(byte[] file) {
     if (file.length > 2 * SchemaLimits.XSD_BYTES_MAX) {
       throw tooLarge(SchemaLimits.XSD_BYTES_MAX);
     }
-    Charset charset = charsetOf(file);
     try {
-      return clean(
-          charset.newDecoder().decode(ByteBuffer.wrap(file)).toString(),
-          SchemaLimits.XSD_BYTES_MAX);
-    } catch (CharacterCodingException e) {
-      throw new InvalidSchemaException("the schema is not valid " + charset + "; save it as UTF-8");
+      // Creating the reader reads no more than the XML declaration.
+      String encoding =
+          XMLInputFactory.newDefaultFactory()
+              .createXMLStreamReader(new ByteArrayInputStream(file))
+              .getEncoding();
+      String text =
+          clean(
+              Charset.forName(encoding).newDecoder().decode(ByteBuffer.wrap(file)).toString(),
+              SchemaLimits.XSD_BYTES_MAX);
+      if (!text.startsWith("<")) {
+        throw notXml();
+      }
+      return text;
+    } catch (XMLStreamException | CharacterCodingException | UnsupportedCharsetException _) {
+      throw notXml();
     }
   }
 
@@ -57,28 +68,9 @@ public final class SchemaText {
     return clean;
   }
 
-  private static Charset charsetOf(byte[] file) {
-    String start = new String(file, 0, Math.min(file.length, 200), ISO_8859_1);
-    // Without a byte order mark, the zero bytes of the first character show the encoding.
-    if (start.matches("(?s)(\\xFF\\xFE|[^\\x00]\\x00)\\x00\\x00.*")) {
-      return Charset.forName("UTF-32LE");
-    } else if (start.startsWith("\0\0")) {
-      return Charset.forName("UTF-32BE");
-    } else if (start.matches("(?s)(\\xFF\\xFE|[^\\x00]\\x00).*")) {
-      return Charset.forName("UTF-16LE");
-    } else if (start.matches("(?s)(\\xFE\\xFF|\\x00).*")) {
-      return Charset.forName("UTF-16BE");
-    }
-    Matcher declared = XML_ENCODING.matcher(start);
-    // A declaration that can be read as ASCII is not in UTF-16, even if it says so.
-    if (!declared.find() || declared.group(2).toUpperCase(Locale.ROOT).startsWith("UTF")) {
-      return UTF_8;
-    }
-    try {
-      return Charset.forName(declared.group(2));
-    } catch (IllegalArgumentException e) {
-      throw new InvalidSchemaException("the encoding " + declared.group(2) + " is not supported");
-    }
+  private static InvalidSchemaException notXml() {
+    return new InvalidSchemaException(
+        "the schema is not XML in the encoding that it declares; save it as UTF-8, with encoding=\"UTF-8\"");
   }
 
   private static InvalidSchemaException tooLarge(int bytesMax) {

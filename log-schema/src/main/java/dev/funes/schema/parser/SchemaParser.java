@@ -68,12 +68,12 @@ public final class SchemaParser {
   }
 
   /**
-   * Decodes a schema file by its byte order mark or XML declaration, or else as UTF-8.
+   * Decodes an XSD file, which may be in any encoding that XML allows.
    *
    * @throws InvalidSchemaException if the bytes are not text in that encoding
    */
-  public static String textOf(byte[] file) {
-    return SchemaText.decode(file);
+  public static String textOfXml(byte[] file) {
+    return SchemaText.ofXml(file);
   }
 
   /** For caches: the length of its text, or more if the schema expands when it is parsed. */

@@ -1,7 +1,6 @@
 package dev.funes.schema.parser;
 
 import static dev.funes.schema.Samples.bytes;
-import static dev.funes.schema.Samples.json;
 import static dev.funes.schema.Samples.parse;
 import static dev.funes.schema.Samples.rejectsSchema;
 import static dev.funes.schema.Samples.rejectsValue;
@@ -75,24 +74,24 @@ class SchemaSourcesTest {
             SchemaType.AVRO, "{'type':'fixed',\n'name':'F','doc':'é','size':1}",
             SchemaType.JSON, "// note\n{'title':'é'}",
             SchemaType.PROTOBUF, "// é\nmessage A {}",
-            SchemaType.XSD,
-                "<?xml version='1.0' encoding='UTF-16'?>\n<!-- é -->" + xsd("<element name='é'/>"))
-        .forEach((type, text) -> {
-          for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
-            for (String mark : List.of("", "\uFEFF")) {
-              byte[] file =
-                  (mark + json(text).replace("\n", "\r\n") + "\r\n")
-                      .getBytes(Charset.forName(charset));
-              assertThat(parse(type, SchemaParser.textOf(file)).canonical())
-                  .isEqualTo(parse(type, text).canonical());
-            }
-          }
-        });
-    assertThat(
-            SchemaParser.textOf("<?xml version='1.0' encoding='latin1'?><é/>".getBytes(ISO_8859_1)))
-        .endsWith("'UTF-8'?><é/>");
-    assertThatThrownBy(() -> SchemaParser.textOf("{é}".getBytes(ISO_8859_1)))
-        .hasMessageContaining("not valid UTF-8");
+            SchemaType.XSD, "<!-- é -->\n" + xsd("<element name='é'/>"))
+        .forEach((type, text) ->
+            assertThat(parse(type, "\uFEFF" + text.replace("\n", "\r\n") + "\r\n").canonical())
+                .isEqualTo(parse(type, text).canonical()));
+    String xml = "<?xml version='1.0' encoding='%s'?>\r\n<é/>";
+    for (String charset :
+        List.of("UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252", "latin1")) {
+      assertThat(SchemaParser.textOfXml(xml.formatted(charset).getBytes(Charset.forName(charset))))
+          .isEqualTo("<?xml version='1.0' encoding='UTF-8'?>\n<é/>");
+    }
+    for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+      assertThat(SchemaParser.textOfXml("\uFEFF<é/>".getBytes(Charset.forName(charset))))
+          .isEqualTo("<é/>");
+    }
+    for (String declared : List.of("UTF-8", "UTF-16", "unknown")) {
+      assertThatThrownBy(() -> SchemaParser.textOfXml(xml.formatted(declared).getBytes(ISO_8859_1)))
+          .hasMessageContaining("not XML in the encoding that it declares");
+    }
     rejectsSchema(
         SchemaType.JSON, "{}" + " ".repeat(SchemaLimits.SCHEMA_BYTES_MAX), "larger than 1048576");
   }

@@ -1,11 +1,12 @@
 package dev.funes.security.tls;
 
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -145,10 +146,11 @@ public final class Pem {
     if (bytes.length > FILE_BYTES_MAX) {
       throw new TlsFileException(file, "is larger than the limit of 1 MiB");
     }
-    int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-    boolean utf16 = mark == 0xfffe || mark == 0xfeff;
-    return new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-        .replace("\uFEFF", "");
+    try {
+      return Utf8Text.decode(bytes);
+    } catch (NotUtf8Exception e) {
+      throw new TlsFileException(file, e.getMessage() + ", or convert DER to PEM with openssl");
+    }
   }
 
   private static TlsFileException unreadable(Path file, IOException cause) {

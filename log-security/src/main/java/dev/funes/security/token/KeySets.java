@@ -5,9 +5,10 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.util.JSONObjectUtils;
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -46,11 +47,12 @@ final class KeySets {
     return decode(bytes);
   }
 
-  /** Also accepts the byte order marks and the UTF-16 that Windows tools write. */
-  static String decode(byte[] bytes) {
-    boolean utf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-    String text = new String(bytes, utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
-    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  static String decode(byte[] bytes) throws KeySetException {
+    try {
+      return Utf8Text.decode(bytes);
+    } catch (NotUtf8Exception e) {
+      throw new KeySetException(String.valueOf(e.getMessage()));
+    }
   }
 
   /** Returns the usable keys. The result is empty only if the set lists no key at all. */

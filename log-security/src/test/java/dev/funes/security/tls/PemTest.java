@@ -38,9 +38,7 @@ final class PemTest {
             utf8(both.replace("\n", "\r")),
             utf8(both.strip()),
             utf8("Bag Attributes\nsubject=CN = x\n\n" + both.indent(4) + "\n\n"),
-            utf8(both.replace("\n", " \t\n")),
-            ("\uFEFF" + both).getBytes(StandardCharsets.UTF_16LE),
-            both.getBytes(StandardCharsets.UTF_16));
+            utf8(both.replace("\n", " \t\n")));
 
     for (byte[] variant : variants) {
       Path file = file(variant);
@@ -70,7 +68,10 @@ final class PemTest {
     rejected(directory.resolve("missing"), "does not exist");
     rejected(directory, "cannot be read");
     rejected(file(new byte[0]), "contains no PEM private key");
-    rejected(file(own.key().getEncoded()), "contains no PEM private key");
+    rejected(file(own.key().getEncoded()), "convert DER to PEM");
+    rejected(
+        file(both.getBytes(StandardCharsets.UTF_16)),
+        "is not UTF-8 text (line 1); save it as UTF-8");
     rejected(file(utf8(both.substring(0, 100))), "block 1 is truncated or corrupt");
     rejected(file(new byte[(1 << 20) + 1]), "larger than the limit of 1 MiB");
     rejected(

@@ -1,7 +1,6 @@
 package dev.funes.security.token;
 
 import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,13 +119,14 @@ final class TokenVerifierTest {
   }
 
   @Test
-  void filesThatWindowsToolsWriteAreRead() throws Exception {
-    for (var charset : List.of(UTF_8, UTF_16LE)) {
-      Files.writeString(file(), "\uFEFF" + set(key) + "\r\n", charset);
+  void aWindowsFileIsReadUnlessItIsUtf16() throws Exception {
+    Files.writeString(file(), "\uFEFF" + set(key) + "\r\n");
+    assertThat(load().verify(sign(JWSAlgorithm.RS256, CLAIMS), NOW).kind())
+        .isEqualTo(Principal.Kind.TOKEN);
 
-      assertThat(load().verify(sign(JWSAlgorithm.RS256, CLAIMS), NOW).kind())
-          .isEqualTo(Principal.Kind.TOKEN);
-    }
+    Files.writeString(file(), "\uFEFF" + set(key), UTF_16LE);
+    assertThatThrownBy(this::load)
+        .hasMessage(file() + " is not UTF-8 text (line 1); save it as UTF-8");
   }
 
   @Test

@@ -1,21 +1,13 @@
 package dev.funes.server.config;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_32BE;
-import static java.nio.charset.StandardCharsets.UTF_32LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.funes.utf8.NotUtf8Exception;
+import dev.funes.utf8.Utf8Text;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Map;
 import org.yaml.snakeyaml.reader.StreamReader;
 
@@ -70,45 +62,21 @@ public final class ConfigFile {
 
   /** Returns the text without byte order marks, and with a line feed for every line break. */
   static String decode(Path file, byte[] bytes) {
-    Charset charset = charset(bytes);
-    CharBuffer decoded = CharBuffer.allocate(bytes.length);
-    boolean malformed =
-        charset.newDecoder().decode(ByteBuffer.wrap(bytes), decoded, true).isError();
-    String text =
-        decoded.flip().toString().replaceAll("\r\n?", "\n").replaceAll("(?m)^\uFEFF+", "");
+    String text;
+    try {
+      text = Utf8Text.decode(bytes);
+    } catch (NotUtf8Exception e) {
+      throw new ConfigException(file + ": " + e.getMessage(), e);
+    }
     int line = 1;
     for (var characters = text.codePoints().iterator(); characters.hasNext(); ) {
       int next = characters.nextInt();
       line += next == '\n' ? 1 : 0;
       if (!StreamReader.isPrintable(next)) {
         throw problem(
-            file,
-            line,
-            "contains the control character U+%04X; remove it, and save the file as UTF-8 text"
-                .formatted(next));
+            file, line, "contains the control character U+%04X; remove it".formatted(next));
       }
     }
-    if (malformed) {
-      throw problem(file, line, "is not valid " + charset + "; save the file as UTF-8");
-    }
     return text;
-  }
-
-  /**
-   * Detects the encoding by the byte order mark, or else by the zero bytes around a first ASCII
-   * character.
-   */
-  public static Charset charset(byte[] bytes) {
-    String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
-    if (start.matches("0000feff|000000..")) {
-      return UTF_32BE;
-    }
-    if (start.matches("fffe0000|..000000")) {
-      return UTF_32LE;
-    }
-    if (start.matches("(feff|00..).*")) {
-      return UTF_16BE;
-    }
-    return start.matches("(fffe|..00).*") ? UTF_16LE : UTF_8;
   }
 }

@@ -1,6 +1,7 @@
 package dev.funes.server.config;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,7 +11,6 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.server.NodeConfig;
 import dev.funes.server.StartException;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,13 +95,12 @@ class ConfigSyntaxTest {
     assertThat(config.endpoint().zone()).isEqualTo(name);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-  void readsUnicodeWithAnyLineBreakWithOrWithoutAByteOrderMark(String charset) throws IOException {
+  @Test
+  void readsAnyLineBreakWithOrWithoutAByteOrderMark() throws IOException {
     for (String mark : List.of("", "\uFEFF")) {
       for (String lineBreak : List.of("\n", "\r\n", "\r")) {
         String text = mark + (CLEAN + "# grüß\n").replace("\n", lineBreak);
-        assertThat(load(text.getBytes(Charset.forName(charset)))).isEqualTo(load(CLEAN));
+        assertThat(load(text)).isEqualTo(load(CLEAN));
       }
     }
   }
@@ -109,7 +108,9 @@ class ConfigSyntaxTest {
   @Test
   void namesTheLineThatIsNotUtf8() {
     assertThatThrownBy(() -> load(CLEAN.replace("nodes:", "nodes: # Köln").getBytes(ISO_8859_1)))
-        .hasMessageEndingWith(":5: is not valid UTF-8; save the file as UTF-8");
+        .hasMessageEndingWith(": is not UTF-8 text (line 5); save it as UTF-8");
+    assertThatThrownBy(() -> load(CLEAN.getBytes(UTF_16LE)))
+        .hasMessageEndingWith(": is not UTF-8 text (line 1); save it as UTF-8");
   }
 
   static Stream<Arguments> equivalents() {

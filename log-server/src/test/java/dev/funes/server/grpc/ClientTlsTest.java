@@ -228,7 +228,11 @@ class ClientTlsTest {
     String certificate = Files.readString(CLUSTER.certificateFile("admin"));
     String sec1 = traditional(Pem.privateKey(CLUSTER.keyFile("admin")));
     assertThat(sec1).startsWith("-----BEGIN EC PRIVATE KEY");
-    Path both = write(("Bag Attributes\n" + sec1 + certificate.indent(4)).getBytes(UTF_16));
+    Path both = write(("Bag Attributes\n" + sec1 + certificate.indent(4)).getBytes(UTF_8));
+    Path wide = write(ca.getBytes(UTF_16));
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> at(CLUSTER.addresses()).tls(wide).build())
+        .withMessageContaining("is not UTF-8 text (line 1); save it as UTF-8");
 
     assertConnects(
         at(CLUSTER.addresses())

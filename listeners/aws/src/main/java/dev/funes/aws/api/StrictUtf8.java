@@ -8,7 +8,6 @@ import java.util.Optional;
 /** Decodes the text of requests strictly, so that no message is stored with replaced bytes. */
 public final class StrictUtf8 {
   private static final char REPLACEMENT = 0xFFFD;
-  private static final char BOM = 0xFEFF;
 
   private StrictUtf8() {}
 
@@ -19,9 +18,5 @@ public final class StrictUtf8 {
             || Arrays.equals(text.getBytes(UTF_8), Arrays.copyOf(bytes, length))
         ? Optional.of(text)
         : Optional.empty();
-  }
-
-  public static String withoutBom(String text) {
-    return !text.isEmpty() && text.charAt(0) == BOM ? text.substring(1) : text;
   }
 }

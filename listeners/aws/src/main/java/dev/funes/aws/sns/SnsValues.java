@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
-import dev.funes.aws.api.StrictUtf8;
 import dev.funes.gateway.FilterPolicy;
+import dev.funes.utf8.Utf8Text;
 import java.util.List;
 
 /** Parses the values of parameters and attributes. Throws InvalidParameter, naming them. */
@@ -47,6 +47,6 @@ final class SnsValues {
 
   /** Removes the byte order mark and the white space that a file may have. */
   static String stripped(String text) {
-    return StrictUtf8.withoutBom(text).strip();
+    return Utf8Text.withoutMark(text).strip();
   }
 }

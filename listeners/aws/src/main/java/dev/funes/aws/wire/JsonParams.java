@@ -12,6 +12,7 @@ import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.api.StrictUtf8;
 import dev.funes.broker.PrintableText;
+import dev.funes.utf8.Utf8Text;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,7 +59,7 @@ public final class JsonParams implements ActionParams {
    */
   public static JsonNode parse(String text, Function<String, AwsException> error) {
     try {
-      JsonNode node = JSON.readTree(StrictUtf8.withoutBom(text));
+      JsonNode node = JSON.readTree(Utf8Text.withoutMark(text));
       if (!node.isObject() && !node.isMissingNode()) {
         throw error.apply("is not a JSON object");
       }

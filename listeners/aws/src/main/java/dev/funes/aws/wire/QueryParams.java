@@ -7,6 +7,7 @@ import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.AwsText;
 import dev.funes.aws.api.CollectionShape;
 import dev.funes.aws.api.StrictUtf8;
+import dev.funes.utf8.Utf8Text;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -115,7 +116,7 @@ public final class QueryParams implements ActionParams {
       int to = find(form, '&', from, length);
       int equals = find(form, '=', from, to);
       if (to > from) {
-        String name = StrictUtf8.withoutBom(decode(form, from, equals));
+        String name = Utf8Text.withoutMark(decode(form, from, equals));
         String value = decode(form, Math.min(equals + 1, to), to);
         if (values.put(name, value) != null) {
           throw malformed("the parameter " + AwsText.quoted(name) + " is given twice");

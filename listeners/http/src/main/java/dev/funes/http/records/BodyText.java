@@ -1,30 +1,19 @@
 package dev.funes.http.records;
 
 import dev.funes.http.web.HttpProblem;
+import dev.funes.utf8.Utf8Text;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Decodes a body by its byte order mark, or else by its charset, or else as UTF-8. */
+/** Decodes a body by its charset, which is UTF-8 by default. */
 final class BodyText {
   private static final Pattern CHARSET =
       Pattern.compile(";\\s*charset\\s*=\\s*\"?([^\";\\s]*)\"?", Pattern.CASE_INSENSITIVE);
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-  /** The mark of UTF-32LE begins with that of UTF-16LE, so the order matters. */
-  private static final List<Charset> MARKED =
-      List.of(
-          StandardCharsets.UTF_8,
-          StandardCharsets.UTF_32LE,
-          StandardCharsets.UTF_32BE,
-          StandardCharsets.UTF_16LE,
-          StandardCharsets.UTF_16BE);
 
   private BodyText() {}
 
@@ -36,8 +25,7 @@ final class BodyText {
   static String decode(byte[] body, Charset charset) {
     ByteBuffer bytes = ByteBuffer.wrap(body);
     try {
-      String text = charset.newDecoder().decode(bytes).toString();
-      return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+      return Utf8Text.withoutMark(charset.newDecoder().decode(bytes).toString());
     } catch (CharacterCodingException e) {
       throw HttpProblem.invalid(
           "body",
@@ -46,13 +34,10 @@ final class BodyText {
     }
   }
 
-  /** Returns the charset that the byte order mark or the content type names. */
+  /** UTF-8's byte order mark overrides the content type, as in browsers and in RFC 7303. */
   static Optional<Charset> charset(byte[] body, String contentType) {
-    for (Charset charset : MARKED) {
-      byte[] mark = BYTE_ORDER_MARK.getBytes(charset);
-      if (Arrays.equals(mark, 0, mark.length, body, 0, Math.min(mark.length, body.length))) {
-        return Optional.of(charset);
-      }
+    if (Utf8Text.markLength(body, 0, body.length) > 0) {
+      return Optional.of(StandardCharsets.UTF_8);
     }
     Matcher named = CHARSET.matcher(contentType);
     try {

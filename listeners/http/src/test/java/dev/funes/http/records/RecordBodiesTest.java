@@ -36,8 +36,14 @@ class RecordBodiesTest {
     assertThat(latin.headers()).containsExactly(contentType("text/plain; charset=utf-8"));
     for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
       byte[] marked = "\uFEFF[\"ü\"]".getBytes(Charset.forName(charset));
-      assertThat(only(JSON, marked).value()).as(charset).isEqualTo(utf8("[\"ü\"]"));
+      assertThat(only(JSON + "; charset=" + charset, marked).value())
+          .as(charset)
+          .isEqualTo(utf8("[\"ü\"]"));
     }
+    assertThat(only("text/plain; charset=ISO-8859-1", utf8("\uFEFFü")).value())
+        .isEqualTo(utf8("ü"));
+    assertThatThrownBy(() -> only("text/plain", "ü".getBytes(StandardCharsets.UTF_16)))
+        .hasMessageContaining("not valid UTF-8 at byte 1; name its charset");
   }
 
   @Test

@@ -1,0 +1,22 @@
+package dev.funes.cli.format;
+
+/** What happens to lines that an editor may have saved. */
+@FunctionalInterface
+public interface LineRules {
+  /** Keeps every byte. */
+  LineRules RAW = _ -> true;
+
+  /** Called for each line that ends with CR LF; lines count from 1. */
+  boolean keepsCarriageReturn(long lineNumber);
+
+  /** Called with the first bytes of the input. Returns how many of them to skip. */
+  default int markLength(byte[] bytes, int length) throws BadInputException {
+    return 0;
+  }
+
+  /** Called for each record. */
+  default void read(InputRecord line) {}
+
+  /** Called if the input has no line feed but a carriage return in its middle. */
+  default void foundOnlyCarriageReturns() {}
+}
