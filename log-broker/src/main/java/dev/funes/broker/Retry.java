@@ -2,6 +2,7 @@ package dev.funes.broker;
 
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.TaskClock;
 import dev.funes.state.StateClosedException;
 import java.util.OptionalLong;
@@ -23,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * changed.
  */
 public final class Retry {
-  private static final int BACKOFF_MILLIS_MIN = 8;
-  private static final int BACKOFF_MILLIS_MAX = 200;
+  private static final Backoff BACKOFF_MILLIS = new Backoff(8, 200);
 
   private final long millisMax;
   private final Executor executor;
@@ -135,7 +135,7 @@ public final class Retry {
   private final class Attempts {
     private final boolean idempotent;
     private final long deadlineNanos = clock.nanos() + TimeUnit.MILLISECONDS.toNanos(millisMax);
-    private int backoffMillis = BACKOFF_MILLIS_MIN;
+    private long backoffMillis;
     private @Nullable BrokerError unknown;
 
     Attempts(boolean idempotent) {
@@ -170,10 +170,11 @@ public final class Retry {
             }
             case FINAL -> alsoTransient.test(failure);
           };
+      backoffMillis = BACKOFF_MILLIS.next(backoffMillis);
       // Random, so that nodes that compete for a catalog entry take turns.
       long millis =
-          Math.max(1 + clock.jitter(backoffMillis), error == null ? 0 : error.retryAfterMillis());
-      backoffMillis = Math.min(2 * backoffMillis, BACKOFF_MILLIS_MAX);
+          Math.max(
+              1 + clock.jitter((int) backoffMillis), error == null ? 0 : error.retryAfterMillis());
       boolean inTime = millis <= TimeUnit.NANOSECONDS.toMillis(deadlineNanos - clock.nanos());
       return repeats && inTime && !stopped.getAsBoolean()
           ? OptionalLong.of(millis)

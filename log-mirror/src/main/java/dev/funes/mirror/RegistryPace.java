@@ -1,5 +1,6 @@
 package dev.funes.mirror;
 
+import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.Pacer;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -13,8 +14,7 @@ import java.util.function.Supplier;
  * that it cannot serve now. Thread-safe.
  */
 final class RegistryPace {
-  private static final long FIRST_WAIT_MILLIS = 100;
-  private static final long BACKOFF_MILLIS_MAX = 5_000;
+  private static final Backoff BACKOFF_MILLIS = new Backoff(100, 5_000);
   private static final long RETRY_AFTER_MILLIS_MAX = 300_000;
 
   private final Pacer pacer;
@@ -32,7 +32,7 @@ final class RegistryPace {
   /** Returns a temporary failure once the timeout has passed. */
   <T> HttpResponse<T> send(Supplier<HttpResponse<T>> request) throws InterruptedException {
     long startNanos = System.nanoTime();
-    for (long backoff = FIRST_WAIT_MILLIS; ; backoff = Math.min(2 * backoff, BACKOFF_MILLIS_MAX)) {
+    for (long backoff = BACKOFF_MILLIS.min(); ; backoff = BACKOFF_MILLIS.next(backoff)) {
       pacer.spent(1);
       HttpResponse<T> response = request.get();
       if (!isTemporary(response.statusCode())

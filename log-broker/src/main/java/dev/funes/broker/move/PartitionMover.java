@@ -8,6 +8,7 @@ import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.PartitionMove;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.Futures;
 import dev.funes.concurrent.Pacer;
 import dev.funes.concurrent.Scheduler;
@@ -35,8 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class PartitionMover implements MovePeerApi, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionMover.class);
 
-  private static final long PAUSE_MILLIS_MIN = 100;
-  private static final long PAUSE_MILLIS_MAX = 5_000;
+  private static final Backoff PAUSE_MILLIS = new Backoff(100, 5_000);
   private static final long ENDING_RETRY_MILLIS = 250;
 
   /**
@@ -228,10 +228,10 @@ public final class PartitionMover implements MovePeerApi, AutoCloseable {
 
   /** Each attempt changes the metadata, so they slow down, unless writers wait for the next one. */
   private void pauseAfterFailure(MoveNode.Group source) throws InterruptedException {
-    pauseMillis = Math.clamp(2 * pauseMillis, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+    pauseMillis = PAUSE_MILLIS.next(pauseMillis);
     MoveProgress failed = progress;
-    for (long left = pauseMillis; left > 0; left -= PAUSE_MILLIS_MIN) {
-      pacer.sleepMillis(PAUSE_MILLIS_MIN);
+    for (long left = pauseMillis; left > 0; left -= PAUSE_MILLIS.min()) {
+      pacer.sleepMillis(PAUSE_MILLIS.min());
       if (failed == null
           || source.state().moves().isClosed(failed.partition())
           || !replica.placement().moves().isRunning(failed.partition())) {

@@ -7,6 +7,7 @@ import dev.funes.broker.transaction.CoordinatorNode.Group;
 import dev.funes.cluster.ClusterView;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.CloseSlotsRequest;
 import dev.funes.proto.v1.CloseSlotsResponse;
@@ -35,8 +36,7 @@ final class SlotClosing {
   /** Keeps a request below 64 KiB, which every node accepts, with the longest group names. */
   private static final int REQUEST_PARTICIPANTS_MAX = 1_000;
 
-  private static final long FIRST_RETRY_MILLIS = 10;
-  private static final long RETRY_MILLIS_MAX = 500;
+  private static final Backoff RETRY_MILLIS = new Backoff(10, 500);
 
   private final CoordinatorNode node;
   private final LeaderCalls calls;
@@ -63,8 +63,8 @@ final class SlotClosing {
     ClusterView view = node.view();
     return participants.stream()
             .anyMatch(each -> each.partition().filter(view::isNewer).isPresent())
-        ? node.syncedView().thenCompose(_ -> send(end, participants, wanted, FIRST_RETRY_MILLIS))
-        : send(end, participants, wanted, FIRST_RETRY_MILLIS);
+        ? node.syncedView().thenCompose(_ -> send(end, participants, wanted, RETRY_MILLIS.min()))
+        : send(end, participants, wanted, RETRY_MILLIS.min());
   }
 
   /** Each retry looks the Raft groups up again, because a partition may have moved. */
@@ -143,7 +143,7 @@ final class SlotClosing {
                     to.raftGroup,
                     end,
                     BrokerErrors.from(failure).message());
-                long next = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+                long next = RETRY_MILLIS.next(retryMillis);
                 Runnable again =
                     () -> {
                       var _ =

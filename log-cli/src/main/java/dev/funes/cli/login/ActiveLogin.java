@@ -5,6 +5,7 @@ import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ConnectionTarget;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.ProfileFile;
+import dev.funes.concurrent.Backoff;
 import dev.funes.security.device.DeviceFlowException;
 import dev.funes.security.device.IssuedTokens;
 import java.io.IOException;
@@ -24,8 +25,7 @@ public final class ActiveLogin implements Supplier<String>, AutoCloseable {
   /** The wall clock is polled, because a timer would not count the sleep of a laptop. */
   private static final long CHECK_MILLIS = 250;
 
-  private static final long RETRY_MILLIS_MIN = 1_000;
-  private static final long RETRY_MILLIS_MAX = 15_000;
+  private static final Backoff RETRY_MILLIS = new Backoff(1_000, 15_000);
 
   /** A command whose token is still valid does not wait long for another command's refresh. */
   private static final Duration SHORT_LOCK_WAIT = Duration.ofSeconds(2);
@@ -42,7 +42,7 @@ public final class ActiveLogin implements Supplier<String>, AutoCloseable {
 
   private volatile IssuedTokens tokens;
   private volatile @Nullable CommandFailure failure;
-  private long retryMillis = RETRY_MILLIS_MIN;
+  private long retryMillis = RETRY_MILLIS.min();
   private long retryAtNanos;
   private boolean wasExpiredAtLastAttempt;
 
@@ -128,11 +128,11 @@ public final class ActiveLogin implements Supplier<String>, AutoCloseable {
     try {
       tokens = file.locked(isExpired ? LoginFile.LOCK_WAIT : SHORT_LOCK_WAIT, this::refresh);
       failure = null;
-      retryMillis = RETRY_MILLIS_MIN;
+      retryMillis = RETRY_MILLIS.min();
     } catch (IOException | CommandFailure e) {
       failure = CommandFailures.explain(e);
       retryAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(retryMillis);
-      retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+      retryMillis = RETRY_MILLIS.next(retryMillis);
     }
   }
 

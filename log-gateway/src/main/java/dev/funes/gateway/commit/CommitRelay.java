@@ -18,6 +18,7 @@ import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.RequestContext;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.Topic;
+import dev.funes.concurrent.Backoff;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.GatewayException;
 import dev.funes.record.Compression;
@@ -39,8 +40,7 @@ import org.slf4j.LoggerFactory;
 final class CommitRelay {
   private static final Logger LOG = LoggerFactory.getLogger(CommitRelay.class);
   private static final int FETCH_BYTES_MAX = 512 << 10;
-  private static final long PAUSE_MILLIS_MIN = 5;
-  private static final long PAUSE_MILLIS_MAX = 1_000;
+  private static final Backoff PAUSE_MILLIS = new Backoff(5, 1_000);
 
   /** Completes when no committed batch is left. */
   final CompletableFuture<Void> relayed = new CompletableFuture<>();
@@ -60,7 +60,7 @@ final class CommitRelay {
   }
 
   void run() throws InterruptedException {
-    for (long pause = PAUSE_MILLIS_MIN; !attempt(); pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+    for (long pause = PAUSE_MILLIS.min(); !attempt(); pause = PAUSE_MILLIS.next(pause)) {
       Thread.sleep(pause);
     }
     relayed.complete(null);

@@ -6,6 +6,7 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.NamedPartition;
 import dev.funes.broker.SchemaCheck;
+import dev.funes.concurrent.Backoff;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -34,8 +35,7 @@ final class PartitionPublisher {
 
   private static final int BATCH_BYTES_MAX = 256 << 10;
   private static final int SEQUENCE_MAX = 1 << 30;
-  private static final long BACKOFF_MILLIS_MIN = 2;
-  private static final long BACKOFF_MILLIS_MAX = 200;
+  private static final Backoff BACKOFF_MILLIS = new Backoff(2, 200);
   static final long BYTES_MAX = 8 << 20;
   static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -160,7 +160,7 @@ final class PartitionPublisher {
     recovering = true;
     if (batch.sentFirst) {
       onFirstFailed(batch, error);
-      backoffMillis = Math.clamp(2 * backoffMillis, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
+      backoffMillis = BACKOFF_MILLIS.next(backoffMillis);
     }
     retryNanos = now + TimeUnit.MILLISECONDS.toNanos(backoffMillis);
     return backoffMillis;

@@ -2,6 +2,7 @@ package dev.funes.raft.health;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.raft.Impairment;
 import dev.funes.raft.Impairment.Cause;
 import dev.funes.raft.NodeDelays;
@@ -42,9 +43,7 @@ public final class HealthRule {
   private static final long CONFIRMATION_MILLIS = 2_000;
 
   /** On a slow network, the peers may be unable to report that they are slow too. */
-  private static final long BACKOFF_MILLIS_MIN = 2_000;
-
-  private static final long BACKOFF_MILLIS_MAX = 600_000;
+  private static final Backoff BACKOFF_MILLIS = new Backoff(2_000, 600_000);
 
   /**
    * What to do now.
@@ -228,7 +227,7 @@ public final class HealthRule {
       return false;
     }
     attemptMillis = nowMillis;
-    backoffMillis = Math.clamp(2 * backoffMillis, BACKOFF_MILLIS_MIN, BACKOFF_MILLIS_MAX);
+    backoffMillis = BACKOFF_MILLIS.next(backoffMillis);
     return true;
   }
 }

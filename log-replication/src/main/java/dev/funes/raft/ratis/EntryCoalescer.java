@@ -1,5 +1,6 @@
 package dev.funes.raft.ratis;
 
+import dev.funes.concurrent.Backoff;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -25,6 +26,8 @@ final class EntryCoalescer {
   static final long SUSPEND_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(50);
 
   static final long SUSPEND_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+  private static final Backoff SUSPEND_NANOS = new Backoff(SUSPEND_NANOS_MIN, SUSPEND_NANOS_MAX);
 
   private final LongSupplier bytes;
   private final LongSupplier nanoTime;
@@ -60,7 +63,7 @@ final class EntryCoalescer {
     }
     if (suspended && now - suspendedSinceNanos >= suspendNanos) {
       suspended = false;
-      suspendNanos = Math.min(2 * suspendNanos, SUSPEND_NANOS_MAX);
+      suspendNanos = SUSPEND_NANOS.next(suspendNanos);
     }
     if (behind || suspended || bytes.getAsLong() - sentBytes >= BYTES_MAX) {
       return 0;

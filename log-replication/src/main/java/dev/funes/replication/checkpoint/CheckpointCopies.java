@@ -2,6 +2,7 @@ package dev.funes.replication.checkpoint;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.Pacer;
 import dev.funes.raft.TermIndexed;
 import dev.funes.replication.disk.DiskReserve;
@@ -25,8 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class CheckpointCopies implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointCopies.class);
-  private static final long RETRY_MILLIS = 500;
-  private static final long RETRY_MILLIS_MAX = 15_000;
+  private static final Backoff RETRY_MILLIS = new Backoff(500, 15_000);
 
   /** Makes one copy. */
   @FunctionalInterface
@@ -246,7 +246,7 @@ public final class CheckpointCopies implements AutoCloseable {
   }
 
   private synchronized long retryMillis() {
-    return Math.min(RETRY_MILLIS << Math.min(failures++, 10), RETRY_MILLIS_MAX);
+    return RETRY_MILLIS.afterFailures(++failures);
   }
 
   private synchronized void ended(Running current, boolean succeeded, boolean needsInstall) {

@@ -1,6 +1,7 @@
 package dev.funes.replication.compaction;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Backoff;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The partitions whose last pass failed, each with an exponential backoff. Thread-safe. */
 final class CompactionBackoff {
-  private static final long BACKOFF_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-  private static final long BACKOFF_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+  private static final Backoff BACKOFF_NANOS =
+      new Backoff(TimeUnit.SECONDS.toNanos(1), TimeUnit.MINUTES.toNanos(1));
 
   private record Failure(String problem, long atNanos, long backoffNanos) {}
 
@@ -25,8 +26,7 @@ final class CompactionBackoff {
 
   synchronized void add(PartitionId id, String problem) {
     Failure last = failures.get(id);
-    long backoff =
-        last == null ? BACKOFF_NANOS_MIN : Math.min(2 * last.backoffNanos, BACKOFF_NANOS_MAX);
+    long backoff = BACKOFF_NANOS.next(last == null ? 0 : last.backoffNanos);
     failures.put(id, new Failure(problem, nanos.getAsLong(), backoff));
     total++;
   }

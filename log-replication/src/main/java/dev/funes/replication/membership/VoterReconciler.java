@@ -6,6 +6,7 @@ import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RaftVoters;
 import dev.funes.raft.ReplicaBehindException;
@@ -31,8 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class VoterReconciler {
 
   private static final Logger LOG = LoggerFactory.getLogger(VoterReconciler.class);
-  private static final long WAIT_MILLIS_MIN = 500;
-  private static final long WAIT_MILLIS_MAX = 10_000;
+  private static final Backoff WAIT_MILLIS = new Backoff(500, 10_000);
 
   private static final long SILENT_MILLIS_MAX = 2_000;
 
@@ -210,12 +210,12 @@ public final class VoterReconciler {
         return;
       }
       if (failure.getCause() instanceof ReplicaBehindException) {
-        state.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MIN);
+        state.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS.min());
         LOG.debug("raft group {}: {} is postponed", id, what, failure);
         return;
       }
       state.failures++;
-      long millis = Math.min(WAIT_MILLIS_MIN << Math.min(state.failures - 1, 10), WAIT_MILLIS_MAX);
+      long millis = WAIT_MILLIS.afterFailures(state.failures);
       state.waitUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
       if (Integer.bitCount(state.failures) == 1) { // Log failures 1, 2, 4, 8 and so on.
         LOG.info("raft group {}: {} failed; will retry", id, what, failure);

@@ -1,6 +1,7 @@
 package dev.funes.replication.remote;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.log.CorruptSegmentException;
 import dev.funes.log.FileScan;
 import dev.funes.log.PartitionLog;
@@ -32,8 +33,7 @@ import org.slf4j.LoggerFactory;
 final class SegmentUploader {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentUploader.class);
 
-  private static final long PAUSE_MILLIS_MIN = 500;
-  private static final long PAUSE_MILLIS_MAX = 15_000;
+  private static final Backoff PAUSE_MILLIS = new Backoff(500, 15_000);
   private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(2);
   private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long REPAIR_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -232,7 +232,7 @@ final class SegmentUploader {
 
   /** Ends the report of a failure once nothing is left to retry. */
   synchronized void idle() {
-    if (System.nanoTime() - failedNanos > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS_MAX)) {
+    if (System.nanoTime() - failedNanos > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS.max())) {
       pauseMillis = 0;
     }
   }
@@ -264,7 +264,7 @@ final class SegmentUploader {
       LOG.warn("cannot upload to the object store, so segments stay on the nodes: {}", failure);
     }
     if (!isPaused()) {
-      pauseMillis = Math.clamp(2 * pauseMillis, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+      pauseMillis = PAUSE_MILLIS.next(pauseMillis);
       failedNanos = System.nanoTime();
     }
   }

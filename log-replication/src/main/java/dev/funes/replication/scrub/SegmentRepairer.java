@@ -1,6 +1,7 @@
 package dev.funes.replication.scrub;
 
 import dev.funes.cluster.PartitionId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.Pacer;
 import dev.funes.log.BatchCorruption;
 import dev.funes.log.LogScrub;
@@ -35,8 +36,7 @@ final class SegmentRepairer {
   /** The disk space that a repair must leave free. */
   private static final long HEADROOM_BYTES = 64L << 20;
 
-  private static final long RETRY_MILLIS_MIN = 1_000;
-  private static final long RETRY_MILLIS_MAX = 5 * 60_000;
+  private static final Backoff RETRY_MILLIS = new Backoff(1_000, 5 * 60_000);
 
   /** A segment of a partition. */
   record Target(PartitionId partition, PartitionLog log, long baseOffset) {
@@ -51,7 +51,7 @@ final class SegmentRepairer {
     final long generation;
     final Set<Long> positions = new HashSet<>();
     String why = "";
-    long retryMillis = RETRY_MILLIS_MIN;
+    long retryMillis = RETRY_MILLIS.min();
     long dueNanos;
 
     PendingRepair(Target target, long generation) {
@@ -254,6 +254,6 @@ final class SegmentRepairer {
             .formatted(target.baseOffset, target.partition, why);
     LOG.error("{}; retrying in {} ms", known.why, known.retryMillis);
     known.dueNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(known.retryMillis);
-    known.retryMillis = Math.min(RETRY_MILLIS_MAX, known.retryMillis * 2);
+    known.retryMillis = RETRY_MILLIS.next(known.retryMillis);
   }
 }
