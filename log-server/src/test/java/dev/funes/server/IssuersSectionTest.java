@@ -59,7 +59,7 @@ class IssuersSectionTest {
         "issuers: [{name: default, issuer: 'https://id', jwks: 'k-{id}', audience: [a, 'b''c'], principal-claim: 'null', prefix: none, allow-local-users: true, allow-super-users: true}]";
 
     assertThat(message)
-        .endsWith("cluster.yaml:12: 'security.tokens' was removed; replace it with " + replacement);
+        .endsWith("cluster.yaml:11: 'security.tokens' was removed; replace it with " + replacement);
     assertThat(read(replacement)).map(IssuerSettings::names).containsExactly(IssuerNames.SHARED);
   }
 
