@@ -32,7 +32,7 @@ public final class RegistrySource implements AutoCloseable {
 
   private static final String PREFIX = "schema.registry.";
   private static final int RESPONSE_BYTES_MAX = 32 << 20;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  static final ObjectMapper JSON = new ObjectMapper();
 
   private final String base;
   private final @Nullable String authorization;

@@ -1,6 +1,5 @@
 package dev.funes.mirror;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.RegistryMode;
@@ -14,7 +13,6 @@ import java.util.Set;
 
 /** The registry that receives copies. Thread-safe. */
 record RegistryTarget(SchemaAdmin admin) {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Includes the soft-deleted versions. */
   List<SubjectVersion> versions(String subject) {
@@ -107,7 +105,7 @@ record RegistryTarget(SchemaAdmin admin) {
 
   private static boolean sameJson(String copy, String original) {
     try {
-      return JSON.readTree(copy).equals(JSON.readTree(original));
+      return RegistrySource.JSON.readTree(copy).equals(RegistrySource.JSON.readTree(original));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,8 +2,8 @@ package dev.funes.server;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.SharedJson;
 import dev.funes.io.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +30,6 @@ record IdentityFile(Path path, int format, JsonNode json) {
   private static final Logger LOG = LoggerFactory.getLogger(IdentityFile.class);
   private static final String CHECKSUM = "crc32c";
   private static final int FORMAT_WITH_CHECKSUM = 3;
-  private static final JsonMapper JSON = new JsonMapper();
 
   static boolean exists(Path directory) {
     return Files.exists(directory.resolve(NAME)) || Files.exists(directory.resolve(COPY_NAME));
@@ -89,7 +88,7 @@ record IdentityFile(Path path, int format, JsonNode json) {
 
   private static IdentityFile read(Path file) throws IOException, CorruptFileException {
     try {
-      if (!(JSON.readTree(Files.readAllBytes(file)) instanceof ObjectNode json)) {
+      if (!(SharedJson.mapper().readTree(Files.readAllBytes(file)) instanceof ObjectNode json)) {
         throw new CorruptFileException("not a JSON object");
       }
       JsonNode checksum = json.remove(CHECKSUM);

@@ -1,8 +1,8 @@
 package dev.funes.server;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.SharedJson;
 import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
@@ -46,8 +46,6 @@ record NodeIdentity(
 
   /** Has no data id. In this format, the configuration defines the cluster's membership. */
   static final int FORMAT_MIN = 1;
-
-  private static final JsonMapper JSON = new JsonMapper();
 
   NodeIdentity {
     nodes = List.copyOf(nodes);
@@ -216,7 +214,7 @@ record NodeIdentity(
 
   /** Replaces the stored identity atomically. */
   void write(Path directory) throws IOException {
-    ObjectNode json = JSON.createObjectNode();
+    ObjectNode json = SharedJson.mapper().createObjectNode();
     json.put("format", FORMAT).put("cluster", cluster).put("node", node);
     nodes.forEach(json.putArray("nodes")::add);
     json.put("replicationFactor", replicationFactor).put("raftGroups", raftGroups);

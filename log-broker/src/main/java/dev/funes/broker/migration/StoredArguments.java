@@ -1,8 +1,8 @@
 package dev.funes.broker.migration;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.funes.broker.SharedJson;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,11 +14,10 @@ import java.util.Optional;
  * @param values a string, boolean or integer as such, and any other value as its first token
  */
 record StoredArguments(Map<String, Object> values) {
-  private static final JsonFactory JSON = new JsonFactory();
 
   /** Empty unless the text is a JSON object. The creator of a queue can set any attributes. */
   static Optional<StoredArguments> parse(String json) {
-    try (JsonParser parser = JSON.createParser(json)) {
+    try (JsonParser parser = SharedJson.FACTORY.createParser(json)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         return Optional.empty();
       }

@@ -1,9 +1,9 @@
 package dev.funes.broker.policy;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dev.funes.broker.QueueAttributes;
+import dev.funes.broker.SharedJson;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.QueueTimeLimits;
 import dev.funes.proto.v1.OverflowPolicy;
@@ -21,8 +21,6 @@ record PolicyQueue(Queue queue, String virtualHost, String name) {
 
   /** Of the attributes in which the gateway keeps a declaration. */
   private static final String DECLARED_PREFIX = "gateway.";
-
-  private static final JsonFactory JSON = new JsonFactory();
 
   /** MQTT's shared subscriptions decide the lifetime and the settings of their queues. */
   private static final String SHARED_SUBSCRIPTION_PREFIX = "mqtt.share.";
@@ -79,7 +77,7 @@ record PolicyQueue(Queue queue, String virtualHost, String name) {
   /** Returns the declared argument for a key that has a choice of values. */
   Optional<String> argument(PolicyKey key) {
     String arguments = queue.getAttributesOrDefault(QueueAttributes.ARGUMENTS, "");
-    try (JsonParser parser = JSON.createParser(arguments)) {
+    try (JsonParser parser = SharedJson.FACTORY.createParser(arguments)) {
       boolean isObject = parser.nextToken() == JsonToken.START_OBJECT;
       while (isObject && parser.nextToken() == JsonToken.FIELD_NAME) {
         boolean isWanted = parser.currentName().equals("x-" + key.text());

@@ -1,8 +1,8 @@
 package dev.funes.cli.backup;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.SharedJson;
 import dev.funes.broker.schema.RecordPart;
 import dev.funes.broker.schema.StoredSubjects;
 import dev.funes.cli.common.CommandFailure;
@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 
 /** The subjects of a restored topic: the configured one, and those that are named after it. */
 final class RestoredSchemas {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final Topic topic;
   private final String target;
 
@@ -84,13 +82,14 @@ final class RestoredSchemas {
   private static ObjectNode json(StoredSubjects.Version stored) throws IOException {
     Schema schema = stored.schema();
     ObjectNode json =
-        JSON.createObjectNode()
+        SharedJson.mapper()
+            .createObjectNode()
             .put("id", stored.version().getId())
             .put("schemaType", schema.getType().name().substring("SCHEMA_TYPE_".length()))
             .put("schema", schema.getText())
             .put("guid", schema.getGuid());
-    json.set("metadata", JSON.readTree(schema.getMetadata()));
-    json.set("ruleSet", JSON.readTree(schema.getRuleSet()));
+    json.set("metadata", SharedJson.mapper().readTree(schema.getMetadata()));
+    json.set("ruleSet", SharedJson.mapper().readTree(schema.getRuleSet()));
     ArrayNode references = json.putArray("references");
     for (var each : schema.getReferencesList()) {
       references

@@ -1,7 +1,7 @@
 package dev.funes.cli.common;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.funes.cli.format.JsonStreams;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,7 +31,7 @@ public final class JsonOut {
   /** Prints one object and a newline. */
   public static void print(PrintWriter out, Fields fields) {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text)) {
+    try (JsonGenerator json = JsonStreams.FACTORY.createGenerator(text)) {
       json.writeStartObject();
       fields.write(json);
       json.writeEndObject();

@@ -1,10 +1,10 @@
 package dev.funes.cli.common;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import dev.funes.cli.format.JsonStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
@@ -107,7 +107,7 @@ public final class ProfileFile {
   private Profiles parse(byte[] bytes) throws IOException {
     SortedMap<String, ConnectionSettings> byName = new TreeMap<>();
     String defaultName = null;
-    try (JsonParser json = new JsonFactory().createParser(bytes)) {
+    try (JsonParser json = JsonStreams.FACTORY.createParser(bytes)) {
       json.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
       if (json.nextToken() == null) {
         return Profiles.NONE;
@@ -165,7 +165,7 @@ public final class ProfileFile {
 
   private static String format(Profiles profiles) throws IOException {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
+    try (JsonGenerator json = JsonStreams.FACTORY.createGenerator(text).useDefaultPrettyPrinter()) {
       json.writeStartObject();
       if (profiles.defaultName() != null) {
         json.writeStringField("default", profiles.defaultName());

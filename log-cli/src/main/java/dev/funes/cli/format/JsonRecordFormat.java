@@ -1,6 +1,5 @@
 package dev.funes.cli.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
@@ -92,7 +91,7 @@ public final class JsonRecordFormat implements RecordFormat {
   private JsonGenerator generator(ByteSink out) throws IOException {
     JsonGenerator generator = lastGenerator;
     if (generator == null || lastOut != out) {
-      generator = new JsonFactory().createGenerator(out);
+      generator = JsonStreams.FACTORY.createGenerator(out);
       generator.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
       // write() appends the newline itself, so that every line is terminated.
       generator.setRootValueSeparator(null);

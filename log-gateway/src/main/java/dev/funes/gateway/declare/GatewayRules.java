@@ -1,10 +1,10 @@
 package dev.funes.gateway.declare;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.funes.broker.Broker;
 import dev.funes.broker.DeclarationRules;
 import dev.funes.broker.KeptSettings;
+import dev.funes.broker.SharedJson;
 import dev.funes.cluster.TopicConfigs;
 import dev.funes.gateway.ArgumentTable;
 import dev.funes.gateway.BindingSpec;
@@ -38,7 +38,6 @@ import java.util.function.Supplier;
 
 /** Offers the checks and conversions that clients' declarations go through. Thread-safe. */
 record GatewayRules(Broker broker) implements DeclarationRules {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final DeclaredQueue.Owner NO_OWNER = new DeclaredQueue.Owner(0, "", 0);
   private static final List<String> CLIENT_PREFIXES =
       List.of(DefinitionWriter.RESERVED_PREFIX, "mqtt.share.", "stomp-subscription-");
@@ -198,9 +197,10 @@ record GatewayRules(Broker broker) implements DeclarationRules {
     return Optional.of(DeclaredQueue.of(queue))
         .filter(declared -> !declared.isNative())
         .map(declared ->
-            JSON.convertValue(
-                RabbitJson.repeatableDefinition(declared),
-                new TypeReference<Map<String, Object>>() {}));
+            SharedJson.mapper()
+                .convertValue(
+                    RabbitJson.repeatableDefinition(declared),
+                    new TypeReference<Map<String, Object>>() {}));
   }
 
   @Override
@@ -293,7 +293,7 @@ record GatewayRules(Broker broker) implements DeclarationRules {
   }
 
   private static JsonFields fields(Map<String, ?> object) {
-    return new JsonFields(JSON.valueToTree(object), "");
+    return new JsonFields(SharedJson.mapper().valueToTree(object), "");
   }
 
   private static void check(Runnable check) {

@@ -1,6 +1,6 @@
 package dev.funes.chaos.check;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.chaos.history.ChaosJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 
 /** The verdicts of all checks of a run. */
 public record CheckReport(List<Verdict> verdicts) {
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   public CheckReport {
     verdicts = List.copyOf(verdicts);
@@ -69,7 +68,7 @@ public record CheckReport(List<Verdict> verdicts) {
   /** Writes it as JSON. */
   public void write(Path file) {
     try {
-      JSON.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), this);
+      ChaosJson.MAPPER.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), this);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,6 +1,5 @@
 package dev.funes.chaos.history;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +10,6 @@ import java.util.List;
 
 /** The description of a run and all its operations, ordered by start time. */
 public record History(RunInfo info, List<Op> ops) {
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final String INFO_FILE = "run.json";
 
   public History {
@@ -24,7 +22,9 @@ public record History(RunInfo info, List<Op> ops) {
   public static void begin(Path dir, RunInfo info) {
     try {
       Files.createDirectories(dir);
-      JSON.writerWithDefaultPrettyPrinter().writeValue(dir.resolve(INFO_FILE).toFile(), info);
+      ChaosJson.MAPPER
+          .writerWithDefaultPrettyPrinter()
+          .writeValue(dir.resolve(INFO_FILE).toFile(), info);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -40,7 +40,7 @@ public record History(RunInfo info, List<Op> ops) {
     if (!Files.isRegularFile(file)) {
       throw new IOException(dir + " is not a history: it has no " + INFO_FILE);
     }
-    RunInfo info = JSON.readValue(file.toFile(), RunInfo.class);
+    RunInfo info = ChaosJson.MAPPER.readValue(file.toFile(), RunInfo.class);
     return new History(info, HistoryFiles.read(dir));
   }
 

@@ -1,6 +1,5 @@
 package dev.funes.chaos.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One line of a history: numbers, texts, and lists of them. */
 final class HistoryLine {
-  private static final JsonFactory JSON = new JsonFactory();
   private static final long[] NO_NUMBERS = {};
 
   private final Map<String, Long> numbers = new HashMap<>();
@@ -27,7 +25,7 @@ final class HistoryLine {
 
   static HistoryLine parse(String text) throws IOException {
     HistoryLine line = new HistoryLine();
-    try (JsonParser json = JSON.createParser(text)) {
+    try (JsonParser json = ChaosJson.FACTORY.createParser(text)) {
       if (json.nextToken() != JsonToken.START_OBJECT) {
         throw new IOException("the line is not a JSON object");
       }

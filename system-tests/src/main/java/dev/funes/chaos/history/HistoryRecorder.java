@@ -1,6 +1,5 @@
 package dev.funes.chaos.history;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -17,8 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * flushed to the operating system before {@link #line} returns. Thread-safe.
  */
 public final class HistoryRecorder implements Closeable {
-  private static final JsonFactory JSON = new JsonFactory();
-
   /** Writes the fields of a line. */
   @FunctionalInterface
   public interface Fields {
@@ -69,7 +66,7 @@ public final class HistoryRecorder implements Closeable {
     synchronized (this) {
       long now = clock.nanos();
       try {
-        try (JsonGenerator json = JSON.createGenerator(out)) {
+        try (JsonGenerator json = ChaosJson.FACTORY.createGenerator(out)) {
           json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
           json.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
           json.writeStartObject();

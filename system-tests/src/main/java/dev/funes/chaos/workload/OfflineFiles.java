@@ -1,7 +1,7 @@
 package dev.funes.chaos.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.chaos.history.ChaosJson;
 import dev.funes.chaos.history.Op;
 import dev.funes.chaos.history.WorkLog;
 import dev.funes.client.TopicPartition;
@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs {@code funes verify} on a stopped node's files. */
 final class OfflineFiles {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   /** A partition's folder: topic, partition, the id of the topic, and a suffix after a move. */
   private static final Pattern FOLDER = Pattern.compile("(.+)-(\\d{1,9})\\.\\d+(?:\\.moved-\\d+)?");
 
@@ -69,7 +67,7 @@ final class OfflineFiles {
     List<String> problems = new ArrayList<>();
     int partitions = 0;
     for (String line : output.lines().toList()) {
-      JsonNode partition = JSON.readTree(line);
+      JsonNode partition = ChaosJson.MAPPER.readTree(line);
       partitions++;
       if (!partition.path("whole").asBoolean()) {
         problems.add(partition.path("directory").asText() + ": " + partition.path("problems"));

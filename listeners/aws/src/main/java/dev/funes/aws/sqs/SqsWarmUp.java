@@ -1,7 +1,7 @@
 package dev.funes.aws.sqs;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.broker.SharedJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +21,6 @@ public final class SqsWarmUp {
   private static final int WAIT_SECONDS = 20;
   private static final int TIMEOUT_MILLIS = 60_000;
 
-  private final ObjectMapper json = new ObjectMapper();
   private final String server;
 
   private SqsWarmUp(String server) {
@@ -67,10 +66,10 @@ public final class SqsWarmUp {
     http.setRequestProperty("Content-Type", "application/x-amz-json-1.0");
     http.setRequestProperty("X-Amz-Target", "AmazonSQS." + action);
     try (OutputStream out = http.getOutputStream()) {
-      json.writeValue(out, request);
+      SharedJson.mapper().writeValue(out, request);
     }
     try (InputStream in = http.getInputStream()) {
-      return json.readTree(in);
+      return SharedJson.mapper().readTree(in);
     }
   }
 }

@@ -1,10 +1,10 @@
 package dev.funes.aws.wire;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.funes.aws.api.ActionResult;
 import dev.funes.aws.api.AwsException;
 import dev.funes.aws.api.CollectionShape;
+import dev.funes.broker.SharedJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,13 +15,11 @@ import java.util.Map;
 public final class JsonReplies {
   public static final String CONTENT_TYPE = "application/x-amz-json-1.0";
 
-  private static final JsonFactory JSON = new JsonFactory();
-
   private JsonReplies() {}
 
   public static byte[] result(ActionResult result) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
-    try (JsonGenerator json = JSON.createGenerator(bytes)) {
+    try (JsonGenerator json = SharedJson.FACTORY.createGenerator(bytes)) {
       write(json, result);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -2,8 +2,8 @@ package dev.funes.http.management;
 
 import static dev.funes.http.management.ManagementRoutes.object;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.broker.SharedJson;
 import dev.funes.broker.policy.RabbitPolicies;
 import dev.funes.gateway.JsonFields;
 import dev.funes.http.web.WebResponse;
@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Lists, sets and deletes policies and operator policies, and converts them to and from JSON. */
 final class PolicyResource {
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private PolicyResource() {}
 
   static void addTo(ManagementRoutes routes) {
@@ -34,7 +32,8 @@ final class PolicyResource {
         .put("operator_policy", operatorPolicy.isEmpty() ? null : operatorPolicy)
         .set(
             "effective_policy_definition",
-            JSON.valueToTree(RabbitPolicies.definition(policies.getDefinitionMap())));
+            SharedJson.mapper()
+                .valueToTree(RabbitPolicies.definition(policies.getDefinitionMap())));
   }
 
   /** Returns an exchange with the name of its policy, if it has one. */
@@ -56,7 +55,7 @@ final class PolicyResource {
         .map(policy ->
             named(policy)
                 .put("component", RabbitPolicies.OPERATOR_COMPONENT)
-                .set("value", JSON.valueToTree(RabbitPolicies.fields(policy))));
+                .set("value", SharedJson.mapper().valueToTree(RabbitPolicies.fields(policy))));
   }
 
   private static void addTo(ManagementRoutes routes, String root, boolean isOperator) {
@@ -112,7 +111,8 @@ final class PolicyResource {
   }
 
   private static ObjectNode json(Policy policy) {
-    return named(policy).setAll(JSON.<ObjectNode>valueToTree(RabbitPolicies.fields(policy)));
+    return named(policy)
+        .setAll(SharedJson.mapper().<ObjectNode>valueToTree(RabbitPolicies.fields(policy)));
   }
 
   private static ObjectNode named(Policy policy) {
