@@ -104,8 +104,6 @@ public interface Broker {
 
   SharedHeap sharedHeap();
 
-  boolean keeps(FormerBehavior behavior);
-
   /** {@link AuditLog#NONE} if security is off. */
   AuditLog audit();
 

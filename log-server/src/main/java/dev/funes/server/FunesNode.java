@@ -225,7 +225,6 @@ public final class FunesNode implements AutoCloseable {
                   config.initialRebalanceDelayMillis(),
                   config.objectStore(),
                   config.blockFilterBytesMax(),
-                  java.util.Set.of(),
                   config.protectedNames()));
       List<Object> components = new ArrayList<>(config.listeners());
       components.addAll(

@@ -3,7 +3,6 @@ package dev.funes.broker.node;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ConnectionApi;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.ListenerAddress;
 import dev.funes.broker.LogApi;
@@ -89,7 +88,6 @@ import org.jspecify.annotations.Nullable;
 /** Builds the parts of a {@link LocalBroker}, starts their background tasks, and closes them. */
 public final class BrokerParts {
   final Replica replica;
-  final Set<FormerBehavior> formerBehaviors;
   final BrokerLimits limits;
   final @Nullable NodeSecurity security;
   final PeerNetwork network;
@@ -157,9 +155,7 @@ public final class BrokerParts {
       long initialRebalanceDelayMillis,
       @Nullable StoreSettings objectStore,
       long blockFilterBytesMax,
-      Set<FormerBehavior> formerBehaviors,
       ProtectedNames protectedNames) {
-    this.formerBehaviors = formerBehaviors;
     this.replica = replica;
     this.limits = limits;
     this.security = security;

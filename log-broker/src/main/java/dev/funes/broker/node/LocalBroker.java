@@ -20,7 +20,6 @@ import dev.funes.broker.ConnectionApi;
 import dev.funes.broker.DeduplicationApi;
 import dev.funes.broker.DiagnosticsApi;
 import dev.funes.broker.ExchangeApi;
-import dev.funes.broker.FormerBehavior;
 import dev.funes.broker.GroupApi;
 import dev.funes.broker.GroupRetention;
 import dev.funes.broker.HolderApi;
@@ -340,11 +339,6 @@ public final class LocalBroker implements Broker, AutoCloseable {
   @Override
   public SharedHeap sharedHeap() {
     return parts.replica.heapBudget().shared();
-  }
-
-  @Override
-  public boolean keeps(FormerBehavior behavior) {
-    return parts.formerBehaviors.contains(behavior);
   }
 
   @Override

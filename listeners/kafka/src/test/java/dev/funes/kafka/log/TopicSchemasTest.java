@@ -165,7 +165,7 @@ class TopicSchemasTest {
     setSubject(name, "anything");
     var values =
         new TopicValues(
-            Routing.of(replica, Runnable::run, FeatureLevel.SCHEMAS),
+            Routing.of(replica, Runnable::run, FeatureLevel.SUPPORTED),
             new SimpleMeterRegistry(),
             ForkJoinPool.commonPool(),
             2);
@@ -179,7 +179,7 @@ class TopicSchemasTest {
 
   @Test
   void aLookupDoesNotWaitForTheThreadsThatParseSchemas() {
-    Routing routing = Routing.of(CLUSTER.node(1).replica(), Runnable::run, FeatureLevel.SCHEMAS);
+    Routing routing = Routing.of(CLUSTER.node(1).replica(), Runnable::run, FeatureLevel.SUPPORTED);
     Executor busy = _ -> {};
     var values = new TopicValues(routing, new SimpleMeterRegistry(), busy, 2);
     var catalog = new CatalogOperations(routing, null, Runnable::run);
