@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deaths one entry for each queue and reason, the most recent first
  * @param first the first death; null if there was none
- * @param origin the record that died last; null if an earlier release or a client wrote the history
+ * @param origin the record that died last; null if the history does not name it
  */
 public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable Origin origin) {
   public static final String DEATH = "funes-death";
@@ -78,8 +78,7 @@ public record DeathHistory(List<Death> deaths, @Nullable Death first, @Nullable 
   }
 
   /**
-   * The record from which a dead letter was made. It is a field of the most recent entry. An
-   * earlier release drops it when it adds a death, so it is never stale.
+   * The record from which a dead letter was made. It is a field of the most recent entry.
    *
    * @param queue the stored name
    * @param offset -1 if the queue was full and did not store the message

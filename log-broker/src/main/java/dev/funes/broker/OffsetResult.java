@@ -13,7 +13,7 @@ public sealed interface OffsetResult {
    *
    * @param timestampMillis of the record at the offset, if the lookup read one
    * @param records the count for {@link OffsetQuery.Unread}, or an upper bound if counting would be
-   *     too expensive. Absent for other positions, and from a node of an older version
+   *     too expensive. Absent for other positions
    * @param leaderEpoch of the record that a search by time found on this node; otherwise absent
    */
   record Found(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.funes.cli.common.ExitCode;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.PartitionId;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.identity.LocalIdentity;
@@ -161,7 +160,6 @@ class RecoverCommandTest {
           new LocalIdentity(
               directory,
               StoredIdentity.read(cluster.data(1).resolve("raft")),
-              FeatureLevel.IDENTIFIED_PEERS,
               ClusterTime.of(InstantSource.system()),
               0);
 

@@ -75,10 +75,10 @@ class ClusterClockTest {
   }
 
   @Test
-  void theWallClocksOfAnEarlierReleaseVote() {
+  void theWallClocksOfNodesWithoutClusterTimeVote() {
     SimulatedNodes cluster = SimulatedNodes.started(3);
-    cluster.node(1).isEarlierRelease = true;
-    cluster.node(2).isEarlierRelease = true;
+    cluster.node(1).lacksClusterTime = true;
+    cluster.node(2).lacksClusterTime = true;
 
     cluster.node(3).setError(YEAR);
     cluster.node(3).start();

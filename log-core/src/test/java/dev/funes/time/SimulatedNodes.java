@@ -17,7 +17,7 @@ final class SimulatedNodes {
     long errorMicros;
     long monotonicOffset = -START_MICROS;
     boolean isCutOff;
-    boolean isEarlierRelease;
+    boolean lacksClusterTime;
     ClusterClock clock;
     TimeState stored;
 
@@ -51,7 +51,7 @@ final class SimulatedNodes {
       for (Node peer : nodes) {
         if (!peer.equals(this) && peer.clock != null && !isCutOff && !peer.isCutOff) {
           ClockReading reading =
-              peer.isEarlierRelease
+              peer.lacksClusterTime
                   ? new ClockReading(peer.wallMicros(), null)
                   : peer.clock.reading();
           long now = monotonicMicros();

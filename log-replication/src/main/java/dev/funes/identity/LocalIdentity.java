@@ -2,7 +2,6 @@ package dev.funes.identity;
 
 import dev.funes.cluster.ClusterMembers;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -36,7 +35,6 @@ public final class LocalIdentity {
   private final Object fileLock = new Object();
   private volatile StoredIdentity durable;
   private volatile @Nullable PeerIdentity successor;
-  private volatile boolean rejectsOlderVersions;
   private volatile Headers headers = new Headers();
   private long viewVersion = -1; // guarded by this
   private ClusterMembers members = ClusterMembers.NONE; // guarded by this
@@ -52,12 +50,7 @@ public final class LocalIdentity {
    *
    * @param downtimeMillis how long the node was down, as far as that is known
    */
-  public LocalIdentity(
-      Path directory,
-      StoredIdentity stored,
-      int featureLevel,
-      ClusterTime time,
-      long downtimeMillis)
+  public LocalIdentity(Path directory, StoredIdentity stored, ClusterTime time, long downtimeMillis)
       throws IOException {
     this.directory = directory;
     // A wrong clock may have stored a time far ahead. Downtimes must have a length all the same.
@@ -70,8 +63,7 @@ public final class LocalIdentity {
         InstantSource.offset(
             steady, Duration.ofMillis(durable.identity().own().seenMillis() - steady.millis()));
     this.current = new AtomicReference<>(durable);
-    this.rejectsOlderVersions =
-        featureLevel >= FeatureLevel.IDENTIFIED_PEERS || stored.identity().isRecovered();
+
     durable.write(directory);
     moved.heard(stored.identity().node(), stored.nodes());
   }
@@ -87,18 +79,14 @@ public final class LocalIdentity {
   }
 
   /**
-   * Checks a peer's header, and returns its node id. Both are null for an older version.
+   * Checks a peer's header, and returns its node id.
    *
    * @param isRaft true to fsync the peer's directory if it is new, so that no other one can take
    *     over its votes and acknowledgements
    */
-  public @Nullable NodeId admit(@Nullable String header, boolean isRaft)
-      throws RejectedPeerException {
+  public NodeId admit(@Nullable String header, boolean isRaft) throws RejectedPeerException {
     if (header == null) {
-      if (rejectsOlderVersions) {
-        throw reject("a node of an older version does not say which cluster it belongs to");
-      }
-      return null;
+      throw reject("the node does not say which cluster it belongs to");
     }
     Map<String, NodeId> admitted = headers.admitted;
     NodeId known = admitted.get(header);
@@ -178,9 +166,7 @@ public final class LocalIdentity {
 
   /** Follows the metadata. It never blocks on the disk. */
   public synchronized void update(ClusterView next) {
-    if (next.featureLevel() >= FeatureLevel.IDENTIFIED_PEERS) {
-      rejectsOlderVersions = true;
-    }
+
     List<NodeEndpoint> nodes = next.placement().nodes();
     if (!next.members().founded()
         || next.version() < viewVersion

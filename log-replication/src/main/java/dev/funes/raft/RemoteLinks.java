@@ -12,12 +12,10 @@ public interface RemoteLinks {
    * A node's response.
    *
    * @param allReached it can connect promptly to the Raft ports of all the targets
-   * @param entriesPort its own; 0 if it runs a release that does not respond to path probes
+   * @param entriesPort its own; 0 if the node is not in the cluster
    */
   record Reach(boolean allReached, int entriesPort) {}
 
-  /**
-   * Fails within a bounded time if the node does not respond, or runs a release without this call.
-   */
+  /** Fails within a bounded time if the node does not respond. */
   CompletableFuture<Reach> reaches(NodeId from, Set<NodeId> targets);
 }

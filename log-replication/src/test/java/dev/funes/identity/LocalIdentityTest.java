@@ -3,7 +3,6 @@ package dev.funes.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeId;
 import dev.funes.identity.IdentityRulesTest.Disk;
 import dev.funes.time.ClusterTime;
@@ -25,12 +24,12 @@ class LocalIdentityTest {
   @Test
   void aPeersDirectoryIsOnDiskBeforeItsFirstRaftCallProceeds() throws Exception {
     PeerIdentity peer = IdentityRulesTest.identity(Disk.EMPTY, 2, false);
-    LocalIdentity local = open(Disk.EMPTY, 0);
+    LocalIdentity local = open(Disk.EMPTY);
     local.admit(IdentityText.encode(peer), false);
     assertThat(StoredIdentity.read(directory).identity().knowsDataOf(peer)).isFalse();
     local.admit(IdentityText.encode(peer), true);
 
-    var restarted = new LocalIdentity(directory, StoredIdentity.read(directory), 0, TIME, 0);
+    var restarted = new LocalIdentity(directory, StoredIdentity.read(directory), TIME, 0);
     assertThat(restarted.admit(IdentityText.encode(peer), true)).isEqualTo(peer.id());
     assertThatThrownBy(() -> restarted.admit(IdentityText.encode(peer.withDataId("wiped")), true))
         .hasMessageContaining("different data directories");
@@ -38,15 +37,14 @@ class LocalIdentityTest {
   }
 
   @Test
-  void olderVersionsAreAdmittedOnlyBelowTheFeatureLevel() throws Exception {
-    assertThat(open(Disk.CURRENT, FeatureLevel.IDENTIFIED_PEERS - 1).admit(null, true)).isNull();
-    assertThatThrownBy(() -> open(Disk.CURRENT, FeatureLevel.IDENTIFIED_PEERS).admit(null, true))
-        .hasMessageContaining("older version");
+  void aPeerWithoutAnIdentityIsRejected() {
+    assertThatThrownBy(() -> open(Disk.CURRENT).admit(null, true))
+        .hasMessageContaining("does not say which cluster");
   }
 
   @Test
   void aMalformedHeaderIsRejectedAndAnUnknownKeyIsNot() throws Exception {
-    LocalIdentity local = open(Disk.CURRENT, 0);
+    LocalIdentity local = open(Disk.CURRENT);
     String valid = IdentityText.encode(IdentityRulesTest.identity(Disk.CURRENT, 2, true));
     assertThat(local.admit(valid + " later=1", true)).isEqualTo(new NodeId(2));
     for (String header :
@@ -57,7 +55,7 @@ class LocalIdentityTest {
 
   @Test
   void everyChangedByteOfTheFileIsNoticed() throws Exception {
-    StoredIdentity written = open(Disk.CURRENT, 0).current();
+    StoredIdentity written = open(Disk.CURRENT).current();
     assertThat(StoredIdentity.read(directory)).isEqualTo(written);
     Path file = directory.resolve("identity");
     byte[] intact = Files.readAllBytes(file);
@@ -76,7 +74,7 @@ class LocalIdentityTest {
     PeerIdentity ahead =
         IdentityRulesTest.identity(Disk.CURRENT, 1, true).runningAt(now.get() + 31_536_000_000L);
     LocalIdentity original =
-        new LocalIdentity(directory, new StoredIdentity(ahead, List.of(ahead.node())), 0, time, 0);
+        new LocalIdentity(directory, new StoredIdentity(ahead, List.of(ahead.node())), time, 0);
     StoredIdentity copy = original.current();
     now.addAndGet(27_000);
     original.store();
@@ -84,17 +82,16 @@ class LocalIdentityTest {
         IdentityRulesTest.identity(Disk.CURRENT, 2, true).having(original.current().identity());
     now.addAndGet(3_000);
 
-    var restarted = new LocalIdentity(directory, original.current(), 0, time, 3_000);
-    var fromCopy = new LocalIdentity(directory, copy, 0, time, 30_000);
+    var restarted = new LocalIdentity(directory, original.current(), time, 3_000);
+    var fromCopy = new LocalIdentity(directory, copy, time, 30_000);
 
     assertThat(peer.agreesWith(restarted.current().identity())).isTrue();
     assertThat(peer.agreesWith(copy.identity().whileDown())).isFalse();
     assertThat(peer.agreesWith(fromCopy.current().identity())).isFalse();
   }
 
-  private LocalIdentity open(Disk disk, int level) throws IOException {
+  private LocalIdentity open(Disk disk) throws IOException {
     PeerIdentity own = IdentityRulesTest.identity(disk, 1, true);
-    return new LocalIdentity(
-        directory, new StoredIdentity(own, List.of(own.node())), level, TIME, 0);
+    return new LocalIdentity(directory, new StoredIdentity(own, List.of(own.node())), TIME, 0);
   }
 }

@@ -207,7 +207,6 @@ final class IdentityCheck {
         new LocalIdentity(
             config.raftData(),
             own.with(own.identity().withDataId(node.dataId())),
-            node.featureLevel(),
             time,
             downtimeMillis);
     responses.forEach(local::observe);

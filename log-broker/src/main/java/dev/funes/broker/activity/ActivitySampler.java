@@ -121,13 +121,13 @@ final class ActivitySampler {
     }
     source.call = null;
     if (call.isCompletedExceptionally()) {
-      String message = String.valueOf(BrokerErrors.unwrap(call.exceptionNow()).getMessage());
-      return source.totals.failed(message.contains("UNIMPLEMENTED"));
+
+      return source.totals.failed();
     }
     SampleNodeResponse response = call.join();
     if (response.getNodeId() != id.value()
         || !response.getClusterId().equals(replica.placement().clusterId())) {
-      return source.totals.failed(false); // Another node has taken its address.
+      return source.totals.failed(); // Another node has taken its address.
     }
     response.getPartitionsList().forEach(reports::offer);
     response.getGroupsList().forEach(reports::offer);

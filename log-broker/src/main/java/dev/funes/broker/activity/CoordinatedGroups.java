@@ -170,7 +170,7 @@ final class CoordinatedGroups {
     if (version == samples.version()) {
       return report.setVersion(version).setUnchanged(true).build();
     }
-    var changes = samples.since(known.getAcceptsGroupChanges() ? version : 0);
+    var changes = samples.since(version);
     return report
         .setVersion(changes.version())
         .setBaseVersion(changes.baseVersion())

@@ -29,7 +29,6 @@ final class NodeTotals {
   private final Map<Long, TrafficTotals> topics = new HashMap<>();
   private SampleNodeResponse last = SampleNodeResponse.getDefaultInstance();
   private int silentRounds;
-  private boolean unsupported;
 
   NodeTotals(int nodeId) {
     this.nodeId = nodeId;
@@ -45,7 +44,7 @@ final class NodeTotals {
 
   NodeRates responded(SampleNodeResponse sample) {
     silentRounds = 0;
-    unsupported = false;
+
     boolean restarted = sample.getRunId() != last.getRunId();
     SampleNodeResponse before = restarted ? SampleNodeResponse.getDefaultInstance() : last;
     if (restarted) {
@@ -83,9 +82,7 @@ final class NodeTotals {
 
   /** The response has not arrived in time for this round. */
   NodeRates late() {
-    if (unsupported) {
-      return failed(true);
-    }
+
     if (silentRounds >= SILENT_ROUNDS_MAX) {
       return NodeRates.unknown(NodeActivity.newBuilder().setNodeId(nodeId).build(), false);
     }
@@ -93,18 +90,12 @@ final class NodeTotals {
     return NodeRates.unknown(reachable().setReachable(last.getRunId() != 0).build(), true);
   }
 
-  /**
-   * The call has failed.
-   *
-   * @param isOldVersion true if the node is running but does not know the call
-   */
-  NodeRates failed(boolean isOldVersion) {
+  /** The call has failed. */
+  NodeRates failed() {
     boolean wasServing = silentRounds < SILENT_ROUNDS_MAX;
     silentRounds = SILENT_ROUNDS_MAX;
-    unsupported = isOldVersion;
-    return NodeRates.unknown(
-        NodeActivity.newBuilder().setNodeId(nodeId).setUnsupported(isOldVersion).build(),
-        isOldVersion || wasServing);
+
+    return NodeRates.unknown(NodeActivity.newBuilder().setNodeId(nodeId).build(), wasServing);
   }
 
   void removeDeletedTopics(ClusterView view) {

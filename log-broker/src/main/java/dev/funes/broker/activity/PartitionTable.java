@@ -37,7 +37,7 @@ record PartitionTable(
   /** The size of one replica of a topic, and of what is only in the object store. */
   record Size(long bytes, long remoteBytes, long records) {}
 
-  /** One partition. Its sizes are 0 if its leader does not support feature level 12. */
+  /** One partition. */
   record Row(Bounds bounds, long endOffset, long bytes, long remoteBytes) {
     static final Row EMPTY = new Row(Bounds.EMPTY, 0, 0, 0);
 
@@ -45,14 +45,14 @@ record PartitionTable(
       long start = topic.getStartOffsets(index);
       long end = topic.getEndOffsets(index);
       SparsePartition sparse = topic.getSparseMap().get(topic.getPartitions(index));
-      boolean sized = index < topic.getPartitionBytesCount();
+
       return new Row(
           sparse == null
               ? new Bounds(start, end, end - start, true)
               : new Bounds(start, sparse.getStableOffset(), sparse.getStoredRecords(), false),
           end,
-          sized ? topic.getPartitionBytes(index) : 0,
-          sized ? topic.getPartitionRemoteBytes(index) : 0);
+          topic.getPartitionBytes(index),
+          topic.getPartitionRemoteBytes(index));
     }
 
     /** Returns null if the sample lacks the partition. */
@@ -104,7 +104,7 @@ record PartitionTable(
             .allMatch(id -> samples.containsKey(placement.raftGroupOf(id).value()))) {
       return null;
     }
-    // A leader of an earlier release reports only sums, but then no partition has moved.
+    // The sums need no lookups, but could count a partition that moves twice or not at all.
     return placement.moves().epoch(topic.topicId()) == 0 && placement.moves().all().isEmpty()
         ? sumOfSamples(topic)
         : sumOfRows(topic);

@@ -25,10 +25,8 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
    *
    * @param report null if the node sent none
    * @param clock relative to the node that asked; null if it could not be measured
-   * @param isOld true if the node's version does not know the call
    */
-  record Probed(
-      int node, @Nullable HostReport report, @Nullable ClockOffset clock, boolean isOld) {}
+  record Probed(int node, @Nullable HostReport report, @Nullable ClockOffset clock) {}
 
   CheckNodesResponse check() {
     CheckNodesResponse.Builder response = CheckNodesResponse.newBuilder();
@@ -59,7 +57,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
         probes.stream()
             .filter(each -> each.node == id)
             .findFirst()
-            .orElse(new Probed(id, null, null, false));
+            .orElse(new Probed(id, null, null));
     HostReport report = probed.report;
     if (report != null) {
       report.getFsyncsList().forEach(probe -> HostRules.fsync(probe, findings));
@@ -73,7 +71,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
       if (report.hasStartupCache()) {
         findings.addAll(List.of(report.getStartupCache()));
       }
-    } else if (!probed.isOld) {
+    } else {
       findings
           .warning("response", "The node did not report on its host in time.")
           .advice("It may be overloaded. Run the command again.");
@@ -84,7 +82,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
         report == null ? 0 : report.getDiskTotalBytes(),
         findings);
     ports(id, findings);
-    version(node, probed, findings);
+    version(node, findings);
     if (node.hasCertificateExpiryMillis()) {
       HostRules.security(
           node.getWarningsList().stream()
@@ -128,7 +126,7 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
     }
   }
 
-  /** The nodes' own checks cover more, but a node of an earlier release has none. */
+  /** Reports the failed probes that the nodes' own checks have not found yet. */
   private void ports(int id, FindingCollector findings) {
     List<String> broken =
         nodes.stream().flatMap(from -> BrokenPaths.lines(from, id).stream()).toList();
@@ -171,15 +169,8 @@ record ClusterChecks(List<Node> nodes, List<RaftGroup> raftGroups, List<Probed> 
             path.getToNodeId() == port.getNodeId() && path.getPortName().equals(port.getName()));
   }
 
-  private void version(Node node, Probed probed, FindingCollector findings) {
-    if (probed.isOld) {
-      findings
-          .warning(
-              "version",
-              "The node runs %s, an older release that cannot report its fsync latency, clock and limits."
-                  .formatted(NodeVersions.of(node)))
-          .advice("Finish the rolling upgrade.");
-    } else if (!NodeVersions.reportIfOutdated(node, nodes, "version", findings)) {
+  private void version(Node node, FindingCollector findings) {
+    if (!NodeVersions.reportIfOutdated(node, nodes, "version", findings)) {
       findings.ok("version", FindingPhrases.capitalized(NodeVersions.of(node)) + ".");
     }
   }

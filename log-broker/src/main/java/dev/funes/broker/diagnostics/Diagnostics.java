@@ -242,10 +242,8 @@ public final class Diagnostics implements DiagnosticsApi {
         .of(id, true)
         .thenCombine(
             clock,
-            (report, offset) ->
-                new ClusterChecks.Probed(id.value(), report, offset.orElse(null), false))
-        .exceptionally(failure ->
-            new ClusterChecks.Probed(id.value(), null, null, HostReports.isUnsupported(failure)));
+            (report, offset) -> new ClusterChecks.Probed(id.value(), report, offset.orElse(null)))
+        .exceptionally(_ -> new ClusterChecks.Probed(id.value(), null, null));
   }
 
   private ExplainResponse explainQueue(DescribeQueueResponse described) {

@@ -73,11 +73,6 @@ final class HostReports {
         .thenApply(CheckNodesResponse::getReport);
   }
 
-  /** True if a node has responded that it does not know the call. */
-  static boolean isUnsupported(Throwable failure) {
-    return String.valueOf(BrokerErrors.unwrap(failure).getMessage()).contains("UNIMPLEMENTED");
-  }
-
   CompletableFuture<HostReport> own(boolean probe) {
     HostReport.Builder report =
         HostReport.newBuilder()
@@ -92,9 +87,7 @@ final class HostReports {
     }
     TieredStorage tiers = replica.tieredStorage();
     if (tiers != null) {
-      report
-          .setTierUploadFailure(tiers.uploadFailure())
-          .setTierBacklogBytes(tiers.status().backlogBytes());
+      report.setTierBacklogBytes(tiers.status().backlogBytes());
     }
     if (!probe) {
       return CompletableFuture.completedFuture(report.build());

@@ -141,19 +141,6 @@ final class HostRules {
     return findings.list().stream().findFirst();
   }
 
-  /** Adds a finding only while uploads fail. */
-  static void objectStore(HostReport report, FindingCollector findings) {
-    if (!report.getTierUploadFailure().isEmpty()) {
-      findings
-          .warning(
-              "object-store",
-              "Uploads to the object store fail, so segments stay on the nodes: %s."
-                  .formatted(report.getTierUploadFailure()))
-          .advice("Check the store and the object-store settings before the disks fill.")
-          .with(FindingFigures.bytes("backlog", report.getTierBacklogBytes()));
-    }
-  }
-
   /** The total is 0 if it is unknown. */
   static void disk(DiskReserve.State disk, long totalBytes, FindingCollector findings) {
     String text =

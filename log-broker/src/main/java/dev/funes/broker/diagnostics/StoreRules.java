@@ -10,9 +10,7 @@ final class StoreRules {
   private StoreRules() {}
 
   static void ofNode(Node node, HostReport host, FindingCollector findings) {
-    if (node.getStoreFailure().isEmpty()) {
-      HostRules.objectStore(host, findings); // An older node reports only its uploads.
-    } else {
+    if (!node.getStoreFailure().isEmpty()) {
       failing(node, findings).with(FindingFigures.bytes("backlog", host.getTierBacklogBytes()));
     }
     node.getUnreadableTopicsList().forEach(each -> unreadable(each, findings));

@@ -25,7 +25,6 @@ import dev.funes.proto.v1.PauseGroupResponse;
 import dev.funes.replication.node.Replica;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -78,9 +77,7 @@ final class GroupAdmin {
           for (CompletableFuture<List<GroupSummary>> part : parts) {
             part.join().forEach(group -> byName.put(group.getGroup(), group));
           }
-          if (request.getGroupsCount() > 0) { // An older leader lists all its groups.
-            byName.keySet().retainAll(Set.copyOf(request.getGroupsList()));
-          }
+
           return ListGroupsResponse.newBuilder().addAllGroups(byName.values()).build();
         });
   }

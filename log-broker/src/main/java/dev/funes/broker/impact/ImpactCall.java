@@ -98,14 +98,9 @@ final class ImpactCall {
         .toList();
   }
 
-  static BrokerError olderLeader() {
-    return BrokerErrors.of(ErrorCode.INVALID_ARGUMENT, "a leader runs an older version of Funes");
-  }
-
   private static long records(OffsetResult result) {
     return switch (result) {
-      case OffsetResult.Found found ->
-          found.records().orElseThrow(() -> new BrokerException(olderLeader()));
+      case OffsetResult.Found found -> found.records().orElseThrow();
       case OffsetResult.Failed(BrokerError error) -> throw new BrokerException(error);
     };
   }

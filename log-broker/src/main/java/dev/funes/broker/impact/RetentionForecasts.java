@@ -88,10 +88,7 @@ record RetentionForecasts(Routing routing, RetentionFloor floor, InstantSource c
                     request,
                     ForecastRetentionResponse.class,
                     PeerClient.CALL_MILLIS_MAX,
-                    reason ->
-                        reason.contains("UNIMPLEMENTED")
-                            ? ImpactCall.olderLeader()
-                            : BrokerErrors.unavailable(reason)));
+                    BrokerErrors::unavailable));
   }
 
   private CompletableFuture<ForecastRetentionResponse> here(

@@ -89,7 +89,7 @@ final class TopicProposals {
   CompletableFuture<TopicOutcome> addPartitions(
       RequestContext context, AddPartitionsRequest request) {
     return current(request.getName())
-        .thenApply(topic -> requireCopierIfMirror(context, request, topic))
+        .thenApply(topic -> requireCopierIfMirror(request, topic))
         .thenCompose(topic ->
             check(
                     context,
@@ -121,14 +121,12 @@ final class TopicProposals {
         () -> replica.addPartitions(change));
   }
 
-  /** Only the first node knows the client's connection, so it checks for the others. */
-  private Topic requireCopierIfMirror(
-      RequestContext context, AddPartitionsRequest request, Topic topic) {
+  private Topic requireCopierIfMirror(AddPartitionsRequest request, Topic topic) {
     Catalog catalog = replica.metadata().catalog();
     if (request.getMirrorTopicId() != 0) {
       MirrorMarks.requireMirror(
           catalog, topic.name(), request.getMirrorTopicId(), /* mayBeFenced= */ true);
-    } else if (!request.getForwarded() && !context.connection().identity().mayBeCopier()) {
+    } else {
       MirrorMarks.requireOwnPartitions(catalog, topic);
     }
     return topic;

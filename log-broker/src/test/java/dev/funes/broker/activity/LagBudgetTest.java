@@ -73,18 +73,17 @@ class LagBudgetTest {
   }
 
   @Test
-  void onlyChangedGroupsAreSentUnlessTheCallerIsOfAnEarlierRelease() throws IOException {
+  void onlyChangedGroupsAreSent() throws IOException {
     RaftGroupReports reports = new RaftGroupReports();
     assertThat(report(reports, 1).getGroupsList()).hasSize(500);
     report(reports, 2);
     assertThat(report(reports, 3).getUnchanged()).isTrue();
-    var earlier = reports.request().toBuilder().clearAcceptsGroupChanges().build();
 
     commit("new", 600);
     write(changes -> changes.deleteGroup("g1"));
     assertThat(report(reports, 4).getGroupsList()).hasSize(1);
     assertThat(reports.groups()).hasSize(500).containsKey("new").doesNotContainKey("g1");
-    assertThat(groups.report(earlier).getGroupsList()).hasSize(500);
+    assertThat(groups.report(new RaftGroupReports().request()).getGroupsList()).hasSize(500);
   }
 
   private GroupsSample report(RaftGroupReports reports, int round) {

@@ -38,19 +38,11 @@ final class NodeTotalsTest {
   void aDeadNodeMakesOnlyTheFirstRoundUnknown() {
     totals.responded(sample(1, 100, 5_000));
 
-    assertThat(totals.failed(false).missing()).isTrue();
-    for (NodeRates later : List.of(totals.failed(false), totals.late())) {
+    assertThat(totals.failed().missing()).isTrue();
+    for (NodeRates later : List.of(totals.failed(), totals.late())) {
       assertThat(later.missing()).isFalse();
       assertThat(later.node().getReachable()).isFalse();
       assertThat(later.node().hasRates()).isFalse();
-    }
-  }
-
-  @Test
-  void anOldVersionMakesEveryRoundUnknown() {
-    for (NodeRates round : List.of(totals.failed(true), totals.late(), totals.failed(true))) {
-      assertThat(round.missing()).isTrue();
-      assertThat(round.node().getUnsupported()).isTrue();
     }
   }
 

@@ -83,7 +83,7 @@ final class QueueActivityTest {
     assertThat(readQueues).isEmpty();
     assertThat(series("oldestAgeMillis")).endsWith(108_000.0, 110_000.0);
     assertThat(led.report(SampleNodeRequest.getDefaultInstance()).getQueuesMap())
-        .as("for a node of an earlier release")
+        .as("for a node that has no sample yet")
         .hasSize(1_000);
 
     led.changed(JOBS.getQueueId());

@@ -28,6 +28,7 @@ final class Samples {
     TopicSample.Builder topic = TopicSample.newBuilder();
     for (int i = 0; i < ends.length; i++) {
       topic.addPartitions(i).addStartOffsets(start).addEndOffsets(ends[i]);
+      topic.addPartitionBytes(0).addPartitionRemoteBytes(0);
     }
     return PartitionsSample.newBuilder()
         .setRaftGroup(1)

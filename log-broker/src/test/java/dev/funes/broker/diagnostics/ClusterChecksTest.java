@@ -24,7 +24,6 @@ class ClusterChecksTest {
   private final ClockOffset[] clocks = {
     ClockOffset.ZERO, new ClockOffset(2, 1), new ClockOffset(-1, 1)
   };
-  private int oldNode;
 
   private static HostReport.Builder healthy() {
     return HostReport.newBuilder()
@@ -39,11 +38,8 @@ class ClusterChecksTest {
   private List<String> alarms() {
     List<ClusterChecks.Probed> probes =
         IntStream.rangeClosed(1, 3)
-            .mapToObj(id ->
-                id == oldNode
-                    ? new ClusterChecks.Probed(id, null, null, true)
-                    : new ClusterChecks.Probed(
-                        id, reports.get(id - 1).build(), clocks[id - 1], false))
+            .mapToObj(
+                id -> new ClusterChecks.Probed(id, reports.get(id - 1).build(), clocks[id - 1]))
             .toList();
     List<String> alarms = new ArrayList<>();
     for (NodeChecks node :
@@ -151,7 +147,9 @@ class ClusterChecksTest {
 
   @Test
   void olderReleaseIsReportedAlsoWithTheSameVersionNumber() {
-    oldNode = 2;
+    cluster.node(1).setSupportedFeatureLevel(2);
+    cluster.node(2).setSupportedFeatureLevel(1);
+    cluster.node(3).setSupportedFeatureLevel(2);
     assertThat(alarms()).containsExactly("2 version WARNING");
   }
 }

@@ -62,18 +62,20 @@ class NodeRulesTest {
   }
 
   @Test
+  void aFailingObjectStoreIsAProblem() {
+    cluster.node(1).setStoreFailure("HTTP 403");
+
+    assertThat(codes(explain())).containsExactly("object-store");
+    assertThat(explain().getSeverity()).isEqualTo(Severity.SEVERITY_PROBLEM);
+  }
+
+  @Test
   void scarceResourcesAreWarnings() {
-    host.setRecentFsyncMillis(250).setHeapLiveBytes(GIB - 1).setTierUploadFailure("HTTP 403");
+    host.setRecentFsyncMillis(250).setHeapLiveBytes(GIB - 1);
     cluster.node(1).setDataBytesFree(3 * GIB).setCertificateExpiryMillis(NOW + 3 * DAY);
     cluster.node(2).setVersion("0.10.0");
     assertThat(codes(explain()))
-        .containsExactly(
-            "slow-fsync",
-            "disk-low",
-            "object-store",
-            "heap-low",
-            "certificate-expiry",
-            "old-version");
+        .containsExactly("slow-fsync", "disk-low", "heap-low", "certificate-expiry", "old-version");
     assertThat(explain().getSeverity()).isEqualTo(Severity.SEVERITY_WARNING);
     cluster.node(1).setCertificateExpiryMillis(NOW - 3 * DAY);
     assertThat(explain().getSummary()).isEqualTo("The certificate of node 1 expired 3 days ago.");

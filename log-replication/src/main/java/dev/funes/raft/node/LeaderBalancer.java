@@ -169,7 +169,7 @@ final class LeaderBalancer {
             .map(RaftGroupStatus.Follower::node)
             .filter(node -> !node.equals(to) && status.keepsUp(node, balanceMillis))
             .collect(Collectors.toSet());
-    // A node of an earlier release cannot be asked.
+    // A failed call shows nothing about the links of the successor.
     CompletableFuture<Boolean> connected =
         remote
             .reaches(to, others)

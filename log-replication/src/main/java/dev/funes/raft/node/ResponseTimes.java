@@ -56,7 +56,7 @@ final class ResponseTimes {
       average = before < 0 ? took : before + (took - before) / AVERAGED_CALLS;
     }
     if (last == null || now - last.sentNanos() >= INTERVAL_NANOS_MIN) {
-      // An error is a response too: a node of an earlier release does not know the call.
+      // An error is a response too.
       CompletableFuture<Long> took =
           remote.reaches(node, Set.of()).handle((_, _) -> nanoTime.getAsLong() - now);
       lastCalls.put(node, new Call(now, took, average));

@@ -218,9 +218,7 @@ public final class PathMonitor implements PeerPaths, AutoCloseable {
     state.inFlight = done;
     state.startedMillis = now;
     state.isSuspected = false;
-    var request =
-        new PeerChecks.Request(
-            state.endpoint, state.entriesPort, now < passOnEndMillis, states.doubted(state));
+    var request = new PeerChecks.Request(state.endpoint, state.entriesPort, now < passOnEndMillis);
     var _ =
         checks
             .start(request, report -> reported(state, check, report))

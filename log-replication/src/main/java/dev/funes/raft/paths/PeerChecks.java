@@ -1,10 +1,8 @@
 package dev.funes.raft.paths;
 
 import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
 import dev.funes.raft.PeerPort;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +14,10 @@ interface PeerChecks {
   /**
    * What to check.
    *
-   * @param entriesPort 0 unless the node is known to respond to probes
+   * @param entriesPort 0 if it is unknown
    * @param alert asks the node to check its own paths
-   * @param doubted the nodes about which to ask a node of an earlier release, which has no report
    */
-  record Request(NodeEndpoint node, int entriesPort, boolean alert, Set<NodeId> doubted) {}
+  record Request(NodeEndpoint node, int entriesPort, boolean alert) {}
 
   /**
    * What a check has found.

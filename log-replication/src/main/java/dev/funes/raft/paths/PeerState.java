@@ -41,7 +41,7 @@ final class PeerState {
   NodeEndpoint endpoint;
   List<PeerPath> paths = List.of();
 
-  /** 0 unless the node is known to respond to probes. */
+  /** 0 if it is unknown. */
   int entriesPort;
 
   /** Null if the node responded on no port. */
@@ -90,7 +90,7 @@ final class PeerState {
     if (report != null) {
       entriesPort = report.entriesPort();
     } else if (!hasBrokenPath() && !isPaused) {
-      entriesPort = 0; // The process is gone, and the next one may be of another release.
+      entriesPort = 0; // The process is gone, and the next one may have another port.
     }
   }
 
@@ -118,7 +118,7 @@ final class PeerState {
 
   /** A node that is stopped or paused has no broken path: it shows the same on every port. */
   private @Nullable PathFailure failure(PeerPort port, ProbeOutcome outcome) {
-    boolean runs = report != null && report.portsOpen() && report.entriesPort() != 0;
+    boolean runs = report != null && report.portsOpen();
     int silent =
         runs && outcome == ProbeOutcome.SILENT ? silentChecks.getOrDefault(port, 0) + 1 : 0;
     silentChecks.put(port, silent);

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What is known about all other nodes, and the views of it. Guarded by the {@link PathMonitor}. */
@@ -71,17 +70,6 @@ final class PeerStates {
 
   boolean isNeighbor(PeerState state) {
     return states.size() <= NEIGHBORS_MAX || peers.contains(state.endpoint.id());
-  }
-
-  /** Leaves out the nodes that are known to be stopped, which no node reaches. */
-  Set<NodeId> doubted(PeerState asked) {
-    return asked.entriesPort != 0 || !isTroubled()
-        ? Set.of()
-        : states.values().stream()
-            .filter(state -> !state.equals(asked) && isNeighbor(state))
-            .filter(state -> state.report != null || state.hasBrokenPath())
-            .map(state -> state.endpoint.id())
-            .collect(Collectors.toSet());
   }
 
   /**

@@ -41,7 +41,7 @@ final class PortProbe {
     this.stepMillisMax = stepMillisMax;
   }
 
-  /** Sends nothing, so that a node of any release logs nothing on its gRPC ports. */
+  /** Sends nothing, so that the node logs nothing on its gRPC ports. */
   ProbeOutcome handshake(NodeEndpoint node, int port) {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       return connect(socket, node, port);

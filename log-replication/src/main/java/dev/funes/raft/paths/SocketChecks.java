@@ -3,7 +3,6 @@ package dev.funes.raft.paths;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.cluster.NodeEndpoint;
-import dev.funes.cluster.NodeId;
 import dev.funes.raft.PeerPort;
 import dev.funes.raft.RemoteLinks;
 import java.util.Map;
@@ -13,15 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Probes the ports of a node at the same time. A node of an earlier release would log a probe as a
- * protocol error, so a node gets only handshakes until it has named its entries port in a call.
- * Thread-safe.
+ * Probes the ports of a node at the same time. A node gets only handshakes until it has named its
+ * entries port in a call. Thread-safe.
  */
 final class SocketChecks implements PeerChecks {
   private final PortProbe probe;
@@ -51,28 +48,21 @@ final class SocketChecks implements PeerChecks {
     NodeEndpoint node = request.node();
     var port = run(() -> probe.handshake(node, node.clientPort()));
     var raftPort = run(() -> probe.handshake(node, node.raftPort()));
-    Function<@Nullable PathReport, CompletableFuture<Result>> handshakes =
-        report ->
-            port.thenCombine(
-                raftPort,
-                (first, second) ->
-                    new Result(
-                        Map.of(PeerPort.PORT, first, PeerPort.RAFT_PORT, second), 0, report));
+    CompletableFuture<Result> handshakes =
+        port.thenCombine(
+            raftPort,
+            (first, second) ->
+                new Result(Map.of(PeerPort.PORT, first, PeerPort.RAFT_PORT, second), 0, null));
     return port.thenCompose(outcome ->
         outcome != ProbeOutcome.CONNECTED
-            ? handshakes.apply(null)
+            ? handshakes
             : remote
-                .reaches(node.id(), request.doubted())
+                .reaches(node.id(), Set.of())
                 .thenCompose(reach ->
                     reach.entriesPort() == 0
-                        ? handshakes.apply(reportOfEarlierRelease(request, reach))
+                        ? handshakes
                         : echo(request, reach.entriesPort(), reported))
-                .exceptionallyCompose(_ -> handshakes.apply(null)));
-  }
-
-  private static PathReport reportOfEarlierRelease(Request request, RemoteLinks.Reach reach) {
-    Set<NodeId> unverified = reach.allReached() ? Set.of() : request.doubted();
-    return new PathReport(true, true, 0, Map.of(), unverified, Set.of());
+                .exceptionallyCompose(_ -> handshakes));
   }
 
   /**

@@ -26,7 +26,7 @@ final class LeaderCommit {
     return changed.build();
   }
 
-  /** Returns the lowered index if the leader runs a release that attaches none. */
+  /** No index is attached if Ratis has not lowered it. */
   static long of(AppendEntriesRequestProto request) {
     for (CommitInfoProto each : request.getCommitInfosList()) {
       if (each.getServer().getId().equals(request.getServerRequest().getRequestorId())) {

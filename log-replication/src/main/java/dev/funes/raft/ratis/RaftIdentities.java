@@ -51,9 +51,7 @@ public final class RaftIdentities implements ServerInterceptor {
     } catch (RejectedPeerException e) {
       return reject(call, e.getMessage());
     }
-    if (peer == null) {
-      return next.startCall(call, headers);
-    }
+
     String own = identity.headerFor(peer);
     return next.startCall(
         new SimpleForwardingServerCall<>(call) {

@@ -20,7 +20,7 @@ public sealed interface GroupCommand extends Command {
    *
    * @param memberId the committing member; empty for a non-member
    * @param generation the newest generation that the member has seen
-   * @param instanceId the instance id of a static member of a classic group; otherwise empty.
+   * @param instanceId the instance id of a static member of a classic group; otherwise empty
    * @param anyPartition true to let a member commit partitions that it does not hold, as in Kafka.
    *     Another member's partition needs the current generation. In {@link StageOffsets}, it always
    *     needs the current generation, and excludes the partitions of other members.
@@ -33,18 +33,10 @@ public sealed interface GroupCommand extends Command {
       String instanceId,
       boolean anyPartition)
       implements GroupCommand {
-    public CommitOffsets(
-        String group,
-        String memberId,
-        long generation,
-        List<GroupOffset> offsets,
-        String instanceId) {
-      this(group, memberId, generation, offsets, instanceId, false);
-    }
 
     public CommitOffsets(
         String group, String memberId, long generation, List<GroupOffset> offsets) {
-      this(group, memberId, generation, offsets, "");
+      this(group, memberId, generation, offsets, "", false);
     }
 
     public CommitOffsets {

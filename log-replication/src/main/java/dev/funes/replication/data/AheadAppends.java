@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * turn out to be the right one.
  *
  * <p>A sighting is a row with the key {@code [topicId:i64][partition:i32]} and the value {@code
- * [offset:i64][millis:i64]}. Earlier releases ignore it.
+ * [offset:i64][millis:i64]}.
  */
 final class AheadAppends {
   /** Far above the owners of the broker's tables. */

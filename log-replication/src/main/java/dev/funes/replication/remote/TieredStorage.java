@@ -137,11 +137,6 @@ public final class TieredStorage implements AutoCloseable {
         unreadable().stream().mapToLong(UnreadableSegments.OfTopic::segments).sum());
   }
 
-  /** Why uploads fail; empty if they do not. */
-  public String uploadFailure() {
-    return uploads.failure();
-  }
-
   /** Why this node cannot use the store; empty if it can. */
   public String failure() {
     String probed = probe.failure();

@@ -61,14 +61,14 @@ class SocketChecksTest {
   }
 
   @Test
-  void sendsNothingToANodeOfAnEarlierRelease() throws IOException {
+  void sendsNothingUntilItKnowsTheEntriesPort() throws IOException {
     List<Integer> firstBytes = new CopyOnWriteArrayList<>();
-    Server old = socket -> firstBytes.add(socket.getInputStream().read());
-    PeerState state = record(check(listen(old), listen(old), 0, 0));
+    Server silent = socket -> firstBytes.add(socket.getInputStream().read());
+    PeerState state = record(check(listen(silent), listen(silent), 0, 0));
 
     await().untilAsserted(() -> assertThat(firstBytes).containsExactly(-1, -1));
     assertThat(state.hasBrokenPath()).isFalse();
-    assertThat(state.serves()).isTrue();
+    assertThat(state.serves()).isFalse();
   }
 
   @Test
@@ -179,7 +179,7 @@ class SocketChecksTest {
         (_, _) -> CompletableFuture.completedFuture(new RemoteLinks.Reach(true, namedEntriesPort));
     var request =
         new PeerChecks.Request(
-            new NodeEndpoint(PEER, "127.0.0.1", port, raftPort), knownEntriesPort, false, Set.of());
+            new NodeEndpoint(PEER, "127.0.0.1", port, raftPort), knownEntriesPort, false);
     return new SocketChecks(new PortProbe("c", PATIENT_MILLIS), remote, threads)
         .start(request, _ -> {})
         .join();

@@ -70,7 +70,7 @@ class LeaderCommitTest {
   }
 
   @Test
-  void theRequestOfAnOlderLeaderHasOnlyTheLoweredIndex() {
+  void aRequestWithoutAnAttachedIndexHasItsOwn() {
     assertThat(LeaderCommit.of(request(5).build())).isEqualTo(5);
   }
 

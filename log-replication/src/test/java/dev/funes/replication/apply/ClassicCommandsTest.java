@@ -178,7 +178,8 @@ class ClassicCommandsTest {
         member,
         generation,
         List.of(new GroupOffset(1, 0, new CommittedOffset(5, -1, "", 0))),
-        instance);
+        instance,
+        false);
   }
 
   private void store(ClassicRecord record) throws IOException {

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.funes.cluster.PartitionId;
 import dev.funes.replication.Seed;
+import dev.funes.state.CommittedOffset;
+import dev.funes.state.GroupOffset;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,23 @@ class CodecTest {
     append.batch().put(0, (byte) 99);
 
     assertThat(bytes.get(at)).isEqualTo((byte) 99);
+  }
+
+  @Test
+  void groupCommandsThatOnlyStoredLogsContainAreDecoded() {
+    String group = "000167";
+    String offsets =
+        "00000001" + "0000000000000007" + "00000002" + "0000000000000005" + "ffffffff" + "0000";
+    var expected = List.of(new GroupOffset(7, 2, new CommittedOffset(5, -1, "", 0)));
+
+    assertThat(decode(5, group + offsets)).isEqualTo(new GroupCommand.StoreOffsets("g", expected));
+    assertThat(decode(25, group + "00016d" + "0000000000000003" + offsets + "000169"))
+        .isEqualTo(new GroupCommand.CommitOffsets("g", "m", 3, expected, "i", false));
+  }
+
+  private static Command decode(int type, String hex) {
+    String command = "%02x%08x%s".formatted(type, hex.length() / 2, hex);
+    return CommandCodec.decode(ByteBuffer.wrap(HexFormat.of().parseHex(command)));
   }
 
   @Test

@@ -35,7 +35,7 @@ final class RoleSection extends Section<Role> {
     return cluster.view().security().roles().all().stream();
   }
 
-  /** Omits an empty section, which releases without roles would reject. */
+  /** Omits an empty section. */
   @Override
   void export(Map<String, Object> file) {
     if (cluster.view().security().roles().size() == 0) {

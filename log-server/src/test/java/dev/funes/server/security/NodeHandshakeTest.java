@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What proxies and older releases rely on when a node opens a gRPC connection to another. */
+/** What proxies rely on when a node opens a gRPC connection to another. */
 class NodeHandshakeTest {
   private static final String HOST = "node-2.example.test";
 

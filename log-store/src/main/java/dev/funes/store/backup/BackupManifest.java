@@ -36,10 +36,7 @@ public record BackupManifest(
     }
   }
 
-  /**
-   * Empty if the cluster had no UUID. It is stored as the identity of the first part, because older
-   * versions that share the store reject a manifest with an unknown field.
-   */
+  /** Empty if the cluster had no UUID. It is stored as the identity of the first part. */
   public String clusterUuid() {
     return parts.getFirst().identity();
   }

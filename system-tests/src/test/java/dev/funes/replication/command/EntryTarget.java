@@ -58,7 +58,7 @@ public final class EntryTarget implements FuzzTarget {
             new Command.PutPartition(partition, "t", LogSettings.DEFAULTS),
             new Command.TrimBefore(partition, 3),
             new GroupCommand.DeleteOffsets("g", List.of(partition)),
-            new GroupCommand.CommitOffsets("g", "m", 1, List.of(), "i"),
+            new GroupCommand.CommitOffsets("g", "m", 1, List.of(), "i", false),
             new GroupCommand.PutBookmark("g", "b", true, 10),
             new GroupCommand.UpdateGroup(
                 "g", 0, new GroupRecord(1, 1, false, 0, List.of(member), null), null),

@@ -33,9 +33,7 @@ public final class TopicPattern {
     return new TopicPattern(Pattern.compile(expression));
   }
 
-  /**
-   * For the expression of a member, which an earlier release may have accepted with other limits.
-   */
+  /** For the expression of a member, which may have been stored under other limits. */
   static TopicPattern ofAccepted(String expression) {
     return new TopicPattern(Pattern.compile(expression));
   }

@@ -1,16 +1,12 @@
 package dev.funes.server.grpc.peer;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
-import dev.funes.proto.v1.CheckNodesRequest;
-import dev.funes.proto.v1.CheckNodesResponse;
 import dev.funes.proto.v1.ClockServiceGrpc;
 import dev.funes.proto.v1.ClockState;
-import dev.funes.proto.v1.DiagnosticsServiceGrpc;
 import dev.funes.proto.v1.ReadClockRequest;
 import dev.funes.proto.v1.ReadClockResponse;
 import dev.funes.server.grpc.transport.FutureObserver;
@@ -20,8 +16,6 @@ import dev.funes.time.ClockReading;
 import dev.funes.time.HostClock;
 import dev.funes.time.PeerSample;
 import dev.funes.time.TimeState;
-import io.grpc.Channel;
-import io.grpc.Status;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -66,16 +60,14 @@ final class PeerClocks implements AutoCloseable {
   }
 
   private CompletableFuture<PeerSample> sample(NodeId node, boolean changed) {
-    Channel channel = channels.channel(node);
-    var stub = ClockServiceGrpc.newStub(channel).withDeadlineAfter(CALL_MILLIS_MAX, MILLISECONDS);
+
+    var stub =
+        ClockServiceGrpc.newStub(channels.channel(node))
+            .withDeadlineAfter(CALL_MILLIS_MAX, MILLISECONDS);
     var request = ReadClockRequest.newBuilder().setChanged(changed).build();
     long sent = host.monotonicMicros();
     return FutureObserver.<ReadClockResponse>call(response -> stub.readClock(request, response))
         .thenApply(response -> reading(node, response))
-        .exceptionallyCompose(failure ->
-            Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-                ? ofEarlierRelease(channel)
-                : failedFuture(failure))
         .thenApply(reading -> new PeerSample(reading, sent, host.monotonicMicros()));
   }
 
@@ -94,15 +86,6 @@ final class PeerClocks implements AutoCloseable {
                 state.getTargetMicros(),
                 state.getHoldMicros())
             : null);
-  }
-
-  /** A node of release 1.1 reports its wall clock to {@code funes doctor}. */
-  private static CompletableFuture<ClockReading> ofEarlierRelease(Channel channel) {
-    var stub =
-        DiagnosticsServiceGrpc.newStub(channel).withDeadlineAfter(CALL_MILLIS_MAX, MILLISECONDS);
-    var request = CheckNodesRequest.newBuilder().setLocalOnly(true).build();
-    return FutureObserver.<CheckNodesResponse>call(response -> stub.checkNodes(request, response))
-        .thenApply(response -> new ClockReading(response.getReport().getTimeMicros(), null));
   }
 
   @Override

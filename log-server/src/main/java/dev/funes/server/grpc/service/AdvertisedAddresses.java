@@ -86,7 +86,7 @@ final class AdvertisedAddresses extends AddressServiceGrpc.AddressServiceImplBas
                 RESPONSE_MILLIS_MAX,
                 BrokerErrors::unavailable)
             .thenAccept(response -> update(node, response))
-            .exceptionally(_ -> null); // down, or an older version: keep the last known address
+            .exceptionally(_ -> null); // It is down, so the last known address stays.
   }
 
   private void update(NodeId node, AdvertisedAddressResponse response) {

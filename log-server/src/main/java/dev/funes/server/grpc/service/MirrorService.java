@@ -56,7 +56,7 @@ final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
     unary.call(responses, false, context -> api.copyShareGroup(context, request));
   }
 
-  /** Older copiers add partitions with the same request as an operator. */
+  /** A copier trims its mirrors with the same request as an operator. */
   private static RequestContext ofCopier(RequestContext context) {
     context.connection().identity().actedAsCopier();
     return context;

@@ -14,7 +14,7 @@ import javax.net.ssl.TrustManager;
 
 /** Creates the TLS contexts of a node's gRPC traffic. They follow a reload of the TLS files. */
 public final class TlsContexts {
-  /** In order of preference. Clients and the nodes of older releases know only the last. */
+  /** In order of preference. Clients know only the last. */
   private static final ApplicationProtocolConfig ALPN =
       new ApplicationProtocolConfig(
           ApplicationProtocolConfig.Protocol.ALPN,

@@ -3,7 +3,6 @@ package dev.funes.server.grpc.transport;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.identity.LocalIdentity;
 import dev.funes.identity.RejectedPeerException;
-import dev.funes.proto.v1.ClusterServiceGrpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -23,13 +22,9 @@ public final class IdentityGate implements ServerInterceptor {
     String method = call.getMethodDescriptor().getFullMethodName();
     if (NodeHeaders.anyIn(headers) && RpcAccess.DECLARED.get(method) != RpcAccess.ANYONE) {
       String header = headers.get(NodeHeaders.IDENTITY);
-      // An older version may describe the cluster, and thereby learn why it cannot join.
-      boolean hasNoData =
-          header == null
-              ? method.equals(ClusterServiceGrpc.getDescribeClusterMethod().getFullMethodName())
-              : header.equals(NodeHeaders.NO_IDENTITY);
+
       try {
-        if (!hasNoData) {
+        if (!NodeHeaders.NO_IDENTITY.equals(header)) {
           identity.admit(header, /* isRaft= */ false);
         }
       } catch (RejectedPeerException e) {

@@ -29,7 +29,7 @@ public final class NodeHeaders {
   private static final Metadata.Key<byte[]> PRINCIPAL =
       Metadata.Key.of("funes-principal-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-  /** UTF-8 lines: the issuer of a token, then each of its groups. Older nodes ignore it. */
+  /** UTF-8 lines: the issuer of a token, then each of its groups. */
   private static final Metadata.Key<byte[]> TOKEN =
       Metadata.Key.of("funes-token-bin", Metadata.BINARY_BYTE_MARSHALLER);
 

@@ -77,7 +77,7 @@ public final class OffsetMessages {
           message.setOffset(offset).setCountUntil(until);
       case OffsetQuery.AtTime(long millis) -> message.setTimestampMillis(millis);
       case OffsetQuery.AtOffset(long offset) -> message.setOffset(offset);
-      // An older node ignores shift_from. Its logs have no gaps, so its result is the same.
+
       case OffsetQuery.Shift shift ->
           message.setOffset(shift.withoutGaps()).setShiftFrom(shift.offset());
       case OffsetQuery.LocalOnly position ->
