@@ -17,12 +17,6 @@ public interface CatalogApi {
   /** Returns a catalog with every change that was committed before the call. */
   CompletableFuture<Catalog> sync();
 
-  /** Fails as {@link #change} does if the cluster's feature level is too low for the catalog. */
-  CompletableFuture<Void> requireFeatureLevel();
-
-  /** Like {@link #requireFeatureLevel()}, for an entry that needs a higher level. */
-  CompletableFuture<Void> requireFeatureLevel(int level, String entry);
-
   /**
    * Changes the catalog, from any node. Whatever the result, {@link #current} then reflects it.
    * After {@link CatalogResult.Changed}, so do all reachable nodes, their listeners have run, and a

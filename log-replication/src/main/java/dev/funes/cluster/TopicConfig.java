@@ -252,19 +252,6 @@ public enum TopicConfig {
     return brokerKey;
   }
 
-  /** The level from which a cluster knows the config, unless its feature has a check of its own. */
-  public int featureLevel() {
-    return switch (this) {
-      case ERRORS_DEADLETTERQUEUE_GROUP_ENABLE,
-          INTERNAL_SEGMENT_BYTES,
-          MAX_DECOMPRESSED_MESSAGE_BYTES,
-          REMOTE_COPY_LAG_BYTES,
-          REMOTE_COPY_LAG_MS ->
-          FeatureLevel.KAFKA_4_4;
-      default -> FeatureLevel.BASE;
-    };
-  }
-
   /** True for the configs of the deduplication window. */
   public boolean isDeduplication() {
     return this == DEDUPLICATE_MS || this == DEDUPLICATE_MESSAGE_ID;

@@ -223,7 +223,7 @@ class GrowthPlanTest {
   }
 
   private static ClusterView view(Placement placement) {
-    return ClusterView.empty(placement).withFeatureLevel(FeatureLevel.GROWTH);
+    return ClusterView.empty(placement).withFeatureLevel(FeatureLevel.SUPPORTED);
   }
 
   private static ClusterView withTopic(ClusterView view, int partitions) {

@@ -17,7 +17,7 @@ public final class RandomViews {
 
   public static ClusterView next(ClusterView view, Random random) {
     if (random.nextInt(100) == 0) {
-      return view.withFeatureLevel(FeatureLevel.GROWTH);
+      return view.withFeatureLevel(FeatureLevel.SUPPORTED);
     }
     String name = "t" + random.nextInt(12);
     Topic topic = view.topic(name);

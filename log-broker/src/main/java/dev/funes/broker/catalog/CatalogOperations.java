@@ -16,7 +16,6 @@ import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogResult;
 import dev.funes.cluster.CatalogUpdate;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.RaftGroupId;
 import dev.funes.cluster.Topic;
 import dev.funes.concurrent.Futures;
@@ -79,16 +78,6 @@ public final class CatalogOperations implements CatalogApi, CatalogPeerApi, Auto
   @Override
   public CompletableFuture<Catalog> sync() {
     return routing.barriers().view().thenApply(_ -> current());
-  }
-
-  @Override
-  public CompletableFuture<Void> requireFeatureLevel() {
-    return requireFeatureLevel(FeatureLevel.QUEUES, "a queue or exchange");
-  }
-
-  @Override
-  public CompletableFuture<Void> requireFeatureLevel(int level, String entry) {
-    return routing.features().require(level, entry);
   }
 
   @Override

@@ -15,7 +15,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.proto.v1.VirtualHost;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
@@ -115,12 +114,6 @@ public final class VirtualHosts {
               "vhost '%s': %s"
                   .formatted(PrintableText.of(host.getName(), NAME_BYTES_MAX), problem)));
     }
-  }
-
-  public static CompletableFuture<Void> requireFeatureLevel(Broker broker) {
-    return broker
-        .catalog()
-        .requireFeatureLevel(FeatureLevel.RABBIT_ACCOUNTS, "storing or deleting a virtual host");
   }
 
   /** Stores and audits the settings, unless they are stored already. */

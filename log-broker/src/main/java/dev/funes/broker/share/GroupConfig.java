@@ -3,7 +3,6 @@ package dev.funes.broker.share;
 import dev.funes.broker.InternalNames;
 import dev.funes.broker.PrintableText;
 import dev.funes.cluster.ConfigRule;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.TopicName;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -20,32 +19,27 @@ public enum GroupConfig {
       "consumer.session.timeout.ms",
       "45000",
       "A member with group.protocol=consumer is removed after this long without a heartbeat.",
-      sessionTimeout(),
-      FeatureLevel.GROUP_TIMEOUTS),
+      sessionTimeout()),
   CONSUMER_HEARTBEAT_INTERVAL(
       "consumer.heartbeat.interval.ms",
       "5000",
       "The heartbeat interval of members with group.protocol=consumer. Unless it is set, they get the shortest one that their client tolerates.",
-      heartbeatInterval(),
-      FeatureLevel.GROUP_TIMEOUTS),
+      heartbeatInterval()),
   SHARE_SESSION_TIMEOUT(
       "share.session.timeout.ms",
       "45000",
       "A member of a share group is removed after this long without a heartbeat.",
-      sessionTimeout(),
-      FeatureLevel.GROUP_TIMEOUTS),
+      sessionTimeout()),
   SHARE_HEARTBEAT_INTERVAL(
       "share.heartbeat.interval.ms",
       "1000",
       "The heartbeat interval of the members of a share group.",
-      heartbeatInterval(),
-      FeatureLevel.GROUP_TIMEOUTS),
+      heartbeatInterval()),
   RECORD_LOCKS(
       "share.partition.max.record.locks",
       null,
       "How many records of a partition all members together may hold. Unlimited unless it is set.",
-      ConfigRule.intRange(100, 4_000),
-      FeatureLevel.GROUP_TIMEOUTS),
+      ConfigRule.intRange(100, 4_000)),
   DEAD_LETTER_TOPIC(
       "errors.deadletterqueue.topic.name",
       "",
@@ -53,14 +47,12 @@ public enum GroupConfig {
       new ConfigRule(
           ConfigRule.Type.STRING,
           "empty, or a topic name that starts with neither __ nor " + InternalNames.TOPIC_PREFIX,
-          GroupConfig::deadLetterTopic),
-      FeatureLevel.KAFKA_4_4),
+          GroupConfig::deadLetterTopic)),
   DEAD_LETTER_COPIES(
       "errors.deadletterqueue.copy.record.enable",
       "false",
       "Whether the dead-letter topic gets the key and value of a record, besides the headers that name it.",
-      ConfigRule.bool(),
-      FeatureLevel.KAFKA_4_4),
+      ConfigRule.bool()),
   OFFSET_RESET(
       "share.auto.offset.reset",
       "latest",
@@ -118,7 +110,6 @@ public enum GroupConfig {
   private final String key;
   private final @Nullable String defaultValue;
   private final String description;
-  private final int featureLevel;
 
   @SuppressWarnings("ImmutableEnumChecker") // Its function has no state.
   private final ConfigRule rule;
@@ -128,16 +119,6 @@ public enum GroupConfig {
   }
 
   GroupConfig(String key, @Nullable String defaultValue, String description, ConfigRule rule) {
-    this(key, defaultValue, description, rule, FeatureLevel.QUEUES);
-  }
-
-  GroupConfig(
-      String key,
-      @Nullable String defaultValue,
-      String description,
-      ConfigRule rule,
-      int featureLevel) {
-    this.featureLevel = featureLevel;
     this.key = key;
     this.defaultValue = defaultValue;
     this.description = description;
@@ -156,11 +137,6 @@ public enum GroupConfig {
 
   public String key() {
     return key;
-  }
-
-  /** The level from which every node gives the config its effect. */
-  public int featureLevel() {
-    return featureLevel;
   }
 
   /** True for the configs that make nodes write on behalf of the user who set them. */

@@ -32,16 +32,6 @@ final class MemoryCatalog implements CatalogApi {
   }
 
   @Override
-  public CompletableFuture<Void> requireFeatureLevel() {
-    return completedFuture(null);
-  }
-
-  @Override
-  public CompletableFuture<Void> requireFeatureLevel(int level, String entry) {
-    return completedFuture(null);
-  }
-
-  @Override
   public synchronized CompletableFuture<CatalogResult> change(CatalogChange change) {
     if (!hasQuorum) {
       return failure("no quorum");

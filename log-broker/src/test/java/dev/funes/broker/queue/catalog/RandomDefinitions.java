@@ -180,16 +180,6 @@ public final class RandomDefinitions implements CatalogApi {
   }
 
   @Override
-  public CompletableFuture<Void> requireFeatureLevel() {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public CompletableFuture<Void> requireFeatureLevel(int level, String entry) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
   public CompletableFuture<CatalogResult> change(CatalogChange change) {
     throw new UnsupportedOperationException();
   }
