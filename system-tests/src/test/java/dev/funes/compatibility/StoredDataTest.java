@@ -6,7 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.FeatureLevel;
+import dev.funes.cluster.MigrationMark;
+import dev.funes.cluster.RaftGroupId;
+import dev.funes.replication.disk.Quarantine;
+import dev.funes.replication.metadata.MetadataBackup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -28,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Data directories that released builds left behind after kill -9 open with the same content,
- * before and after the feature level is raised, and accept new writes. The scripts {@code
+ * Data directories that released builds left behind after kill -9 open with the same content, after
+ * their migration and after the feature level is raised, and accept new writes. The scripts {@code
  * write-data}, {@code write-messaging-data}, {@code write-tiered-data} and {@code write-queue-data}
  * make the fixtures.
  */
@@ -39,7 +44,8 @@ class StoredDataTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private static final int MQTT_PORT = 17191;
-  private static final int STOMP_PORT = 17192;
+  private static final int HTTP_PORT = 17192;
+  private static final String THREE_NODES = "127.0.0.1:17171,127.0.0.1:17172,127.0.0.1:17173";
 
   @TempDir Path directory;
   private InProcessCli cli;
@@ -47,15 +53,11 @@ class StoredDataTest {
   @Test
   void recordsAndOffsetsOfFormat3OpenWithIdenticalContent() throws Exception {
     unpack("data-format-3.tar.gz");
-    Path config = directory.resolve("cluster.yaml");
-    String ports = "{id: 1, mqtt-port: %d, stomp-port: %d,".formatted(MQTT_PORT, STOMP_PORT);
-    Files.writeString(config, Files.readString(config).replace("{id: 1,", ports));
-
     try (Distribution funes = new Distribution(directory)) {
-      connect(funes, "127.0.0.1:17171,127.0.0.1:17172,127.0.0.1:17173");
+      connect(funes, THREE_NODES);
       List<Process> nodes = startNodes(funes, 3);
       assertPrintsWhatTheReleasedBuildPrinted(funes);
-      assertMqttAndStompAskForTheUpgrade();
+      assertThat(featureLevel()).isEqualTo(FeatureLevel.OLDEST);
 
       assertThat(funes.start("cluster upgrade").waitFor())
           .as("exit code without --yes")
@@ -77,15 +79,96 @@ class StoredDataTest {
   }
 
   @Test
+  void theMigrationNeedsOnlyAMajorityAndResumesAfterACrash() throws Exception {
+    unpack("data-format-3.tar.gz");
+    Path config = directory.resolve("cluster.yaml");
+    String ports = "{id: 1, mqtt-port: %d, http-port: %d,".formatted(MQTT_PORT, HTTP_PORT);
+    Files.writeString(config, Files.readString(config).replace("{id: 1,", ports));
+
+    try (Distribution funes = new Distribution(directory)) {
+      connect(funes, THREE_NODES);
+      List<Process> nodes = new ArrayList<>(List.of(startNode(funes, 1)));
+      assertServesNoClient(funes);
+
+      // The level is raised first, so the crash comes before or during the other steps.
+      nodes.add(startNode(funes, 2));
+      Path identity = directory.resolve("node-1/node.json");
+      await()
+          .pollInterval(Duration.ofMillis(2))
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> Files.readString(identity).contains("\"featureLevel\" : 18"));
+      nodes.forEach(Process::destroyForcibly);
+      nodes.forEach(node -> node.onExit().join());
+
+      nodes = new ArrayList<>(List.of(startNode(funes, 1), startNode(funes, 2)));
+      eventually().ignoreExceptions().until(() -> httpGet("/readyz").startsWith("HTTP/1.1 200"));
+      assertPrintsWhatTheReleasedBuildPrinted(funes);
+
+      nodes.add(startNode(funes, 3));
+      cli.run("cluster status --wait-healthy --timeout 2m");
+      assertADeletedKeyOfAnOldTopicStaysDeleted();
+      cli.run("cluster status --wait-healthy --timeout 2m");
+      stop(nodes);
+      assertCatalogsAreEqual();
+    }
+    assertNothingWasQuarantined();
+  }
+
+  private static void assertServesNoClient(Distribution funes) throws Exception {
+    eventually().ignoreExceptions().until(() -> httpGet("/healthz").startsWith("HTTP/1.1 200"));
+    String reason = "serves clients once its stored data is migrated";
+    eventually().untilAsserted(() -> assertThat(httpGet("/readyz")).contains("503", reason));
+    assertThat(httpGet("/api/v1/topics")).contains("503", reason);
+    assertThat(funes.runExpecting(5, "topic list --server 127.0.0.1:17171 --timeout 5s"))
+        .contains(reason);
+    try (Socket mqtt = new Socket(InetAddress.getLoopbackAddress(), MQTT_PORT)) {
+      mqtt.setSoTimeout(60_000);
+      assertThat(mqtt.getInputStream().read()).as("the end of the stream").isEqualTo(-1);
+    }
+  }
+
+  /** That release did not record whether a topic was given more partitions. */
+  private void assertADeletedKeyOfAnOldTopicStaysDeleted() throws Exception {
+    cli.run(
+        "topic alter codecs --compact --max-compaction-lag 1s --tombstone-retention 1s --allow-data-loss");
+    cli.run("produce codecs -p 0 -k deleted old");
+    cli.run("produce codecs -p 1 --atomic -K : -Z deleted: unused:");
+
+    eventually()
+        .untilAsserted(() ->
+            assertThat(cli.run("consume codecs -o start -e -f %p:%k=%v\\n"))
+                .filteredOn(line -> line.matches(".:(deleted|unused)=.*"))
+                .containsExactlyInAnyOrder("0:deleted=old", "1:deleted="));
+  }
+
+  private void assertCatalogsAreEqual() throws IOException {
+    List<Catalog> catalogs = new ArrayList<>();
+    for (int node = 1; node <= 3; node++) {
+      Path files = Quarantine.groupFiles(directory.resolve("node-" + node), RaftGroupId.METADATA);
+      catalogs.add(
+          MetadataBackup.decode(Files.readAllBytes(files.resolve(MetadataBackup.FILE))).catalog());
+    }
+    assertThat(catalogs)
+        .allMatch(MigrationMark::isIn)
+        .allSatisfy(catalog ->
+            assertThat(catalog.entries())
+                .usingRecursiveComparison()
+                .isEqualTo(catalogs.getFirst().entries()));
+  }
+
+  private int featureLevel() throws Exception {
+    return JSON.readTree(cli.run("cluster status -f json").getFirst())
+        .required("featureLevel")
+        .asInt();
+  }
+
+  @Test
   void queuesTransactionsAndSchemasOfLevel4OpenWithIdenticalContent() throws Exception {
     unpack("data-level-4.tar.gz");
     try (Distribution funes = new Distribution(directory)) {
       connect(funes, "127.0.0.1:17171");
       List<Process> nodes = startNodes(funes, 1);
       assertThat(cli.run("queue consume first -e")).containsExactly("waiting");
-      assertThat(cli.run("export"))
-          .as("a file that older nodes accept")
-          .noneMatch(line -> line.startsWith("policies"));
       assertThat(cli.run("cluster upgrade --yes").getLast()).startsWith("raised the feature level");
       stop(nodes);
 
@@ -107,13 +190,8 @@ class StoredDataTest {
       Files.write(directory.resolve("large"), new byte[5 << 20]);
       String produceLarge = "produce large --whole --file large --compression none";
       cli.run("topic create large");
-      assertThat(funes.start(produceLarge).waitFor() == 0).as("accepted").isEqualTo(level >= 7);
-      assertThat(cli.run("cluster upgrade --yes").getLast())
-          .startsWith(
-              level < FeatureLevel.SUPPORTED
-                  ? "raised the feature level"
-                  : "the cluster is already at");
       funes.run(produceLarge);
+      assertThat(cli.run("cluster upgrade --yes").getLast()).startsWith("raised the feature level");
       stop(nodes);
 
       startNodes(funes, 1);
@@ -310,22 +388,19 @@ class StoredDataTest {
   private List<Process> startNodes(Distribution funes, int count) throws Exception {
     List<Process> nodes = new ArrayList<>();
     for (int node = 1; node <= count; node++) {
-      nodes.add(funes.start("server --config cluster.yaml --node " + node));
+      nodes.add(startNode(funes, node));
     }
     cli.run("cluster status --wait-healthy --timeout 2m");
     return nodes;
   }
 
-  private static void assertMqttAndStompAskForTheUpgrade() throws IOException {
-    String mqtt5 = "\020\015\0\4MQTT\5\2\0\0\0\0\0";
-    String stomp = "CONNECT\naccept-version:1.2\nhost:/\n\n\0";
-    String[] cause = {"requires feature level 4", "funes cluster upgrade"};
-    assertThat(responseTo(MQTT_PORT, mqtt5)).as("CONNACK").startsWith("\040").contains(cause);
-    assertThat(responseTo(STOMP_PORT, stomp)).startsWith("ERROR\n").contains(cause);
+  private static Process startNode(Distribution funes, int node) throws IOException {
+    return funes.start("server --config cluster.yaml --node " + node);
   }
 
-  private static String responseTo(int port, String request) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+  private static String httpGet(String path) throws IOException {
+    String request = "GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), HTTP_PORT)) {
       socket.setSoTimeout(60_000);
       socket.getOutputStream().write(request.getBytes(ISO_8859_1));
       return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
