@@ -10,7 +10,7 @@ public enum CatalogKind {
   TAP(4),
   /** An entry of the schema registry. */
   SCHEMA(10),
-  /** The {@link SemanticsBoundary}, or the chosen semantics of a subject or schema. */
+  /** The semantics of a subject or schema, or the {@link MigrationMark}. */
   SEMANTICS(30),
   /** See {@link Catalog#claim}. It has no value, and does not count as a use of its topic. */
   TOPIC_CLAIM(11),

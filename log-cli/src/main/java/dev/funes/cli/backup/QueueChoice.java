@@ -44,7 +44,7 @@ final class QueueChoice {
   /** Returns the queues of the backup that a restore can bring back. */
   List<QueueInBackup> available(TopicInBackup source, String topic) {
     List<QueueInBackup> queues =
-        QueueDefinitions.stored(source.reader().catalog(), source.topic().topicId()).stream()
+        QueueDefinitions.stored(source.catalog(), source.topic().topicId()).stream()
             .filter(each -> !each.getInternal() && !QueueAttributes.isTemporary(each))
             .map(each -> QueueInBackup.of(source, each, topic, !noTtl))
             .toList();

@@ -35,7 +35,7 @@ record QueueInBackup(TopicInBackup source, Queue stored, BeginQueueRestoreReques
    * @param keepsTtl false to remove the time to live
    */
   static QueueInBackup of(TopicInBackup source, Queue stored, String topic, boolean keepsTtl) {
-    Catalog catalog = source.reader().catalog();
+    Catalog catalog = source.catalog();
     Queue.Builder queue =
         stored.toBuilder()
             .setTopic(topic)

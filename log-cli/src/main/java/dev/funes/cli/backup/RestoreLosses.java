@@ -26,7 +26,7 @@ record RestoreLosses(Admin admin, TopicInBackup source, RestoreTarget target) {
   List<String> find(RestoredQueues queues, RestoredGroups groups) throws IOException {
     List<String> losses = new ArrayList<>();
     Policies policies =
-        PolicySet.EMPTY.with(CatalogUpdate.between(Catalog.EMPTY, source.reader().catalog()));
+        PolicySet.EMPTY.with(CatalogUpdate.between(Catalog.EMPTY, source.catalog()));
     long soonMillis = admin.clusterTime().toEpochMilli() + SOON_MILLIS;
     for (QueueInBackup queue : queues.missing()) {
       long expired = queue.countExpired(policies, soonMillis);

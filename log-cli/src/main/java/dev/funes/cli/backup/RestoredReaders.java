@@ -31,8 +31,7 @@ final class RestoredReaders {
     // A copy must not receive the original's messages.
     this.bindings =
         new RestoredBindings(
-            source.reader().catalog(),
-            target.topic().equals(source.name()) ? queues.chosen() : List.of());
+            source.catalog(), target.topic().equals(source.name()) ? queues.chosen() : List.of());
     this.losses = new RestoreLosses(admin, source, target);
   }
 

@@ -50,7 +50,7 @@ final class RestoredTopic {
     var subjects = new RestoredSchemas(source.topic(), name);
     this.schemas =
         withSchemas
-            ? subjects.plan(admin, source.reader().catalog())
+            ? subjects.plan(admin, source.catalog())
             : new SchemaLoad(admin.schemas(), List.of());
     this.configs = new TreeMap<>(source.topic().explicitConfigs());
     if (!withSchemas) {

@@ -2,6 +2,7 @@ package dev.funes.cli.backup;
 
 import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.QueueRestoreApi;
+import dev.funes.broker.migration.CatalogMigration;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
 import dev.funes.broker.queue.engine.transfer.StateExport;
 import dev.funes.cli.common.CommandFailure;
@@ -24,9 +25,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A topic as a backup has it. It is valid while the reader is open. */
+/**
+ * A topic as a backup has it. It is valid while the reader is open.
+ *
+ * @param catalog the backup's, migrated as at the start of a node
+ */
 record TopicInBackup(
-    BackupManifest backup, BackupReader reader, Topic topic, List<BackupPartition> partitions) {
+    BackupManifest backup,
+    BackupReader reader,
+    Catalog catalog,
+    Topic topic,
+    List<BackupPartition> partitions) {
   static TopicInBackup open(BackupManifest backup, BackupReader reader, String name)
       throws IOException {
     Topic topic =
@@ -38,7 +47,8 @@ record TopicInBackup(
     for (PartitionId each : topic.partitions().toList()) {
       partitions.add(reader.partition(each));
     }
-    return new TopicInBackup(backup, reader, topic, partitions);
+    Catalog catalog = CatalogMigration.lift(reader.view(), reader.catalog());
+    return new TopicInBackup(backup, reader, catalog, topic, partitions);
   }
 
   /** People know a queue by its own name, which may not be that of its topic. */
