@@ -2,7 +2,6 @@ package dev.funes.cli.format;
 
 import static dev.funes.cli.format.JsonRecordFormat.BASE64_SUFFIX;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -26,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * the log assigns the offset, so an offset only shows that the record was stored.
  */
 public final class JsonSource implements RecordSource {
-  private static final JsonFactory COPIES = new JsonFactory();
-
   private final InputStream in;
 
   /** Opening it reads from the input, where a password may come first. */
@@ -107,7 +104,7 @@ public final class JsonSource implements RecordSource {
       throw bad("\"" + name + "\" must be an object");
     }
     StringWriter text = new StringWriter();
-    try (JsonGenerator copy = COPIES.createGenerator(text)) {
+    try (JsonGenerator copy = JsonStreams.FACTORY.createGenerator(text)) {
       copy.copyCurrentStructure(json);
     }
     return text.toString();

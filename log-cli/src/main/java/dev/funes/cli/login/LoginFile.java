@@ -2,7 +2,6 @@ package dev.funes.cli.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -12,6 +11,7 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.PrivateFiles;
 import dev.funes.cli.common.ProfileFile;
+import dev.funes.cli.format.JsonStreams;
 import dev.funes.security.device.IssuedTokens;
 import java.io.IOException;
 import java.io.InputStream;
@@ -125,7 +125,7 @@ final class LoginFile {
   /** The caller holds the lock. */
   void write(SavedLogin login) throws IOException {
     StringWriter text = new StringWriter();
-    try (JsonGenerator json = new JsonFactory().createGenerator(text).useDefaultPrettyPrinter()) {
+    try (JsonGenerator json = JsonStreams.FACTORY.createGenerator(text).useDefaultPrettyPrinter()) {
       json.writeStartObject();
       json.writeStringField("server", login.recipient().servers());
       json.writeStringField("tls-ca", login.recipient().ca());
@@ -146,7 +146,7 @@ final class LoginFile {
 
   private static SavedLogin parse(byte[] bytes) throws IOException {
     Map<String, String> fields = new HashMap<>();
-    try (JsonParser json = new JsonFactory().createParser(bytes)) {
+    try (JsonParser json = JsonStreams.FACTORY.createParser(bytes)) {
       if (json.nextToken() == JsonToken.START_OBJECT) {
         for (String key; (key = json.nextFieldName()) != null; json.skipChildren()) {
           json.nextToken();
