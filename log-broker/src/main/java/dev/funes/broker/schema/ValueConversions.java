@@ -75,7 +75,7 @@ record ValueConversions(
     int id = decoded.schemaId();
     if (which == RecordPart.KEY && format.isLegacyFrame(which, id)) {
       throw new MismatchException(
-          "the subject of the key has legacy semantics; see docs/operations/semantics.md");
+          "the subject of the key has legacy semantics; see docs/guide/schemas.md#legacy-semantics");
     }
     Schema writer = decoded.written().schema();
     var origin =
