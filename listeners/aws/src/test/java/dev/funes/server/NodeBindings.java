@@ -23,9 +23,4 @@ public final class NodeBindings {
                 ExchangeEntries.key(binding), CatalogChange.ABSENT, binding.toByteArray(), 0, ends))
         .join();
   }
-
-  public static StoredBinding current(FunesNode node, StoredBinding binding) {
-    return ExchangeEntries.binding(
-        node.broker().catalog().current().get(ExchangeEntries.key(binding)));
-  }
 }

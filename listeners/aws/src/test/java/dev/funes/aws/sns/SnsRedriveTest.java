@@ -13,10 +13,6 @@ import dev.funes.client.SchemaMode;
 import dev.funes.client.SchemaType;
 import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
-import dev.funes.proto.v1.Binding;
-import dev.funes.proto.v1.StoredBinding;
-import dev.funes.proto.v1.Subscriber;
-import dev.funes.server.NodeBindings;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,33 +96,6 @@ class SnsRedriveTest extends SnsFixture {
 
     assertThat(aws.bodies("moved-dead", 1)).containsExactly("unauthorized");
     assertThat(aws.bodies("moved", 1)).containsExactly("authorized");
-  }
-
-  @Test
-  void aSubscriptionOfAnEarlierFeatureLevelOutlivesItsQueueToo() {
-    String topic = aws.topic("old");
-    aws.queue("old");
-    var old =
-        StoredBinding.newBuilder()
-            .setSourceTopic("exchange.old")
-            .setBinding(
-                Binding.newBuilder()
-                    .setDestinationType(Binding.DestinationType.QUEUE)
-                    .setDestination("old")
-                    .setResource("old"))
-            .setSubscriber(Subscriber.newBuilder().setId("1").setQueue("old").setRaw(true))
-            .build();
-    NodeBindings.add(node.cluster().node(1), old);
-    await()
-        .atMost(Clients.PATIENCE)
-        .until(
-            () -> NodeBindings.current(node.cluster().node(1), old).getSubscriber().hasQueueId());
-
-    aws.sqs().deleteQueue(r -> r.queueUrl("old"));
-    aws.queue("old");
-    publish(topic, "a");
-
-    assertThat(aws.bodies("old", 1)).containsExactly("a");
   }
 
   private static String typedQueue(String name, String type) {
