@@ -3,6 +3,7 @@ package dev.funes.raft.node;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
 import dev.funes.cluster.RaftGroupId;
+import dev.funes.concurrent.Backoff;
 import dev.funes.raft.RaftGroupStatus;
 import dev.funes.raft.RemoteLinks;
 import dev.funes.raft.ratis.SubmissionOutcomes;
@@ -34,7 +35,7 @@ final class LeaderBalancer {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderBalancer.class);
 
   private static final int TRANSFER_MILLIS_MAX = 1_000;
-  private static final int WAIT_FACTOR_MAX = 64;
+  private static final Backoff WAIT_FACTOR = new Backoff(1, 64);
   private static final int RESPONSE_MILLIS_MAX = 50;
 
   /** The longest postponement, as a multiple of the first wait. */
@@ -61,7 +62,7 @@ final class LeaderBalancer {
   private static final class Wait {
     private boolean keepsUp;
     private long sinceNanos;
-    private int factor = 1;
+    private long factor = 1;
   }
 
   /**
@@ -150,7 +151,7 @@ final class LeaderBalancer {
       return false;
     }
     wait.sinceNanos = now;
-    wait.factor = Math.min(2 * wait.factor, WAIT_FACTOR_MAX);
+    wait.factor = WAIT_FACTOR.next(wait.factor);
     return true;
   }
 
@@ -178,7 +179,7 @@ final class LeaderBalancer {
     return links.isSlow(to).thenCombine(connected, (slow, reaches) -> slow || !reaches);
   }
 
-  private long balanceNanos(int factor) {
+  private long balanceNanos(long factor) {
     return factor * (balanceMillis * 1_000_000L);
   }
 }
