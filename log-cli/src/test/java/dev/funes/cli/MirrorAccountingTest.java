@@ -168,8 +168,7 @@ class MirrorAccountingTest {
   void aPartitionThatOnlyTheMirrorHasIsADifference() throws Exception {
     source.create("wider", 1, Map.of());
     mirror.copy("wider").succeeded();
-    // These are the calls of a released copier.
-    admin.addPartitions(info(admin, "wider").topic(), 2);
+    admin.mirrors().addPartitions(info(admin, "wider"), 2);
 
     assertFailure(mirror.copy("wider"), "only the mirror has this partition");
     mirror.assertRejected("wider", "only the mirror has this partition");
