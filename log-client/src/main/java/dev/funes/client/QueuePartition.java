@@ -40,11 +40,6 @@ public final class QueuePartition {
     return new QueueFigures(message.getFigures());
   }
 
-  /** Returns the key whose records keep all other keys from being delivered, or null. */
-  public byte @Nullable [] blockingKey() {
-    return message.hasBlockingKey() ? message.getBlockingKey().toByteArray() : null;
-  }
-
   /** Returns why the figures are missing or the partition delivers nothing, or null. */
   public @Nullable String problem() {
     return message.hasError() ? message.getError().getMessage() : null;

@@ -29,10 +29,7 @@ public final class RecordBatch {
   /** The size of the largest batch, and of the largest record, that any node accepts: 33 MiB. */
   public static final int BYTES_MAX = 33 * 1024 * 1024;
 
-  /**
-   * The size of the largest batch that is sent and replicated in one piece: 4 MiB. A larger one
-   * requires feature level 7.
-   */
+  /** The size of the largest batch that is sent and replicated in one piece: 4 MiB. */
   public static final int UNSPLIT_BYTES_MAX = 4 * 1024 * 1024;
 
   /**

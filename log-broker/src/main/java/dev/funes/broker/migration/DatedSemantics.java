@@ -2,6 +2,7 @@ package dev.funes.broker.migration;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.schema.StoredSemantics;
+import dev.funes.cluster.AppliedLevel;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogChange.Require;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * last used. Stateless.
  */
 final class DatedSemantics {
-  private static final CatalogKey BOUNDARY = CatalogKind.SEMANTICS.key("boundary");
+  private static final CatalogKey BOUNDARY = AppliedLevel.SEMANTICS_BOUNDARY;
 
   /** An object that has been used at this feature level has had the current semantics since. */
   private static final int FIRST_CURRENT_LEVEL = 10;

@@ -20,7 +20,7 @@ public final class AppliedMetadata {
     view = TopicApplier.after(view, TopicApplier.decide(view, create));
     view =
         view.with(view.placement(), view.members().withFounded())
-            .withFeatureLevel(FeatureLevel.PARTITION_MOVES);
+            .withFeatureLevel(FeatureLevel.SUPPORTED);
   }
 
   public ClusterView view() {

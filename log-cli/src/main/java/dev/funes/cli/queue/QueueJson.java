@@ -130,7 +130,6 @@ final class QueueJson {
       json.writeNumberField("nextOffset", partition.nextOffset());
       json.writeNumberField("endOffset", partition.endOffset());
       write(partition.figures(), json);
-      JsonRecordFormat.writeBytes("blockingKey", partition.blockingKey(), json);
       json.writeStringField("problem", partition.problem());
       json.writeEndObject();
     }

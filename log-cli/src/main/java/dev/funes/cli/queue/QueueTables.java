@@ -128,11 +128,6 @@ final class QueueTables {
       if (each.problem() != null) {
         notes.add("partition %d: %s".formatted(each.partition(), each.problem()));
       }
-      if (each.blockingKey() != null) {
-        notes.add(
-            "partition %d: the records of key '%s' block all other keys"
-                .formatted(each.partition(), excerpt(each.blockingKey())));
-      }
     }
     table.print(out);
     notes.forEach(note -> out.println(Terminal.printable(note)));

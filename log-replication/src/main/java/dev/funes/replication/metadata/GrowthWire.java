@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parts of a placement that {@link dev.funes.cluster.FeatureLevel#GROWTH} adds: {@code [hashed
+ * The parts of a placement that record its growth: {@code [hashed
  * count:i32][target:i32][founding:u8][topics:i32]}, and for each topic {@code [topic
  * id:i64][partitions:i32]} and a {@code [raft group:i16]} for each partition.
  */

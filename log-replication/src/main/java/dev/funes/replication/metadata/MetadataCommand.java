@@ -40,12 +40,11 @@ sealed interface MetadataCommand
 
   record AllocateProducerId() implements MetadataCommand {}
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#SECURITY}. */
   record AllocateOwnedProducerId(String owner, int ownersMax) implements MetadataCommand {}
 
   record ChangeSecurity(SecurityMetadataCommand command) implements MetadataCommand {}
 
-  /** Requires {@link dev.funes.cluster.FeatureLevel#QUEUES}. The limits are those of the leader. */
+  /** The limits are those of the leader. */
   record ChangeCatalog(CatalogChange change, int partitionsMax, int queuesMax, int bytesMax)
       implements MetadataCommand {}
 

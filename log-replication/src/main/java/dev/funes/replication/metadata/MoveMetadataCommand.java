@@ -7,9 +7,8 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The metadata commands that decide the moves of partitions; types 110 to 115. They require {@link
- * dev.funes.cluster.FeatureLevel#PARTITION_MOVES}. A command that names an attempt is invalid
- * unless that is the move's latest one.
+ * The metadata commands that decide the moves of partitions; types 110 to 115. A command that names
+ * an attempt is invalid unless that is the move's latest one.
  */
 public sealed interface MoveMetadataCommand extends MetadataCommand {
   /** A partition and the Raft group that it is to move to. */
@@ -41,10 +40,7 @@ public sealed interface MoveMetadataCommand extends MetadataCommand {
   /** Puts the partition into the target, which must have all of it. */
   record Switch(PartitionId partition, long attempt) implements MoveMetadataCommand {}
 
-  /**
-   * Ends the attempt of the running move, and puts it behind the others. Requires {@link
-   * dev.funes.cluster.FeatureLevel#DEFERRED_MOVES}.
-   */
+  /** Ends the attempt of the running move, and puts it behind the others. */
   record Defer(PartitionId partition, long attempt) implements MoveMetadataCommand {}
 
   /** Removes a move that has switched or was cancelled. */

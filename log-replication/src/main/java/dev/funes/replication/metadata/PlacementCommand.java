@@ -12,8 +12,7 @@ import java.util.List;
 
 /**
  * The metadata commands that change the nodes, the placement or the feature level; types 5 to 12,
- * and from {@link dev.funes.cluster.FeatureLevel#GROWTH} on 85 to 87. Type 90 requires {@link
- * dev.funes.cluster.FeatureLevel#CLUSTER_ID}.
+ * 85 to 87, and 90.
  */
 sealed interface PlacementCommand extends MetadataCommand {
 

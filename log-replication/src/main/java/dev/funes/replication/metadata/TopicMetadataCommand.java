@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topic commands that require {@link dev.funes.cluster.FeatureLevel#KAFKA}. A command that has
- * a topic id changes nothing if the name now belongs to another topic.
+ * The commands for the configs and partitions of topics. A command that has a topic id changes
+ * nothing if the name now belongs to another topic.
  */
 sealed interface TopicMetadataCommand extends MetadataCommand {
   byte CREATE = 20;

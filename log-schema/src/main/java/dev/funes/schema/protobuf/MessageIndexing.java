@@ -13,7 +13,7 @@ enum MessageIndexing {
    * map<K, V>} fields last, so only those that the text declares as messages shift an index.
    */
   AS_DECLARED,
-  /** That of a normalizing serializer, and of schemas that were stored below feature level 10. */
+  /** That of a normalizing serializer, and of stored schemas that lack the mark for map entries. */
   WITHOUT_MAP_ENTRIES;
 
   MessageIndexing other() {

@@ -1,9 +1,6 @@
 package dev.funes.http.admin;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import com.google.protobuf.ByteString;
 import dev.funes.broker.DeadLetterSyntax;
 import dev.funes.broker.DelayedRetries;
 import dev.funes.broker.QueueAttributes;
@@ -20,7 +17,6 @@ import dev.funes.proto.v1.QueuePartition;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.QueueSummary;
 import dev.funes.proto.v1.QueueThroughput;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -218,20 +214,14 @@ final class QueueResponses {
       long nextOffset,
       long endOffset,
       @JsonUnwrapped Figures figures,
-      @Nullable String blockingKey,
-      @JsonProperty("blockingKey_base64") @JsonInclude(JsonInclude.Include.NON_NULL)
-          @Nullable String binaryBlockingKey,
       @Nullable String problem) {
     static PartitionRow of(QueuePartition partition) {
-      ByteString key = partition.getBlockingKey();
       return new PartitionRow(
           partition.getPartition(),
           ApiValues.nonZero(partition.getLeaderNodeId()),
           partition.getNextOffset(),
           partition.getEndOffset(),
           Figures.of(partition.getFigures()),
-          ApiValues.when(partition.hasBlockingKey() && key.isValidUtf8(), key.toStringUtf8()),
-          ApiValues.when(!key.isValidUtf8(), Base64.getEncoder().encodeToString(key.toByteArray())),
           ApiValues.when(partition.hasError(), partition.getError().getMessage()));
     }
   }

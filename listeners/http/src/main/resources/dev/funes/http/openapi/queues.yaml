@@ -391,7 +391,7 @@ components:
         otherHolders: {type: array, items: {$ref: "#/components/schemas/QueueConsumer"}, description: "Up to 1,000 clients that hold records without a subscription."}
     QueuePartition:
       type: object
-      required: [partition, leader, nextOffset, endOffset, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, blockingKey, problem]
+      required: [partition, leader, nextOffset, endOffset, ready, readyBytes, leased, delayed, dead, oldestAgeMillis, deliveredTotal, ackedTotal, deadTotal, lostTotal, droppedTotal, behindTransaction, retainedBytes, problem]
       properties:
         partition: {type: integer}
         leader: {type: [integer, "null"], description: "A node id; null if the partition did not respond. Its figures are then 0."}
@@ -410,8 +410,6 @@ components:
         droppedTotal: {$ref: "#/components/schemas/QueueSummary/properties/droppedTotal"}
         behindTransaction: {$ref: "#/components/schemas/QueueSummary/properties/behindTransaction"}
         retainedBytes: {$ref: "#/components/schemas/QueueSummary/properties/retainedBytes"}
-        blockingKey: {type: [string, "null"], description: "The key whose records fill the partition's window. Empty without READ on the topic."}
-        blockingKey_base64: {type: string, contentEncoding: base64, description: "Present if that key is not valid UTF-8."}
         problem: {type: [string, "null"], description: "Why the figures are missing, or why the partition delivers nothing."}
     QueueConsumer:
       type: object

@@ -123,14 +123,8 @@ class QueueRoutesTest {
         "lengthMax",
         "leaseMillis",
         "ready");
-    assertThat(
-            rows(
-                api.get("/queues/life").get("partitionList"),
-                "partition",
-                "leader",
-                "ready",
-                "blockingKey"))
-        .containsExactly("0 1 0 null", "1 1 1 null");
+    assertThat(rows(api.get("/queues/life").get("partitionList"), "partition", "leader", "ready"))
+        .containsExactly("0 1 0", "1 1 1");
     assertThat(
             rows(
                 api.get("/queues?topic=lives&sort=ready&order=desc").get("queues"),

@@ -3,8 +3,7 @@ import { pollActivity } from "../app/activity.js";
 import { get } from "../app/api.js";
 import { path } from "../app/location.js";
 import { html } from "../lib.js";
-import { inline, visible } from "../records/content.js";
-import { fromBase64 } from "../records/format/bytes.js";
+import { visible } from "../records/content.js";
 import { explanation } from "../ui/explanation.js";
 import { UNKNOWN, bytes, compact, count, dateTime, duration, offset, sentence } from "../ui/format.js";
 import { card, facts, stats, status } from "../ui/layout.js";
@@ -45,17 +44,8 @@ function withoutConsumers({ data, error }) {
 }
 
 /** @param {Api.QueuePartition} partition */
-function obstacle({ partition, problem, blockingKey, blockingKey_base64: binary }) {
-  if (problem) return [notice("problem", `Partition ${partition}: ${sentence(problem)}`)];
-  const key = binary ? fromBase64(binary) : blockingKey;
-  if (key === null) return [];
-  const subject = key.length > 0 ? html`the key <code>${inline(key, "null")}</code>` : "one key";
-  return [
-    notice(
-      "warning",
-      html`The records of ${subject} fill the window of partition ${partition}, so it delivers no other key.`,
-    ),
-  ];
+function obstacle({ partition, problem }) {
+  return problem ? [notice("problem", `Partition ${partition}: ${sentence(problem)}`)] : [];
 }
 
 /** @param {Api.Queue} queue */
