@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  */
 public final class MigrationMark {
   /** The kind is one that the previous release can store, and never lists. */
-  private static final CatalogKey KEY = CatalogKind.SEMANTICS.key("migrated");
+  public static final CatalogKey KEY = CatalogKind.SEMANTICS.key("migrated");
 
   private MigrationMark() {}
 

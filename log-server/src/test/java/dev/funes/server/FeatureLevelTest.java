@@ -125,6 +125,27 @@ class FeatureLevelTest {
   }
 
   @Test
+  @Tag("slow")
+  void aNodeThatJoinsAMigratedClusterServesOnceItHasTheMetadata() throws Exception {
+    addNodes(1);
+    writeOldDirectory(1);
+    try (DevCluster cluster = start();
+        Admin admin = admin()) {
+      admin.createTopic("orders", 1, TopicSettings.DEFAULTS);
+      NodeEndpoint added = endpoint(2);
+      MetadataGroup metadata = cluster.join(added).replica().metadata();
+      assertThat(metadata.gate().holdsOlderData()).isTrue();
+
+      admin.addNode(new ClusterNode(2, added.host(), added.clientPort(), added.raftPort()));
+
+      await().atMost(WAIT_MAX).until(metadata.gate()::isOpen);
+      try (Admin ofAdded = Admin.open(TestClients.config(added.clientAddress()))) {
+        assertThat(ofAdded.listTopics()).hasSize(1);
+      }
+    }
+  }
+
+  @Test
   void theFirstTopicOfANewClusterIsCreatedAfterTheMigration() throws Exception {
     addNodes(1);
     try (DevCluster cluster = DevCluster.start(placement(), data, new DevOptions());

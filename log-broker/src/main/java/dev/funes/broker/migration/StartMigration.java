@@ -84,8 +84,14 @@ public final class StartMigration {
     if (view.featureLevel() < FeatureLevel.OLDEST) {
       return metadata.leads() ? raiseUnlessBlocked(view) : completedFuture(POLL_MILLIS);
     }
+    if (view.members().uuid().isEmpty()) {
+      return completedFuture(POLL_MILLIS); // The leader is storing it. Backups need it.
+    }
     if (metadata.leads()) {
-      return nextChange().thenCompose(metadata::migrateCatalog).thenApply(_ -> POLL_MILLIS);
+      return nextChange()
+          .thenCompose(metadata::migrateCatalog)
+          .thenApply(
+              isDone -> isDone ? POLL_MILLIS : waitFor("a change of the catalog must be repeated"));
     }
     // During a rolling upgrade, the leader may be a node that does not know this task.
     return nodesBelow(FeatureLevel.SUPPORTED)
@@ -111,7 +117,7 @@ public final class StartMigration {
   /** A node that is down counts as ready. With an older version, it stops at this entry. */
   private CompletableFuture<Long> raise(ClusterView view) {
     var nodes = view.placement().nodes().stream().map(NodeEndpoint::id).toList();
-    return metadata.setFeatureLevel(FeatureLevel.OLDEST, nodes).thenApply(_ -> 0L);
+    return metadata.setFeatureLevel(FeatureLevel.OLDEST, nodes).thenApply(_ -> POLL_MILLIS);
   }
 
   /** Plans from a catalog that has all committed changes, so that the mark comes last. */

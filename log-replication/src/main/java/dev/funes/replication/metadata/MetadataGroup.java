@@ -192,10 +192,16 @@ public final class MetadataGroup {
         CatalogOutcome.Failed::new);
   }
 
-  /** Proposes a step of the migration, which neither the gate nor a full catalog may stop. */
-  public CompletableFuture<SubmissionOutcome> migrateCatalog(CatalogChange change) {
+  /**
+   * Proposes a step of the migration, which neither the gate nor a full catalog may stop. Completes
+   * with true if it has taken effect.
+   */
+  public CompletableFuture<Boolean> migrateCatalog(CatalogChange change) {
     int unlimited = Integer.MAX_VALUE;
-    return propose(new MetadataCommand.ChangeCatalog(change, unlimited, unlimited, unlimited));
+    return propose(new MetadataCommand.ChangeCatalog(change, unlimited, unlimited, unlimited))
+        .thenApply(submission ->
+            submission instanceof Committed(ByteBuffer reply)
+                && ReplyOutcomes.catalogOutcome(reply) instanceof CatalogOutcome.Changed);
   }
 
   private <T> CompletableFuture<T> change(

@@ -1,6 +1,7 @@
 package dev.funes.replication.metadata;
 
 import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.MigrationMark;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +41,9 @@ public final class MigrationGate {
   public boolean isOpen() {
     MetadataState metadata = state;
     if (!open && metadata != null) {
-      Catalog catalog = metadata.catalog();
+      CatalogEntry mark = metadata.catalog().get(MigrationMark.KEY);
       // An announced version has reached the caches of definitions.
-      if (MigrationMark.isIn(catalog)
-          && metadata.announcedCatalogVersion().hasReached(catalog.version())) {
+      if (mark != null && metadata.announcedCatalogVersion().hasReached(mark.version())) {
         open = true;
       }
     }
@@ -52,11 +52,17 @@ public final class MigrationGate {
 
   /** Returns false for a new cluster, whose clients only have to wait for their first change. */
   public boolean holdsOlderData() {
+    // The gate is asked last, because a new cluster gets its first objects right after it opens.
+    return !open && (mayHaveOlderData || hasObjects()) && !isOpen();
+  }
+
+  private boolean hasObjects() {
     MetadataState metadata = state;
-    boolean isEmpty =
-        metadata == null
-            || (metadata.view().lastTopicId() == 0
-                && (metadata.catalog().version() == 0 || MigrationMark.isIn(metadata.catalog())));
-    return (mayHaveOlderData || !isEmpty) && !isOpen();
+    if (metadata == null) {
+      return false;
+    }
+    Catalog catalog = metadata.catalog();
+    return metadata.view().lastTopicId() > 0
+        || (catalog.version() > 0 && !MigrationMark.isIn(catalog));
   }
 }
