@@ -86,7 +86,8 @@ public final class LocalIdentity {
    */
   public NodeId admit(@Nullable String header, boolean isRaft) throws RejectedPeerException {
     if (header == null) {
-      throw reject("the node does not say which cluster it belongs to");
+      throw reject(
+          "the node does not say which cluster it belongs to; if it runs an older version, upgrade it");
     }
     Map<String, NodeId> admitted = headers.admitted;
     NodeId known = admitted.get(header);

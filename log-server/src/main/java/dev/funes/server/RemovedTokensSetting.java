@@ -58,13 +58,15 @@ final class RemovedTokensSetting {
             : List.of();
     String name = unusedName(listed);
     Map<String, YamlValue> values = values(values(section).get(KEY));
+    List<String> steps = new ArrayList<>();
     if (!values.containsKey("prefix") || has(values, "prefix", "none")) {
       values.put("prefix", new Scalar(0, "none", true));
       values.putIfAbsent("allow-local-users", new Scalar(0, "true", true));
-      values.putIfAbsent("allow-super-users", new Scalar(0, "true", true));
+      if (!values.containsKey("allow-super-users")) {
+        steps.add("add 'allow-super-users: true' only if a token must name a super-user");
+      }
     }
 
-    List<String> steps = new ArrayList<>();
     StringJoiner entry = new StringJoiner(", ", "{", "}").add("name: " + name);
     for (String key : KEYS) {
       YamlValue value = values.get(key);

@@ -109,6 +109,17 @@ class FeatureLevelTest {
         oldNode.shutdownNow().awaitTermination();
       }
 
+      Server olderNode = startOldNode(nodes.getLast(), 14, 14);
+      try {
+        await()
+            .atMost(WAIT_MAX)
+            .untilAsserted(() ->
+                assertThat(admin.describeCluster().problems())
+                    .anyMatch(line -> line.startsWith("node 3 supports only feature level 14")));
+      } finally {
+        olderNode.shutdownNow().awaitTermination();
+      }
+
       cluster.start(3);
       awaitAllNodes(admin);
       assertThat(admin.upgradeCluster(true)).isEqualTo(new ClusterUpgrade(18, 19));

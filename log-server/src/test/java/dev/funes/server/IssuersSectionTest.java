@@ -56,11 +56,16 @@ class IssuersSectionTest {
         rejection(
             "tokens: {issuer: 'https://id', jwks: 'k-{id}', audience: [a, \"b'c\"], principal-claim: 'null', groups-claim: ~}");
     String replacement =
-        "issuers: [{name: default, issuer: 'https://id', jwks: 'k-{id}', audience: [a, 'b''c'], principal-claim: 'null', prefix: none, allow-local-users: true, allow-super-users: true}]";
+        "issuers: [{name: default, issuer: 'https://id', jwks: 'k-{id}', audience: [a, 'b''c'], principal-claim: 'null', prefix: none, allow-local-users: true}]";
 
     assertThat(message)
-        .endsWith("cluster.yaml:11: 'security.tokens' was removed; replace it with " + replacement);
-    assertThat(read(replacement)).map(IssuerSettings::names).containsExactly(IssuerNames.SHARED);
+        .endsWith(
+            "cluster.yaml:11: 'security.tokens' was removed; replace it with "
+                + replacement
+                + "; add 'allow-super-users: true' only if a token must name a super-user");
+    assertThat(read(replacement))
+        .map(IssuerSettings::names)
+        .containsExactly(new IssuerNames("", true, false));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.funes.broker.cluster;
 
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.routing.NodeAddresses;
+import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.MetadataVoters;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
@@ -63,6 +64,10 @@ final class ClusterStatus {
       } else {
         merged.addNodes(response.getNodes(0));
         problems.addAll(NodeProblems.of(response.getNodes(0)));
+        int supported = response.getNodes(0).getSupportedFeatureLevel();
+        Optional.ofNullable(
+                FeatureLevel.problem(node.id(), supported, replica.view().featureLevel()))
+            .ifPresent(problems::add);
       }
     }
     problems.addAll(NodeProblems.ofPaths(merged.getNodesList()));

@@ -114,7 +114,7 @@ public final class StartMigration {
                         "nodes %s run an older version; stop or upgrade them".formatted(older))));
   }
 
-  /** A node that is down counts as ready. With an older version, it stops at this entry. */
+  /** A node that is down counts as ready. It cannot take part again with an older version. */
   private CompletableFuture<Long> raise(ClusterView view) {
     var nodes = view.placement().nodes().stream().map(NodeEndpoint::id).toList();
     return metadata.setFeatureLevel(FeatureLevel.OLDEST, nodes).thenApply(_ -> POLL_MILLIS);

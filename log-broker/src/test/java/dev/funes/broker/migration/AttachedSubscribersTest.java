@@ -8,7 +8,6 @@ import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
-import dev.funes.cluster.FeatureLevel;
 import dev.funes.cluster.NodeEndpoint;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.Placement;
@@ -24,8 +23,7 @@ class AttachedSubscribersTest {
   private static final CatalogKey QUEUE = CatalogKind.QUEUE.key("q");
   private static final ClusterView VIEW =
       ClusterView.empty(
-              new Placement("test", List.of(new NodeEndpoint(new NodeId(1), "host", 1, 2)), 1, 1))
-          .withFeatureLevel(FeatureLevel.SUPPORTED);
+          new Placement("test", List.of(new NodeEndpoint(new NodeId(1), "host", 1, 2)), 1, 1));
 
   @Test
   void aSubscriberOutlivesItsQueueButNotItsExchange() {

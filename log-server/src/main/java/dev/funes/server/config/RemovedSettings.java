@@ -45,7 +45,9 @@ public final class RemovedSettings {
           entry(
               "trust-future-timestamps",
               "a queue counts the delay and time to live of a record with a future timestamp from its arrival; set the headers funes-deliver-at and funes-expires-at instead"),
-          entry("report-stream-queue", "the management API still reports stream_queue"),
+          entry(
+              "report-stream-queue",
+              "the management API still reports stream_queue; delete the key http-options too"),
           entry("select-older-virtual-hosts", "clients can select every virtual host"));
 
   private RemovedSettings() {}

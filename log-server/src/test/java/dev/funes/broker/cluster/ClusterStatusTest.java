@@ -65,7 +65,8 @@ class ClusterStatusTest {
       starting.monitor().markStarting(true);
       try {
         assertThat(status.merge(responses(0)).getProblemsList())
-            .containsExactly("node " + follower + " is still opening its ports");
+            .containsExactly(
+                "node " + follower + " is still opening its ports or migrating its data");
         assertThatThrownBy(() -> leader.transferLeadership(group, starting.self()).join())
             .hasStackTraceContaining("still opening its ports");
         assertThat(leader.leader(group)).isEqualTo(leader.self());
