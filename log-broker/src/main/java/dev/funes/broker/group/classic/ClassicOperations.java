@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 
 /** Implements {@link ClassicGroupApi}: validates requests and passes them to the coordinator. */
 public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
-  private final Routing routing;
   private final Replica replica;
   private final ClassicCoordinator coordinator;
   private final MixedGroups mixed;
@@ -36,7 +35,6 @@ public final class ClassicOperations implements ClassicGroupApi, AutoCloseable {
       GroupCoordinator nativeCoordinator,
       InstantSource clock,
       long initialDelayMillis) {
-    this.routing = routing;
     this.replica = routing.replica();
     this.coordinator = new ClassicCoordinator(replica, clock, initialDelayMillis);
     this.mixed = new MixedGroups(nativeCoordinator, clock);

@@ -41,7 +41,7 @@ final class CapturedStatesTest {
   private static final long DELAY_MILLIS = 2_000;
 
   /** Each line of a state is a kind, followed by pairs of the form {@code name=value}. */
-  private record State(String title, List<String[]> lines) {
+  record State(String title, List<String[]> lines) {
     Stream<String[]> of(String kind) {
       return lines.stream()
           .filter(line -> line[0].equals(kind))
@@ -76,7 +76,7 @@ final class CapturedStatesTest {
   @ParameterizedTest(name = "{0}, with room for {1}")
   @MethodSource("states")
   void everyUnsettledRecordIsDeliveredOnceAndKeepsItsCount(State state, long windowCapacity) {
-    QueueFixture test = queueOf(state.title().split(" ")[0]);
+    QueueFixture test = queueOf(state.title().split(" ", 2)[0]);
     HexFormat hex = HexFormat.of();
     state.of("row").forEach(pair -> test.rows.put(hex.parseHex(pair[0]), hex.parseHex(pair[1])));
     test.windowCapacity = windowCapacity;
