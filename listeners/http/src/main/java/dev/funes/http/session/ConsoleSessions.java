@@ -70,14 +70,21 @@ public final class ConsoleSessions {
   @Nullable HttpCaller find(List<Map.Entry<String, String>> headers, BrokerConnection connection)
       throws SignOnException {
     BrowserSecret shared = ssoSecret(headers);
-    if (sso != null && shared != null && sso.find(shared, connection) instanceof Principal user) {
-      return new HttpCaller(connection, true, user, () -> sso.isRevoked(shared, user, connection));
+    if (sso != null && shared != null) {
+      Principal user = sso.find(shared, connection);
+      if (user != null) {
+        return new HttpCaller(
+            connection, true, user, () -> sso.isRevoked(shared, user, connection));
+      }
     }
     BrowserSecret own = SessionCookie.ofNode(nodeId, headers).secret().orElse(null);
-    if (own != null && memory.find(own) instanceof Principal user) {
-      return new HttpCaller(connection, true, user, () -> memory.find(own) == null);
+    if (own == null) {
+      return null;
     }
-    return null;
+    Principal user = memory.find(own);
+    return user == null
+        ? null
+        : new HttpCaller(connection, true, user, () -> memory.find(own) == null);
   }
 
   /** Replaces the request's sessions with one in this node's memory, and sets the cookies. */
@@ -110,7 +117,8 @@ public final class ConsoleSessions {
 
   private void end(WebRequest request) throws SignOnException {
     SessionCookie.ofNode(nodeId, request.headers()).secret().ifPresent(memory::end);
-    if (sso != null && ssoSecret(request.headers()) instanceof BrowserSecret secret) {
+    BrowserSecret secret = ssoSecret(request.headers());
+    if (sso != null && secret != null) {
       sso.end(secret);
     }
   }
