@@ -34,7 +34,7 @@ public record CorruptionFault(FileKind kind, FileCorruption corruption) implemen
   /** Matches any log line that reports corruption. */
   private static final Pattern REPORT =
       Pattern.compile(
-          "(?im)^(?!.*scrub (started|finished: 0)).*\\b(damage\\w*|corrupt\\w*|rebuil\\w*|quarantin\\w*|set aside|rejoin\\w*|checksum|repair\\w*"
+          "(?im)^(?!.*scrub (started|finished: 0)|.*startup cache).*\\b(damage\\w*|corrupt\\w*|rebuil\\w*|quarantin\\w*|set aside|rejoin\\w*|checksum|repair\\w*"
               + "|not whole|is missing|made again|truncating the torn tail)\\b.*$");
 
   private static final Pattern REBUILT_INDEX =
