@@ -1,12 +1,11 @@
 package dev.funes.gateway.forward;
 
 import static dev.funes.gateway.forward.BlockingCalls.await;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import static dev.funes.gateway.forward.RecordRouter.position;
+import static dev.funes.gateway.forward.RecordRouter.settlement;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import dev.funes.broker.exchange.ExchangeEntries;
-import dev.funes.broker.exchange.ResourceNames;
-import dev.funes.broker.queue.catalog.QueueRules;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
@@ -15,42 +14,31 @@ import dev.funes.concurrent.Backoff;
 import dev.funes.concurrent.Futures;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.GatewayLimits;
-import dev.funes.gateway.Message;
-import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.ScheduledMessages;
 import dev.funes.gateway.declare.InternalQueues;
-import dev.funes.gateway.forward.ForwardMeters.RecordResult;
-import dev.funes.gateway.publish.RejectedMessages;
+import dev.funes.gateway.forward.RecordRouter.Outcome;
+import dev.funes.gateway.forward.RecordRouter.Routed;
 import dev.funes.gateway.route.RouteTargets;
-import dev.funes.gateway.route.RouteTargets.Refusal;
-import dev.funes.gateway.route.RoutingDropReason;
-import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.DescribeQueueRequest;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ForwardingReport;
 import dev.funes.proto.v1.Queue;
-import dev.funes.proto.v1.QueuePosition;
 import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.proto.v1.SettleRequest;
 import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
 import dev.funes.time.ClusterTime;
-import dev.funes.time.Moment;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Routes the records that producers write directly to the topic of one exchange, and its {@link
@@ -59,17 +47,14 @@ import org.slf4j.LoggerFactory;
  * fails or is interrupted.
  *
  * <p>A record whose target is full, stopped or a mirror returns to the queue, and is routed again
- * to the targets that lack it. Later records pass it as long as they fit into the same batch. A
- * copy that its target can never take goes to the {@link RejectedMessages}.
+ * to the targets that lack it. Later records pass it as long as they fit into the same batch.
  *
  * <p>For an ordered exchange it routes every record. The queue is then ordered by key, so a new
  * leader cannot overtake the records that the old one has leased.
  */
 final class ExchangeRouter implements ForwardingWorkers.Task {
-  private static final Logger LOG = LoggerFactory.getLogger(ExchangeRouter.class);
   private static final String UNROUTED = "!('" + MessageHeaders.EXCHANGE + "' in headers)";
   private static final int RECORDS_MAX = 1_000;
-  private static final int TRANSIENT_ONLY_MAX = 10_000;
   private static final int BYTES_MAX = 256 << 10;
   private static final long WAIT_MILLIS = 2_000;
 
@@ -81,12 +66,6 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
 
   private static final long LEASE_POLL_MILLIS = 100;
 
-  /**
-   * A topic whose settings have just changed can reject a batch of checked copies. The next check
-   * then finds the ones at fault.
-   */
-  private static final int REJECTED_ATTEMPTS_MAX = 5;
-
   /** So many records can share one search for topic subscribers. */
   private static final int ROUTED_AHEAD_MAX = 100;
 
@@ -96,42 +75,24 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
   /** The queue keeps the cause of a wait only in memory. */
   private static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /**
-   * What became of a record.
-   *
-   * @param served the topics that have its copies, and the refusals that are kept
-   * @param obstacle null unless the record waits for a target
-   */
-  private record Outcome(
-      Settlement.Builder settlement, Set<String> served, @Nullable String obstacle) {}
-
-  private record Routed(Message message, RouteTargets targets) {}
-
   private final ForwardContext node;
-  private final ForwardMeters meters;
   private final ClusterTime clock;
   private final CatalogEntry entry;
   private final Exchange exchange;
   private final String queue;
+  private final RecordRouter records;
   private final WaitingRecords waiting = new WaitingRecords();
-  private volatile boolean hasWarned;
   private long pauseMillis;
   private String reported = "";
   private long reportedNanos;
 
-  /**
-   * The delayed records that only transient queues still wait for. One that is missing here, as
-   * after a leader change, reaches the stored queues again.
-   */
-  private final Set<QueuePosition> transientOnly = ConcurrentHashMap.newKeySet();
-
   ExchangeRouter(ForwardContext node, ForwardMeters meters, ClusterTime clock, CatalogEntry entry) {
     this.clock = clock;
     this.node = node;
-    this.meters = meters;
     this.entry = entry;
     this.exchange = ExchangeEntries.exchange(entry);
     this.queue = InternalQueues.ofRouter(entry);
+    this.records = new RecordRouter(node, meters, clock, exchange, queue);
   }
 
   @Override
@@ -248,7 +209,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     List<CompletableFuture<Outcome>> results = new ArrayList<>();
     Iterator<CompletableFuture<Routed>> routes =
         deliveries.stream()
-            .map(delivery -> resolved(routed(delivery)))
+            .map(records::route)
             .gather(Gatherers.windowFixed(ROUTED_AHEAD_MAX))
             .flatMap(List::stream)
             .iterator();
@@ -261,7 +222,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
       isStopped |= routed.targets().stoppedCount() > 0;
       var progress = new RouteTargets.Progress(waiting.served(position(delivery)), fullQueues);
       routed.targets().setProgress(progress);
-      results.add(publish(delivery, routed.message(), routed.targets(), progress.servedTopics()));
+      results.add(records.publish(delivery, routed, progress.servedTopics()));
       if (routed.targets().storedCount() > GatewayLimits.COPIES_MAX) {
         await(Futures.ended(results.getLast())); // Bounds the copies in memory.
       }
@@ -319,195 +280,5 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     return deliveries.stream()
         .sorted(Comparator.comparingLong(StoredMessages::scheduledMillis))
         .toList();
-  }
-
-  private CompletableFuture<Routed> resolved(Routed routed) {
-    return node.dispatcher()
-        .subscribers()
-        .resolve(routed.targets())
-        .thenApply(targets -> new Routed(routed.message(), targets));
-  }
-
-  private Routed routed(Delivery delivery) {
-    Message message = StoredMessages.toRoute(exchange, delivery);
-    if (MessageHeaders.isScheduled(message.headers())) {
-      return released(message, delivery.getRecord().getTimestampMillis(), clock.moment());
-    }
-    if (exchange.getInternal()) { // Only other exchanges may publish to it.
-      return new Routed(message, new RouteTargets(queue));
-    }
-    RouteTargets targets =
-        node.dispatcher().route(exchange.getVirtualHost(), message, Author.getDefaultInstance());
-    if (!targets.hasReaders()
-        || MessageHeaders.value(message.headers(), MessageHeaders.DEFERRED) == null) {
-      return new Routed(message, targets);
-    }
-    targets.returnToSessionTopic(exchange.getTopic());
-    return new Routed(StoredMessages.withoutDeferral(message), targets);
-  }
-
-  /**
-   * An exchange that is not delayed holds a message only for its topic subscribers. Its queue
-   * delivers one with a long delay early, so that it moves to the end of the topic.
-   */
-  private Routed released(Message scheduled, long stampedMillis, Moment now) {
-    Message due = ScheduledMessages.release(scheduled, now.millis());
-    if (exchange.getDelayed()) {
-      Message message = ScheduledMessages.withSpentDelay(due);
-      return new Routed(message, node.dispatcher().routeDue(exchange, message));
-    }
-    RouteTargets targets = new RouteTargets(queue);
-    if (ResourceNames.isSubscribed(exchange.getTopic())) {
-      targets.returnToSessionTopic(exchange.getTopic());
-    }
-    Message early = ScheduledMessages.ifEarly(scheduled, stampedMillis, now);
-    return new Routed(early == null ? due : early, targets);
-  }
-
-  private CompletableFuture<Outcome> publish(
-      Delivery delivery, Message message, RouteTargets targets, Set<String> served) {
-    // Stored queues delay their copies themselves, and transient queues would need memory for it.
-    long delayMillis = targets.transientQueues().isEmpty() ? 0 : delayMillis(message);
-    QueuePosition position = position(delivery);
-    boolean isCopied = transientOnly.contains(position);
-    var done = new Outcome(settlement(delivery, Settlement.Action.ACK), served, null);
-    if (delayMillis > 0) {
-      var later =
-          new Outcome(
-              settlement(delivery, Settlement.Action.NACK).setMillis(delayMillis), served, null);
-      if (isCopied || targets.storedCount() == 0 || transientOnly.size() >= TRANSIENT_ONLY_MAX) {
-        return completedFuture(later);
-      }
-      targets.transientQueues().clear();
-      return forward(delivery, message, targets, served)
-          .thenApply(obstacle -> {
-            if (obstacle.isPresent()) {
-              return waits(delivery, served, obstacle.get());
-            }
-            transientOnly.add(position);
-            return later;
-          });
-    }
-    if (isCopied) {
-      transientOnly.remove(position);
-      if (targets.transientQueues().isEmpty()) {
-        meters.count(RecordResult.ROUTED);
-        return completedFuture(done);
-      }
-      targets.keepOnlyTransientQueues();
-    }
-    return forward(delivery, message, targets, served)
-        .thenApply(obstacle -> {
-          if (obstacle.isPresent()) {
-            return waits(delivery, served, obstacle.get());
-          }
-          boolean isTaken =
-              !served.isEmpty() || !targets.isEmpty() || targets.sessionTopic() != null;
-          meters.count(
-              !targets.refusals().isEmpty()
-                  ? RecordResult.DROPPED
-                  : isTaken ? RecordResult.ROUTED : RecordResult.UNROUTABLE);
-          return done;
-        });
-  }
-
-  private static Outcome waits(Delivery delivery, Set<String> served, String obstacle) {
-    return new Outcome(settlement(delivery, Settlement.Action.RETURN), served, obstacle);
-  }
-
-  /** Writes the copies that are missing, and returns why the record has to wait, if it does. */
-  private CompletableFuture<Optional<String>> forward(
-      Delivery delivery, Message message, RouteTargets targets, Set<String> served) {
-    return node.dispatcher()
-        .forwardRecord(message, targets)
-        .exceptionally(failure -> {
-          GatewayException cause = GatewayException.from(failure);
-          if (!BlockingCalls.isPermanent(cause)
-              || delivery.getDeliveryCount() < REJECTED_ATTEMPTS_MAX) {
-            throw cause;
-          }
-          targets.refusals().add(new Refusal(queue, RoutingDropReason.REJECTED, cause));
-          return false;
-        })
-        .thenCompose(_ -> keepRejected(delivery, message, targets, served))
-        .thenApply(_ ->
-            targets.refusals().stream()
-                .filter(each -> each.reason().isTemporary())
-                .findFirst()
-                .map(this::describe));
-  }
-
-  private CompletableFuture<Void> keepRejected(
-      Delivery delivery, Message message, RouteTargets targets, Set<String> served) {
-    CompletableFuture<Void> kept = completedFuture(null);
-    for (Refusal each : targets.refusals()) {
-      // A URL, which has no queue here, reads the record from the topic and decides itself.
-      if (each.reason().isTemporary()
-          || each.queue().isEmpty()
-          || !served.add(each.reason() + " " + each.queue())) {
-        continue;
-      }
-      Runnable count = () -> node.dispatcher().drops().count(each.queue(), each.reason());
-      if (each.reason() == RoutingDropReason.UNDELIVERABLE) { // As in AWS, for a deleted queue.
-        count.run();
-        continue;
-      }
-      Message copy =
-          targets.notified().stream()
-              .filter(notified -> notified.queue().equals(each.queue()))
-              .map(RouteTargets.Notified::message)
-              .findFirst()
-              .orElse(message);
-      String cause = each.reason().label() + ": " + describe(each);
-      warn(delivery, cause);
-      kept =
-          kept.thenCompose(_ ->
-                  node.dispatcher().rejected().keep(exchange.getTopic(), copy, each.queue(), cause))
-              .thenRun(count);
-    }
-    return kept;
-  }
-
-  private String describe(Refusal refusal) {
-    String target = refusal.queue().equals(queue) ? "a target" : "queue " + refusal.queue();
-    return switch (refusal.reason()) {
-      case QUEUE_FULL -> target + " is at its length limit";
-      case READ_ONLY -> target + " reads a mirror, which is read-only until 'funes mirror promote'";
-      case DENIED ->
-          "the route to %s is stopped until 'funes route take-over' or 'funes route delete', because %s"
-              .formatted(target, refusal.cause().getMessage());
-      default -> target + " rejects it: " + refusal.cause().getMessage();
-    };
-  }
-
-  private static QueuePosition position(Delivery delivery) {
-    var receipt = delivery.getReceipt();
-    return QueuePosition.newBuilder()
-        .setPartition(receipt.getPartition())
-        .setOffset(receipt.getOffset())
-        .build();
-  }
-
-  /** A delay beyond the limit of a nack takes several. */
-  private long delayMillis(Message message) {
-    long left = MessageTimes.deliverAtMillis(message.headers()) - clock.millis();
-    return Math.min(left, QueueRules.DELAY_MILLIS_MAX);
-  }
-
-  private static Settlement.Builder settlement(Delivery delivery, Settlement.Action action) {
-    return Settlement.newBuilder().setReceipt(delivery.getReceipt()).setAction(action);
-  }
-
-  private void warn(Delivery delivery, String cause) {
-    if (!hasWarned) {
-      hasWarned = true;
-      LOG.warn(
-          "offset {} in partition {} of topic {} did not reach all of its targets, and is kept in queue {}: {}",
-          delivery.getReceipt().getOffset(),
-          delivery.getReceipt().getPartition(),
-          exchange.getTopic(),
-          ResourceNames.rejectedQueue(exchange.getTopic()),
-          cause);
-    }
   }
 }

@@ -4,7 +4,7 @@ import dev.funes.cluster.PartitionId;
 import dev.funes.log.PartitionLog;
 import dev.funes.record.Marker;
 import dev.funes.record.RecordBatch;
-import dev.funes.replication.apply.CommandApplier.Attempt;
+import dev.funes.replication.apply.AppendApplier.Attempt;
 import dev.funes.replication.apply.PartitionSlots.OfPartition;
 import dev.funes.replication.command.Command.CloseSlot;
 import dev.funes.replication.command.Command.OpenSlot;
