@@ -25,6 +25,7 @@ class SecurityStatusTest {
   void aWarningChangesNeitherHealthNorTheExitCode() {
     assertThat(cli.run("cluster", "status", "--wait-healthy").succeeded().text())
         .startsWith("healthy")
+        .contains(", with warnings: cluster")
         .contains("\n  warning: node 1 has tls-mode allowed");
     assertThat(cli.run("cluster", "status", "--wait-healthy", "-f", "json").succeeded().text())
         .contains(

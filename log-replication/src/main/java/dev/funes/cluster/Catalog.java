@@ -127,6 +127,14 @@ public final class Catalog {
     return get(claim(topicId, queue)) != null;
   }
 
+  /**
+   * The key of the entry which says that a topic was created for a client's queue or exchange, and
+   * has outlived it. It is a {@link #claim} that no queue can have.
+   */
+  public static CatalogKey formerDeclaration(long topicId, String name) {
+    return claim(topicId, "/" + name);
+  }
+
   /** Returns the entries that have this one as a parent, oldest first. */
   public List<CatalogEntry> children(CatalogEntry parent) {
     return linkedTo(parent.id());

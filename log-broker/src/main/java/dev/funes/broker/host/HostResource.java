@@ -6,22 +6,26 @@ import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.cluster.Catalog;
+import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.cluster.ClusterView;
+import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredTap;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import dev.funes.security.ResourceType;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A queue or exchange of a virtual host, under the name that its clients use.
  *
  * <p>A native or SQS queue is none, and neither is a topic that existed before its queue or
- * exchange, unless its name is a hash that only this resource can have.
+ * exchange, unless its name is a hash that only this resource can have, or it was created for an
+ * earlier resource of that name.
  */
 public record HostResource(String virtualHost, String name, boolean isExchange) {
   /** Returns the queue or exchange that a stored resource belongs to; null if there is none. */
@@ -32,7 +36,7 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
     }
     CatalogEntry entry = entry(catalog, resource);
     if (entry == null
-        || (isTopic && !entry.ownsTopic() && !ResourceNames.isHashedName(entry.name()))) {
+        || (isTopic && !entry.ownsTopic() && !isReserved(catalog, entry.name(), entry.topicId()))) {
       return null;
     }
     return of(entry);
@@ -67,10 +71,33 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
     return entry(catalog, resource) == null
         && switch (resource.type()) {
           case GROUP -> true;
-          case TOPIC ->
-              view.topic(resource.name()) == null || ResourceNames.isHashedName(resource.name());
+          case TOPIC -> {
+            Topic topic = view.topic(resource.name());
+            yield topic == null || isReserved(catalog, topic.name(), topic.topicId());
+          }
           default -> false;
         };
+  }
+
+  /**
+   * Adds a step to the deletion of an entry that owns its topic. The topic may stay for its
+   * readers, and clients with permissions must still be able to declare its name.
+   */
+  public static CatalogChange keepingName(CatalogChange deletion, CatalogEntry entry) {
+    return of(entry) == null
+        ? deletion
+        : deletion.put(
+            Catalog.formerDeclaration(entry.topicId(), entry.name()),
+            CatalogChange.ANY,
+            new byte[0],
+            entry.topicId(),
+            List.of());
+  }
+
+  /** True if the topic belongs to whichever queue or exchange is declared with this stored name. */
+  private static boolean isReserved(Catalog catalog, String name, long topicId) {
+    return ResourceNames.isHashedName(name)
+        || catalog.get(Catalog.formerDeclaration(topicId, name)) != null;
   }
 
   private static @Nullable CatalogEntry entry(Catalog catalog, Resource resource) {

@@ -84,6 +84,7 @@ final class StatusCommand implements Callable<Integer> {
     if (!cluster.healthy()) {
       return "NOT HEALTHY";
     }
-    return cluster.isCaughtUp() ? "healthy" : "healthy, catching up";
+    String health = cluster.isCaughtUp() ? "healthy" : "healthy, catching up";
+    return ClusterJson.warnings(cluster).isEmpty() ? health : health + ", with warnings";
   }
 }

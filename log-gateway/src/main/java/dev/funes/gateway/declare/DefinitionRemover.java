@@ -8,6 +8,7 @@ import dev.funes.broker.DeletionCondition;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.host.HostResource;
 import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
@@ -197,9 +198,12 @@ public final class DefinitionRemover {
     CatalogChange conditions = steps.and(broker.protection().checkDeletion(entry));
     Set<String> sources = sourcesOf(entry);
     CatalogChange change = conditions.delete(entry.key(), entry.version());
-    // The topic of an exchange stays if it existed before, or while a client's queue reads it.
+    // The topic of an exchange stays if it existed before, or while a queue or group reads it.
     return definitions
-        .change(entry.ownsTopic() ? change.deleteTopicIfUnused(entry.topicId()) : change)
+        .change(
+            entry.ownsTopic()
+                ? HostResource.keepingName(change, entry).deleteTopicIfUnused(entry.topicId())
+                : change)
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 

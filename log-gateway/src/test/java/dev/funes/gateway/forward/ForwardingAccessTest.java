@@ -9,11 +9,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.broker.CatalogApi;
 import dev.funes.broker.RouteApi;
 import dev.funes.broker.SendBackApi;
+import dev.funes.broker.exchange.ExchangeEntries;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.cluster.CatalogChange;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.Disposition;
@@ -46,6 +51,7 @@ import dev.funes.proto.v1.RemoveAclsRequest;
 import dev.funes.proto.v1.Route;
 import dev.funes.proto.v1.RouteFilter;
 import dev.funes.proto.v1.SendBackRequest;
+import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.TakeOverRoutesRequest;
 import dev.funes.security.Principal;
 import dev.funes.server.testing.FunesCluster;
@@ -357,6 +363,29 @@ class ForwardingAccessTest {
 
     assertStopped(() -> root.publish(TopicSession.EXCHANGE, name + ".other.b", "lost"));
     assertThat(stopped()).map(Route::getRoutingKey).containsExactly(name + ".other.#");
+  }
+
+  @Test
+  void aBindingOfAnEarlierReleaseStopsTooOnceItIsMigrated() throws InterruptedException {
+    add(onKeys(name + "/own/#"));
+    user.queue(in, QueueArguments.NONE);
+    user.bind(TopicSession.EXCHANGE, in, name + ".#");
+    user.bind(TopicSession.EXCHANGE, in, name + ".own.#");
+    CatalogApi catalog = root.broker.catalog();
+    for (CatalogEntry entry : catalog.current().from(CatalogKind.BINDING, "").toList()) {
+      StoredBinding stored = ExchangeEntries.binding(entry);
+      if (stored.getAuthor().getPrincipal().equals(name)) {
+        byte[] older = stored.toBuilder().clearAllKeys().build().toByteArray();
+        catalog.change(CatalogChange.NONE.put(entry.key(), entry.version(), older)).join();
+      }
+    }
+
+    new OlderBindings(root.broker).run();
+    add(onKeys(name + "/own/b").setEffect(AclEffect.ACL_EFFECT_DENY));
+
+    root.publish(TopicSession.EXCHANGE, name + ".secret", "skipped");
+    assertStopped(() -> root.publish(TopicSession.EXCHANGE, name + ".own.b", "lost"));
+    assertThat(stopped()).map(Route::getRoutingKey).containsExactly(name + ".own.#");
   }
 
   private AclRule.Builder onKeys(String filter) {

@@ -223,6 +223,38 @@ class HostPermissionsTest {
   }
 
   @Test
+  void aNameCanBeDeclaredAgainWhileItsTopicStaysForAGroup() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    String name = BROKER.named("@jobs");
+    TestHttp admin = BROKER.root().http;
+    BROKER.user("@u", "");
+    BROKER.permit("@u", "%2F", ".*", ".*", ".*");
+    Channel channel = BROKER.connect("@u", "/").createChannel();
+    channel.confirmSelect();
+
+    for (String body : List.of("first", "second", "third")) {
+      channel.queueDeclare(name, true, false, false, null);
+      channel.exchangeDeclare(name, "fanout");
+      channel.queueBind(name, name, "");
+      channel.basicPublish(name, "", null, body.getBytes(StandardCharsets.UTF_8));
+      channel.waitForConfirmsOrDie();
+      assertThat(channel.basicGet(name, true).getBody()).asString().isEqualTo(body);
+      admin.post("/api/v1/topics/exchange." + name + "/records", "{}").ok();
+      await().until(() -> channel.basicGet(name, true) != null);
+      for (String topic : List.of(name, "exchange." + name)) {
+        String start = "{'offsets':[{'topic':'%s','partition':0,'offset':0}]}".formatted(topic);
+        admin.post("/api/v1/groups/reader-" + topic + "/offsets", start.replace('\'', '"')).ok();
+      }
+
+      channel.exchangeDelete(name);
+      channel.queueDelete(name);
+
+      admin.get("/api/v1/topics/" + name).ok();
+      admin.get("/api/v1/topics/exchange." + name).ok();
+    }
+  }
+
+  @Test
   void anMqttSubscriberNeedsItsQueueAndItsTopics() throws Exception {
     ProvisionedBroker.onlyFunes();
     BROKER.user("@u", "");

@@ -13,6 +13,7 @@ import dev.funes.broker.QueueLookup;
 import dev.funes.broker.RetentionHolds;
 import dev.funes.broker.dependants.StreamTopics;
 import dev.funes.broker.dependants.TopicSuitability;
+import dev.funes.broker.host.HostResource;
 import dev.funes.broker.routing.Routing;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Catalog;
@@ -345,7 +346,8 @@ public final class QueueDefinitions {
           CatalogEntry entry = find(current, request.getName(), request.getQueueId());
           CatalogChange change = CatalogChange.NONE.delete(entry.key(), entry.version());
           if (entry.ownsTopic()) { // The topic may stay for another queue.
-            change = withClaim(change, entry.topicId(), entry.name());
+            change =
+                withClaim(HostResource.keepingName(change, entry), entry.topicId(), entry.name());
           }
           boolean withTopic = entry.ownsTopic() && mayDeleteTopic;
           CatalogChange deletion = withTopic ? change.deleteTopicIfUnused(entry.topicId()) : change;
