@@ -208,11 +208,11 @@ tests:
           - exp_labels: {job: funes, kind: backlog, queue: jobs, topic: jobs, severity: warning}
             exp_annotations:
               summary: "Waiting messages (backlog) take 2kiB: queue jobs, topic jobs."
-              description: "If nobody needs them, run 'funes queue delete jobs'."
+              description: "If they are not needed, run 'funes queue delete jobs'."
           - exp_labels: {job: funes, kind: dead-letters, queue: mail, topic: orders, severity: warning}
             exp_annotations:
               summary: "Waiting messages (dead-letters) take 1kiB: queue mail, topic orders."
-              description: "If nobody needs them, run 'funes queue redrive mail --discard'."
+              description: "If they are not needed, run 'funes queue redrive mail --discard'."
 
   - name: FunesSlowFsync
     interval: 1m

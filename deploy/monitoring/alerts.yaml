@@ -102,7 +102,7 @@ groups:
         annotations:
           summary: "Waiting messages ({{ $labels.kind }}) take {{ $value | humanize1024 }}B: queue {{ $labels.queue }}, topic {{ $labels.topic }}."
           description: >-
-            If nobody needs them, run
+            If they are not needed, run
             {{- if eq $labels.kind "backlog" }} 'funes queue delete {{ $labels.queue }}'.
             {{- else if eq $labels.kind "dead-letters" }} 'funes queue redrive {{ $labels.queue }} --discard'.
             {{- else }} the command that 'funes doctor' prints.

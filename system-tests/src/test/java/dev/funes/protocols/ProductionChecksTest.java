@@ -78,6 +78,16 @@ final class ProductionChecksTest {
     mqtt("00:1b:44:11:3a:b7");
   }
 
+  @Test
+  void stompDoesNotTakeAMisspelledVirtualHostForAnAddress() throws Exception {
+    assertThat(http("PUT", "vhosts/shop.eu", "{}")).startsWith("201");
+
+    assertThat(stomp("shop.eu")).isEqualTo("CONNECTED");
+    assertThat(List.of("shpo.eu", "shop.e", "Shop.eu", "shop:eu"))
+        .allSatisfy(host -> assertThat(stomp(host)).isEqualTo("ERROR"));
+    assertThat(stomp("mq.shop.eu")).isEqualTo("CONNECTED");
+  }
+
   /** The responses are those of RabbitMQ 4.2. */
   @ParameterizedTest
   @CsvSource({

@@ -39,7 +39,14 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
         || (isTopic && !entry.ownsTopic() && !isReserved(catalog, entry.name(), entry.topicId()))) {
       return null;
     }
-    return of(entry);
+    return isTopic && readsAnotherTopic(entry) ? null : of(entry);
+  }
+
+  /** The creator of a native queue can give it the attributes of a declared one, and any topic. */
+  private static boolean readsAnotherTopic(CatalogEntry entry) {
+    return entry.key().kind() == CatalogKind.QUEUE
+        && !ResourceNames.isHashedName(entry.name())
+        && !parse(entry).getTopic().equals(entry.name());
   }
 
   /** Returns null unless a client has declared the entry as a queue or exchange. */
@@ -113,13 +120,17 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
   }
 
   private static @Nullable HostResource ofQueue(CatalogEntry entry) {
+    Queue queue = parse(entry);
+    String host = queue.getAttributesOrDefault(QueueAttributes.VIRTUAL_HOST, "");
+    String name = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, "");
+    return !queue.getInternal() && ResourceNames.isDeclaredAs(entry.name(), host, name)
+        ? new HostResource(host, name, false)
+        : null;
+  }
+
+  private static Queue parse(CatalogEntry entry) {
     try {
-      Queue queue = Queue.parseFrom(entry.value());
-      String host = queue.getAttributesOrDefault(QueueAttributes.VIRTUAL_HOST, "");
-      String name = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, "");
-      return !queue.getInternal() && ResourceNames.isDeclaredAs(entry.name(), host, name)
-          ? new HostResource(host, name, false)
-          : null;
+      return Queue.parseFrom(entry.value());
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("the definition of queue " + entry.name() + " is corrupt", e);
     }

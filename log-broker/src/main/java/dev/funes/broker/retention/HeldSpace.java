@@ -114,7 +114,7 @@ public record HeldSpace(
     return item("backlog", queue)
         .setSubject("The backlog of queue %s takes".formatted(queue.getName()))
         .setAdvice(
-            "'funes explain queue %s' says why it waits. If nobody needs it, run 'funes queue delete %s'."
+            "'funes explain queue %s' says why it waits. If it is not needed, run 'funes queue delete %s'."
                 .formatted(queue.getName(), queue.getName()));
   }
 
@@ -122,7 +122,7 @@ public record HeldSpace(
     return item("dead-letters", queue)
         .setSubject("The old dead letters of queue %s take".formatted(queue.getName()))
         .setAdvice(
-            "Read them with 'funes queue dead-letters %s'. If nobody needs them, run 'funes queue redrive %s --discard'."
+            "Read them with 'funes queue dead-letters %s'. If they are not needed, run 'funes queue redrive %s --discard'."
                 .formatted(queue.getName(), queue.getName()));
   }
 

@@ -8,11 +8,14 @@ import static org.awaitility.Awaitility.await;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.GetResponse;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
+import dev.funes.client.NewQueue;
+import dev.funes.gateway.ReplyAddress;
 import dev.funes.http.TestHttp;
 import dev.funes.http.management.ProvisionedBroker.ChannelWork;
 import java.io.IOException;
@@ -220,6 +223,28 @@ class HostPermissionsTest {
                   AccessRule.deny(BROKER.named("@u"), Operation.READ, ResourceType.GROUP, own)));
     }
     assertThat(isAllowed(user, on -> on.basicGet(own, true))).isFalse();
+  }
+
+  @Test
+  void aQueueDoesNotBringAnUnrelatedTopicOfItsNameUnderPermissions() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    String ledger = BROKER.named("@ledger");
+    BROKER.root().http.post("/api/v1/topics", "{\"name\":\"" + ledger + "\"}").ok();
+    try (Admin client = TestHttp.admin(BROKER.cluster())) {
+      var declared =
+          Map.of(QueueAttributes.VIRTUAL_HOST, "/", QueueAttributes.DECLARED_NAME, ledger);
+      client
+          .queues()
+          .create(NewQueue.named(ledger).withTopic(ledger + "-other").withAttributes(declared));
+    }
+    BROKER.user("@u", "");
+    BROKER.permit("@u", "%2F", ".*", ".*", ".*");
+
+    assertThat(
+            isAllowed(
+                BROKER.connect("@u", "/"),
+                on -> on.basicPublish("", ReplyAddress.PREFIX + ledger, null, BODY)))
+        .isFalse();
   }
 
   @Test

@@ -4,12 +4,15 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.funes.broker.Broker;
 import dev.funes.broker.host.VirtualHosts;
+import dev.funes.cluster.CatalogEntry;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.gateway.BrokerCalls;
 import dev.funes.gateway.HostAdmission;
 import dev.funes.listener.HostAuthority;
 import dev.funes.listener.KnownHosts;
 import dev.funes.security.Grantee;
 import dev.funes.security.Principal;
+import dev.funes.text.EditDistance;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -39,7 +42,7 @@ final class HostSelector {
       return completedFuture(DEFAULT);
     }
     if (caughtUp) {
-      return completedFuture(isProvisioned(host, user) ? host : DEFAULT);
+      return completedFuture(isProvisioned(host, user) || isMisspelled(host) ? host : DEFAULT);
     }
     return BrokerCalls.retryIdempotent(broker.catalog()::sync)
         .thenCompose(_ -> {
@@ -63,5 +66,16 @@ final class HostSelector {
   private boolean isProvisioned(String host, Principal user) {
     return VirtualHosts.isStored(broker.catalog().current(), host)
         || broker.view().security().account(user.name()).permission(host, null) != null;
+  }
+
+  /** Such a client must get an error, because its messages would reach the wrong queues. */
+  private boolean isMisspelled(String host) {
+    return broker
+        .catalog()
+        .current()
+        .from(CatalogKind.VIRTUAL_HOST, "")
+        .map(CatalogEntry::name)
+        .filter(name -> Math.abs(name.length() - host.length()) <= 1 && !isNodeName(name))
+        .anyMatch(name -> EditDistance.between(name, host) == 1);
   }
 }

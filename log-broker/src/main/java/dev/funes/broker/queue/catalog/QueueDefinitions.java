@@ -146,7 +146,7 @@ public final class QueueDefinitions {
             if (request.getClaimTopic()) {
               TopicSuitability.requireForQueue(topic, queue);
             }
-            // Whoever has claimed the name was allowed to hold retention.
+            // The user who claimed the name was allowed to hold retention.
             if (RetentionHolds.holds(queue)
                 && !current.isClaimed(topic.topicId(), queue.getName())) {
               requireHold.accept(queue);

@@ -265,7 +265,7 @@ public final class QueueRules {
   }
 
   /**
-   * True if an absent keep_at_delivery_limit is nobody's choice: the queue was declared as a
+   * True if an absent keep_at_delivery_limit is not a user's choice: the queue was declared as a
    * classic queue, or discards dead letters without having a delivery limit, like those of SQS.
    */
   private static boolean keepsByDefault(Queue queue) {
