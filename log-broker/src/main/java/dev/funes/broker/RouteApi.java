@@ -1,10 +1,12 @@
 package dev.funes.broker;
 
+import dev.funes.cluster.CatalogChange;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.ChangeRoutesResponse;
 import dev.funes.proto.v1.DeleteRoutesRequest;
 import dev.funes.proto.v1.ListRoutesRequest;
 import dev.funes.proto.v1.ListRoutesResponse;
+import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Route;
 import dev.funes.proto.v1.RouteFilter;
 import dev.funes.proto.v1.TakeOverRoutesRequest;
@@ -35,10 +37,16 @@ public interface RouteApi {
 
     /** By this node's metadata, without a read barrier. It may scan the catalog. */
     List<Route> stopped();
+
+    /** Returns the steps that keep the records which wait in exchanges for a queue. */
+    CompletableFuture<CatalogChange> beforeDeletion(Queue queue);
   }
 
   /** Until it is called, there are no routes. */
   void setSource(Source source);
+
+  /** See {@link Source#beforeDeletion}. */
+  CompletableFuture<CatalogChange> beforeDeletion(Queue queue);
 
   /** See {@link Source#stopped}. */
   List<Route> stopped();

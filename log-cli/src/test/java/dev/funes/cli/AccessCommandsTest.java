@@ -78,8 +78,10 @@ class AccessCommandsTest {
     assertThat(admin("route list --author anna").succeeded().lines()).hasSize(3);
 
     assertThat(admin("acl remove anna --all").succeeded().err())
-        .contains("2 routes are stopped", "exchange.sales to invoices", "funes route take-over");
+        .contains(
+            "2 routes are now stopped", "exchange.sales to invoices", "funes route take-over");
 
+    assertThat(admin("cluster status").text()).contains("with warnings", "stopped routes (2)");
     assertThat(admin("doctor").text()).contains("2 routes are stopped");
     assertThat(admin("explain topic exchange.sales").text()).contains("2 routes are stopped");
 

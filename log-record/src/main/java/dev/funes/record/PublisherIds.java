@@ -58,11 +58,10 @@ public final class PublisherIds {
     if (id == null) {
       return "";
     }
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < Math.min(id.length, SHOWN_BYTES_MAX); i++) {
-      text.append(id[i] >= ' ' && id[i] <= '~' ? (char) id[i] : '?');
-    }
-    return id.length > SHOWN_BYTES_MAX ? text + "..." : text.toString();
+    String text =
+        new String(id, 0, Math.min(id.length, SHOWN_BYTES_MAX), StandardCharsets.UTF_8)
+            .replaceAll("[\\p{C}\\p{Zl}\\p{Zp}\\uFFFD]", "?");
+    return id.length > SHOWN_BYTES_MAX ? text + "..." : text;
   }
 
   /** Explains why a message with this {@linkplain #shown id} is rejected. */

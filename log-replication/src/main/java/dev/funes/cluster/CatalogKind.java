@@ -39,7 +39,12 @@ public enum CatalogKind {
    * A change of its topic that is being checked, and fails without this entry. It has no value, and
    * does not count as a use of the topic. Requires {@link FeatureLevel#KEPT_MESSAGES}.
    */
-  TOPIC_LOCK(60);
+  TOPIC_LOCK(60),
+  /**
+   * A removed binding that still applies to the records that wait in the topic of an exchange.
+   * Requires {@link FeatureLevel#KEPT_MESSAGES}.
+   */
+  FORMER_BINDING(61);
 
   private final byte code;
 

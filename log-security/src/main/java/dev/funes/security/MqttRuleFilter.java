@@ -1,6 +1,7 @@
 package dev.funes.security;
 
 import java.util.Arrays;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +63,30 @@ public final class MqttRuleFilter {
         || new MqttRuleFilter(rule).matches(levels(filter), Scope.SOME, null, null);
   }
 
+  /** Returns the filter with the placeholders replaced. */
+  String resolved(String user, String clientId) {
+    return Stream.of(levels)
+        .map(level -> level.equals(USER) ? user : level.equals(CLIENT_ID) ? clientId : level)
+        .collect(Collectors.joining("/"));
+  }
+
   /** An empty client id matches no placeholder, and a null user or client id stands for any. */
   boolean matches(String[] asked, Scope scope, @Nullable String user, @Nullable String clientId) {
-    boolean denies = rule.effect() == Acl.Effect.DENY;
+    return matches(levels, rule.effect() == Acl.Effect.DENY, asked, scope, user, clientId);
+  }
+
+  /** For a filter without placeholders, whose wildcards also match topics that start with $. */
+  static boolean matches(String filter, String[] asked, Scope scope) {
+    return matches(levels(filter), /* denies= */ true, asked, scope, null, null);
+  }
+
+  private static boolean matches(
+      String[] levels,
+      boolean denies,
+      String[] asked,
+      Scope scope,
+      @Nullable String user,
+      @Nullable String clientId) {
     if ("".equals(clientId) && Arrays.asList(levels).contains(CLIENT_ID)) {
       return false;
     }

@@ -77,6 +77,24 @@ public final class MqttTopicAccess {
         || filters.stream().anyMatch(each -> each.filter.rule.effect() == Acl.Effect.ALLOW);
   }
 
+  /** Returns the allowed topics by the rules that concern a filter. */
+  public MqttTopicSet around(String filter) {
+    boolean allowsAll = onLog.allowed() || (granted != null && granted.test(filter, Scope.SOME));
+    return new MqttTopicSet(
+        allowsAll ? List.of("#") : filtersAround(filter, Acl.Effect.ALLOW),
+        filtersAround(filter, Acl.Effect.DENY));
+  }
+
+  private List<String> filtersAround(String filter, Acl.Effect effect) {
+    String[] levels = MqttRuleFilter.levels(filter);
+    return filters.stream()
+        .map(Entry::filter)
+        .filter(each ->
+            each.rule.effect() == effect && each.matches(levels, Scope.SOME, user, clientId))
+        .map(each -> each.resolved(user, clientId))
+        .toList();
+  }
+
   /** Decides for a topic name or a filter. For {@link Scope#EVERY}, one rule must allow it all. */
   public Decision decide(String topic, Scope scope) {
     String[] levels = MqttRuleFilter.levels(topic);

@@ -7,11 +7,13 @@ import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.RouteApi;
+import dev.funes.cluster.CatalogChange;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.ChangeRoutesResponse;
 import dev.funes.proto.v1.DeleteRoutesRequest;
 import dev.funes.proto.v1.ListRoutesRequest;
 import dev.funes.proto.v1.ListRoutesResponse;
+import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Route;
 import dev.funes.proto.v1.RouteFilter;
 import dev.funes.proto.v1.TakeOverRoutesRequest;
@@ -39,6 +41,12 @@ final class AuthorizedRoutes implements RouteApi {
   @Override
   public void setSource(Source gateway) {
     source = gateway;
+  }
+
+  @Override
+  public CompletableFuture<CatalogChange> beforeDeletion(Queue queue) {
+    Source known = source;
+    return known == null ? completedFuture(CatalogChange.NONE) : known.beforeDeletion(queue);
   }
 
   @Override

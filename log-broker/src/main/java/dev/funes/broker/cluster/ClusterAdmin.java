@@ -44,6 +44,7 @@ import dev.funes.raft.FatalHandler;
 import dev.funes.replication.node.Replica;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 
 /** Implements {@link ClusterApi}. */
 public final class ClusterAdmin implements ClusterApi {
@@ -70,13 +71,16 @@ public final class ClusterAdmin implements ClusterApi {
       List<ListenerAddress> listeners,
       SecurityStatus security,
       NodeLoad load,
+      IntSupplier stoppedRoutes,
       PartitionMover mover,
       PartitionMoveApi partitionMoves) {
     this.partitionMoves = partitionMoves;
     this.mover = mover;
     this.replica = routing.replica();
     this.features = routing.features();
-    this.node = new NodeStatus(replica, version, listeners, features::initialLevel, security, load);
+    this.node =
+        new NodeStatus(
+            replica, version, listeners, features::initialLevel, security, load, stoppedRoutes);
     this.cluster = new ClusterStatus(replica, node, peers);
     this.changes = new ClusterChanges(routing);
     this.balancing = new ClusterBalancing(replica.metadata(), routing.barriers(), changes);

@@ -43,6 +43,7 @@ final class NodeStatus {
   private final IntSupplier initialFeatureLevel;
   private final SecurityStatus security;
   private final NodeLoad load;
+  private final IntSupplier stoppedRoutes;
   private final RemainingReplicaMoves moves = new RemainingReplicaMoves();
 
   NodeStatus(
@@ -51,7 +52,8 @@ final class NodeStatus {
       List<ListenerAddress> listeners,
       IntSupplier initialFeatureLevel,
       SecurityStatus security,
-      NodeLoad load) {
+      NodeLoad load,
+      IntSupplier stoppedRoutes) {
     this.replica = replica;
     this.version = version;
     this.listeners =
@@ -61,6 +63,7 @@ final class NodeStatus {
     this.initialFeatureLevel = initialFeatureLevel;
     this.security = security;
     this.load = load;
+    this.stoppedRoutes = stoppedRoutes;
   }
 
   /** Describes this node, its replicas and its view of the cluster metadata. */
@@ -162,6 +165,13 @@ final class NodeStatus {
       warnings.add(
           "node %d has reached partitions-max (%d), and rejects new topics and queues"
               .formatted(self, partitionsMax));
+    }
+    // Routes belong to the cluster, so one node reports them.
+    int stopped = replica.metadata().leads() ? stoppedRoutes.getAsInt() : 0;
+    if (stopped > 0) {
+      warnings.add(
+          "publishes fail because of stopped routes (%d); see 'funes route list --stopped'"
+              .formatted(stopped));
     }
     return warnings;
   }

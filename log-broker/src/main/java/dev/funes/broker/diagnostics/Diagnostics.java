@@ -72,8 +72,11 @@ public final class Diagnostics implements DiagnosticsApi {
       case QUEUE ->
           sources
               .queue(request.getQueue())
-              .thenApply(described ->
-                  described.map(this::explainQueue).orElseGet(QueueFindings::explainUndescribed));
+              .thenCompose(described ->
+                  described
+                      .map(each -> explainQueue(context, each))
+                      .orElseGet(() ->
+                          CompletableFuture.completedFuture(QueueFindings.explainUndescribed())));
       case NODE_ID -> explainNode(sources, request.getNodeId());
       case SUBJECT_NOT_SET ->
           throw new BrokerException(
@@ -269,13 +272,17 @@ public final class Diagnostics implements DiagnosticsApi {
         .exceptionally(_ -> new ClusterChecks.Probed(id.value(), null, null));
   }
 
-  private ExplainResponse explainQueue(DescribeQueueResponse described) {
+  private CompletableFuture<ExplainResponse> explainQueue(
+      RequestContext context, DescribeQueueResponse described) {
     var routes =
         new DeadLetterRoutes(
             broker.catalog().current(), broker.queueLookup(), described.getSummary().getQueue());
-    return RoutingRules.withStopped(
+    String queue = described.getSummary().getQueue().getName();
+    return RoutingRules.withWaits(
         broker,
-        described.getSummary().getQueue().getName(),
-        QueueFindings.explain(described, routes::hasSource));
+        context,
+        queue,
+        RoutingRules.withStopped(
+            broker, queue, QueueFindings.explain(described, routes::hasSource)));
   }
 }

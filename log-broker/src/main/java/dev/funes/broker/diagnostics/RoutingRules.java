@@ -8,17 +8,21 @@ import dev.funes.broker.exchange.ResourceNames;
 import dev.funes.broker.queue.engine.QueueStateFigures;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.cluster.CatalogKind;
+import dev.funes.concurrent.Futures;
 import dev.funes.proto.v1.DescribeExchangeRequest;
 import dev.funes.proto.v1.DescribeExchangeResponse;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExplainResponse;
 import dev.funes.proto.v1.Finding;
+import dev.funes.proto.v1.OverflowPolicy;
+import dev.funes.proto.v1.QueueFigures;
 import dev.funes.proto.v1.QueuePartition;
+import dev.funes.proto.v1.QueueSettings;
 import dev.funes.proto.v1.Route;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Reports stopped routes, records that wait for a target, and rejected messages. */
+/** Reports stopped routes, full queues, records that wait for a target, and rejected messages. */
 final class RoutingRules {
   private static final int REPORTED_MAX = 20;
 
@@ -47,9 +51,29 @@ final class RoutingRules {
             queue,
             each.partitions().stream().mapToLong(part -> part.getFigures().getReady()).sum(),
             findings);
+      } else if (each.partitions().stream()
+          .anyMatch(part -> rejects(each.queue().getSettings(), part.getFigures()))) {
+        findings
+            .warning(
+                "full-queues",
+                "Queue %s is at its length limit, and rejects messages.".formatted(queue))
+            .advice(
+                "'funes explain queue %1$s' says why it is not consumed, and 'funes queue alter %1$s' raises the limit."
+                    .formatted(queue));
       }
     }
     return findings.list().stream().limit(REPORTED_MAX).toList();
+  }
+
+  /** A limit on bytes rejects before it is reached, by up to the size of a message. */
+  private static boolean rejects(QueueSettings settings, QueueFigures figures) {
+    long bytesMax = settings.getLengthBytesMax();
+    return settings.getOverflow() != OverflowPolicy.OVERFLOW_POLICY_DROP_HEAD
+        && figures.getReady() > 0
+        && ((settings.getLengthMax() >= 0 && figures.getReady() >= settings.getLengthMax())
+            || (bytesMax >= 0
+                && figures.getReadyBytes() / figures.getReady()
+                    > bytesMax - figures.getReadyBytes()));
   }
 
   /** Adds the stopped routes from or to a queue or topic to its explanation. */
@@ -80,6 +104,31 @@ final class RoutingRules {
               }
               return withStopped(broker, topic, merged(findings, explained));
             }));
+  }
+
+  /**
+   * Adds why records wait in the exchanges to which a queue is bound, as far as the caller may
+   * know.
+   */
+  static CompletableFuture<ExplainResponse> withWaits(
+      Broker broker, RequestContext context, String queue, ExplainResponse explained) {
+    List<String> topics =
+        ExchangeEntries.bindingsToQueue(broker.catalog().current(), broker.queueLookup(), queue)
+            .stream()
+            .map(entry -> ExchangeEntries.binding(entry).getSourceTopic())
+            .distinct()
+            .limit(REPORTED_MAX)
+            .toList();
+    return Futures.results(topics.stream().map(topic -> problem(broker, context, topic)).toList())
+        .thenApply(problems -> {
+          FindingCollector findings = new FindingCollector();
+          for (int i = 0; i < topics.size(); i++) {
+            if (!problems.get(i).isEmpty()) {
+              reportWait(topics.get(i), problems.get(i), findings);
+            }
+          }
+          return merged(findings, explained);
+        });
   }
 
   private static CompletableFuture<String> problem(
@@ -138,7 +187,8 @@ final class RoutingRules {
     findings
         .warning(
             "routing-waits", "Records of topic %s wait to be routed: %s.".formatted(topic, problem))
-        .advice("They are retried every second. Later records wait too once 1,000 do.");
+        .advice(
+            "Make room in a full queue, or see 'funes route list --stopped'. The records are retried every second, and later ones wait too once 1,000 do.");
   }
 
   private static void reportRejected(String queue, long count, FindingCollector findings) {
@@ -149,7 +199,7 @@ final class RoutingRules {
               "Queue %s has %s that could not be delivered."
                   .formatted(queue, FindingPhrases.count(count, "message")))
           .advice(
-              "Read them with 'funes queue peek %1$s'; the header funes-rejected has the cause. 'funes queue purge %1$s' removes them."
+              "Read them with 'funes queue peek %1$s'; the header funes-rejected has the cause. 'funes queue redrive QUEUE --from %1$s' sends them back, and 'funes queue purge %1$s' removes them."
                   .formatted(queue));
     }
   }

@@ -238,6 +238,7 @@ public final class BrokerParts {
             queueDefinitions,
             protection,
             catalog.locks(),
+            access.authorizer().routes(),
             queueEngine,
             transactions.enlister(),
             network::newClient,
@@ -378,6 +379,7 @@ public final class BrokerParts {
             addresses,
             securityStatus,
             load,
+            () -> access.authorizer().routes().stopped().size(),
             mover,
             new PartitionMoveOperations(routing, mover, loads, queueDefinitions.lookup()));
     this.monitored =

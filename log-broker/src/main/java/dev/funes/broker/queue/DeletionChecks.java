@@ -1,6 +1,7 @@
 package dev.funes.broker.queue;
 
 import dev.funes.broker.DeletionCondition;
+import dev.funes.broker.RouteApi;
 import dev.funes.broker.TopicLockApi;
 import dev.funes.broker.protection.Protection;
 import dev.funes.broker.queue.catalog.QueueDefinitions;
@@ -20,10 +21,14 @@ record DeletionChecks(
     Replica replica,
     Protection protection,
     TopicLockApi locks,
+    RouteApi routes,
     Function<List<Queue>, CompletableFuture<List<DescribeQueueResponse>>> describer) {
 
   QueueDefinitions.DeletionCheck of(DeletionCondition condition) {
-    return (queue, deletion) -> check(queue, condition, deletion);
+    return (queue, deletion) ->
+        routes
+            .beforeDeletion(queue)
+            .thenCompose(kept -> check(queue, condition, steps -> deletion.apply(steps.and(kept))));
   }
 
   private CompletableFuture<CatalogResult> check(

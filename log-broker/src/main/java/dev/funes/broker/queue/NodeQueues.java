@@ -6,6 +6,7 @@ import dev.funes.broker.Capacity;
 import dev.funes.broker.PeerClient;
 import dev.funes.broker.QueueApi;
 import dev.funes.broker.Retry;
+import dev.funes.broker.RouteApi;
 import dev.funes.broker.TopicLockApi;
 import dev.funes.broker.TransactionEnlister;
 import dev.funes.broker.protection.Protection;
@@ -76,6 +77,7 @@ public final class NodeQueues implements AutoCloseable {
       QueueDefinitions definitions,
       Protection protection,
       TopicLockApi locks,
+      RouteApi routes,
       QueueEngine engine,
       TransactionEnlister enlister,
       Supplier<PeerClient> newPeers,
@@ -102,7 +104,7 @@ public final class NodeQueues implements AutoCloseable {
             definitions,
             changes,
             protection,
-            new DeletionChecks(routing.replica(), protection, locks, this::describe),
+            new DeletionChecks(routing.replica(), protection, locks, routes, this::describe),
             routing.barriers());
   }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
     name = "delete",
     description = {
       "Delete stopped bindings and subscriptions, and print them. Requires --author or --id.",
-      "Their queues stay, but get none of the messages that wait for these routes.",
+      "Their queues stay. The records that wait for a binding go to the queue funes.rejected.EXCHANGE, and those that wait for an SNS subscription are dropped.",
       "Without --yes, the command asks for confirmation."
     },
     footer = {

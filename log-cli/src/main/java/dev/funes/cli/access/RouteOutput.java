@@ -69,6 +69,12 @@ final class RouteOutput {
       NotePrinter.print(spec, printable("skipped " + name(each.route()) + ": " + each.reason()));
     }
     int skipped = change.skippedCount();
+    if (change.skipped().stream()
+        .anyMatch(each -> each.route().caution().filter(each.reason()::equals).isPresent())) {
+      NotePrinter.print(
+          spec,
+          "to take such a route over anyway, add --force; to remove it, run: funes route delete");
+    }
     NotePrinter.print(
         spec,
         done + " " + count(change.changedCount()) + (skipped > 0 ? "; skipped " + skipped : ""));
@@ -88,7 +94,7 @@ final class RouteOutput {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        "warning: %s stopped, so that publishes fail and stored messages wait:"
+        "warning: in the whole cluster, %s now stopped, so that publishes fail and stored messages wait:"
             .formatted(count(stopped.total()) + (stopped.total() == 1 ? " is" : " are")));
     stopped.routes().stream()
         .limit(NOTED_MAX)

@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "take-over",
     description = {
-      "Become the author of stopped routes, so that they forward again, and print them.",
+      "Become the author of stopped routes, so that they forward again, and print them as they were.",
       "The command skips a route that the new author may not use, or that could give messages to a user who may not read them. It then exits with code 1."
     },
     footer = {

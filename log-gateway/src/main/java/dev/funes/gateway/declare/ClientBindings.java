@@ -193,7 +193,7 @@ public final class ClientBindings {
     StoredBinding current = ExchangeEntries.binding(entry);
     List<String> others = BindingTypes.others(current.getBinding(), binding.getBinding());
     if (others.isEmpty()) {
-      return audited("Unbind", binding, removals.delete(entry));
+      return audited("Unbind", binding, removals.unbind(entry));
     }
     StoredBinding.Builder rest = current.toBuilder();
     rest.getBindingBuilder().clearTypedArguments().addAllTypedArguments(others);

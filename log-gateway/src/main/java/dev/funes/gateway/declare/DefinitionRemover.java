@@ -122,7 +122,7 @@ public final class DefinitionRemover {
   /**
    * Deletes the exchange if it is auto-delete, and has had a binding but has none now. Each binding
    * of such an exchange gives it a new version, so one that is added meanwhile keeps it. So do its
-   * scheduled messages, until a later sweep.
+   * scheduled messages and its former bindings, until a later sweep.
    */
   public CompletableFuture<Void> deleteIfAbandoned(String topic) {
     return BrokerCalls.retryIdempotent(() -> {
@@ -132,6 +132,8 @@ public final class DefinitionRemover {
               && entry.version() != entry.id()
               && ExchangeEntries.exchange(entry).getAutoDelete()
               && !ExchangeEntries.hasBindingsFrom(catalog, topic)
+              && catalog.children(entry).stream()
+                  .noneMatch(each -> each.key().kind() == CatalogKind.FORMER_BINDING)
               && !broker.protection().isProtected(entry)
           ? deleteUnlessScheduled(entry)
           : completedFuture(null);
@@ -207,6 +209,13 @@ public final class DefinitionRemover {
         .thenCompose(_ -> deleteAbandoned(sources));
   }
 
+  /** Deletes a binding for the messages that are published from now on. */
+  CompletableFuture<Void> unbind(CatalogEntry binding) {
+    return new UnroutedRecords(broker, node)
+        .beforeRemoval(routes.catalog(), List.of(binding))
+        .thenCompose(steps -> delete(binding, steps));
+  }
+
   /** Deletes bindings in one change, and fails with UNAVAILABLE if one of them has changed. */
   public CompletableFuture<Void> deleteBindings(List<CatalogEntry> bindings) {
     CatalogChange change = CatalogChange.NONE;
@@ -216,7 +225,11 @@ public final class DefinitionRemover {
       sources.addAll(sourcesOf(entry));
       change = change.delete(entry.key(), entry.version());
     }
-    return definitions.change(change).thenCompose(_ -> deleteAbandoned(sources));
+    return new UnroutedRecords(broker, node)
+        .beforeRemoval(routes.catalog(), bindings)
+        .thenApply(change::and)
+        .thenCompose(definitions::change)
+        .thenCompose(_ -> deleteAbandoned(sources));
   }
 
   /** A flush overrides length limits, so the deletion must be allowed. */

@@ -47,6 +47,12 @@ public final class InternalQueues {
   /** The queue skips the records that the topic has now. */
   public static CompletableFuture<Queue> fromEnd(
       Broker broker, RequestContext node, Topic topic, QueueSettings settings) {
+    return endOffsets(broker, node, topic)
+        .thenApply(
+            ends -> fromStart(topic.name(), settings).toBuilder().addAllStartOffsets(ends).build());
+  }
+
+  static CompletableFuture<List<Long>> endOffsets(Broker broker, RequestContext node, Topic topic) {
     List<OffsetQuery> queries =
         topic.partitions().map(each -> OffsetQuery.latest(topic.name(), each.partition())).toList();
     return broker
@@ -56,9 +62,7 @@ public final class InternalQueues {
           if (ends.stream().anyMatch(OffsetResult.Failed.class::isInstance)) {
             throw new GatewayException(Kind.UNAVAILABLE, "a partition of the topic has no leader");
           }
-          Queue.Builder queue = fromStart(topic.name(), settings).toBuilder();
-          ends.forEach(end -> queue.addStartOffsets(end.offset()));
-          return queue.build();
+          return ends.stream().map(OffsetResult::offset).toList();
         });
   }
 }

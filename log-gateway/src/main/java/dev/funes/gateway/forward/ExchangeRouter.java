@@ -81,6 +81,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
   private final Exchange exchange;
   private final String queue;
   private final RecordRouter records;
+  private final FormerBindings former;
   private final WaitingRecords waiting = new WaitingRecords();
   private long pauseMillis;
   private String reported = "";
@@ -93,6 +94,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     this.exchange = ExchangeEntries.exchange(entry);
     this.queue = InternalQueues.ofRouter(entry);
     this.records = new RecordRouter(node, meters, clock, exchange, queue);
+    this.former = new FormerBindings(node, entry);
   }
 
   @Override
@@ -120,8 +122,11 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
           Thread.sleep(pauseMillis);
         } else {
           report("");
-          await(node.broker().queues().awaitRecord(queue, IDLE_WAIT_MILLIS));
+          if (former.current().isEmpty()) {
+            await(node.broker().queues().awaitRecord(queue, IDLE_WAIT_MILLIS));
+          }
         }
+        former.deletePassed();
       }
     } finally {
       report("");
@@ -209,7 +214,7 @@ final class ExchangeRouter implements ForwardingWorkers.Task {
     List<CompletableFuture<Outcome>> results = new ArrayList<>();
     Iterator<CompletableFuture<Routed>> routes =
         deliveries.stream()
-            .map(records::route)
+            .map(delivery -> former.whileUnchanged(all -> records.route(delivery, all)))
             .gather(Gatherers.windowFixed(ROUTED_AHEAD_MAX))
             .flatMap(List::stream)
             .iterator();

@@ -44,7 +44,7 @@ public final class ForwardingService implements AutoCloseable {
                             entry.name(), () -> new ExchangeRouter(node, meters, clock, entry)))));
     Runnable move = workers.repeat("assign move tasks", new MoveTaskRunners(node, workers));
 
-    var _ = workers.repeat("migrate older bindings", new OlderBindings(node.broker()));
+    var _ = workers.repeat("note the keys of bindings", new BindingCoverage(node.broker()));
     var abandoned = new AbandonedQueues(node, meters);
     var unused = new UnusedQueues(node, meters, GONE_MILLIS);
     var _ = workers.repeat("sweep", new DefinitionSweeper(node, abandoned, unused, GONE_MILLIS));

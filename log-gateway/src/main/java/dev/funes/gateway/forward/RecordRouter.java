@@ -10,10 +10,10 @@ import dev.funes.gateway.MessageTimes;
 import dev.funes.gateway.ScheduledMessages;
 import dev.funes.gateway.forward.ForwardMeters.RecordResult;
 import dev.funes.gateway.publish.RejectedMessages;
+import dev.funes.gateway.route.FormerBinding;
 import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.route.RouteTargets.Refusal;
 import dev.funes.gateway.route.RoutingDropReason;
-import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Delivery;
 import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.QueuePosition;
@@ -21,6 +21,7 @@ import dev.funes.proto.v1.Settlement;
 import dev.funes.record.MessageHeaders;
 import dev.funes.time.ClusterTime;
 import dev.funes.time.Moment;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -83,15 +84,21 @@ final class RecordRouter {
   }
 
   /** Finds the targets of a record. */
-  CompletableFuture<Routed> route(Delivery delivery) {
-    Routed routed = routed(delivery);
+  CompletableFuture<Routed> route(Delivery delivery, List<FormerBinding> former) {
+    QueuePosition position = position(delivery);
+    Routed routed =
+        routed(
+            delivery,
+            former.stream()
+                .filter(each -> each.appliesTo(position.getPartition(), position.getOffset()))
+                .toList());
     return node.dispatcher()
         .subscribers()
         .resolve(routed.targets())
         .thenApply(targets -> new Routed(routed.message(), targets));
   }
 
-  private Routed routed(Delivery delivery) {
+  private Routed routed(Delivery delivery, List<FormerBinding> former) {
     Message message = StoredMessages.toRoute(exchange, delivery);
     if (MessageHeaders.isScheduled(message.headers())) {
       return released(message, delivery.getRecord().getTimestampMillis(), clock.moment());
@@ -100,7 +107,7 @@ final class RecordRouter {
       return new Routed(message, new RouteTargets(queue));
     }
     RouteTargets targets =
-        node.dispatcher().route(exchange.getVirtualHost(), message, Author.getDefaultInstance());
+        node.dispatcher().routeRecord(exchange.getVirtualHost(), message, former);
     if (!targets.hasReaders()
         || MessageHeaders.value(message.headers(), MessageHeaders.DEFERRED) == null) {
       return new Routed(message, targets);
@@ -204,6 +211,10 @@ final class RecordRouter {
 
   private CompletableFuture<Void> keepRejected(
       Delivery delivery, Message message, RouteTargets targets, Set<String> served) {
+    targets
+        .refusals()
+        .removeIf(each -> targets.isUnbound(each.queue()) && served.contains(each.queue()));
+    targets.refusals().replaceAll(each -> withoutWaitForUnbound(each, targets));
     CompletableFuture<Void> kept = completedFuture(null);
     for (Refusal each : targets.refusals()) {
       // A URL, which has no queue here, reads the record from the topic and decides itself.
@@ -231,6 +242,19 @@ final class RecordRouter {
               .thenRun(count);
     }
     return kept;
+  }
+
+  /** An unbind must free the exchange from a target that holds it up. */
+  private static Refusal withoutWaitForUnbound(Refusal refusal, RouteTargets targets) {
+    if (!refusal.reason().isTemporary() || !targets.isUnbound(refusal.queue())) {
+      return refusal;
+    }
+    String cause =
+        "it has been unbound, and cannot take it now (%s)".formatted(refusal.reason().label());
+    return new Refusal(
+        refusal.queue(),
+        RoutingDropReason.REJECTED,
+        new GatewayException(GatewayException.Kind.INVALID, cause));
   }
 
   private String describe(Refusal refusal) {

@@ -4,16 +4,24 @@ import static dev.funes.gateway.forward.BlockingCalls.await;
 
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.QueueAttributes;
 import dev.funes.broker.RouteApi;
+import dev.funes.broker.exchange.ExchangeEntries;
+import dev.funes.broker.exchange.ResourceNames;
+import dev.funes.broker.host.HostResource;
+import dev.funes.cluster.Catalog;
 import dev.funes.cluster.CatalogChange;
 import dev.funes.cluster.CatalogEntry;
 import dev.funes.gateway.GatewayException;
+import dev.funes.gateway.declare.UnroutedRecords;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.ChangeRoutesResponse;
 import dev.funes.proto.v1.DeleteRoutesRequest;
+import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.Route;
 import dev.funes.proto.v1.RouteFilter;
 import dev.funes.proto.v1.TakeOverRoutesRequest;
+import dev.funes.security.Resource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -78,6 +86,19 @@ final class RouteChanges implements RouteApi.Source {
     return known.routes();
   }
 
+  /** The messages of a temporary queue end with its consumers. */
+  @Override
+  public CompletableFuture<CatalogChange> beforeDeletion(Queue queue) {
+    Catalog catalog = node.routes().catalog();
+    return QueueAttributes.isTemporary(queue)
+        ? CompletableFuture.completedFuture(CatalogChange.NONE)
+        : new UnroutedRecords(node.broker(), node.own())
+            .beforeRemoval(
+                catalog,
+                ExchangeEntries.bindingsToQueue(
+                    catalog, node.broker().queueLookup(), queue.getName()));
+  }
+
   @Override
   public CompletableFuture<List<Route>> find(RouteFilter filter) {
     return node.broker().catalog().sync().thenCompose(_ -> workers.call(() -> routes(filter)));
@@ -88,8 +109,9 @@ final class RouteChanges implements RouteApi.Source {
       TakeOverRoutesRequest request, Author author, Consumer<Route> changed) {
     Function<AuthoredRoute, String> objection =
         each -> {
-          String problem = AuthoredRoute.problem(each.check(), author);
-          if (each.author().equals(author)) {
+          Author next = forRoute(author, each);
+          String problem = AuthoredRoute.problem(each.check(), next);
+          if (each.author().equals(next)) {
             return problem.isEmpty() ? "it has this author already" : problem;
           }
           return problem.isEmpty() && !request.getForce() ? each.route().getCaution() : problem;
@@ -101,7 +123,7 @@ final class RouteChanges implements RouteApi.Source {
             CatalogEntry entry = routes.getFirst().entry();
             byte[] value = entry.value();
             for (AuthoredRoute each : routes) {
-              value = each.rewrite().apply(value, author);
+              value = each.rewrite().apply(value, forRoute(author, each));
             }
             change = change.put(entry.key(), entry.version(), value);
           }
@@ -126,6 +148,23 @@ final class RouteChanges implements RouteApi.Source {
                 .deleteBindings(entries.stream().map(each -> each.getFirst().entry()).toList());
     return workers.call(
         () -> change(request.getFilter(), request.getDryRun(), objection, commit, changed));
+  }
+
+  /**
+   * If the author's rules do not suffice, its permission on the route's virtual host counts too.
+   */
+  private Author forRoute(Author author, AuthoredRoute route) {
+    Catalog catalog = node.routes().catalog();
+    String source = route.route().getSource();
+    HostResource declared =
+        HostResource.of(
+            catalog,
+            source.startsWith(ResourceNames.EXCHANGE_PREFIX)
+                ? Resource.topic(source)
+                : Resource.group(source));
+    return declared == null || AuthoredRoute.problem(route.check(), author).isEmpty()
+        ? author
+        : author.toBuilder().setVirtualHost(declared.virtualHost()).build();
   }
 
   /** Starts again after a conflict. The routes that have changed are then no longer selected. */

@@ -18,6 +18,7 @@ import dev.funes.gateway.ScheduledMessages;
 import dev.funes.gateway.declare.DefinitionWriter;
 import dev.funes.gateway.route.BindingRouter;
 import dev.funes.gateway.route.DeclarationAuthors;
+import dev.funes.gateway.route.FormerBinding;
 import dev.funes.gateway.route.RouteTargets;
 import dev.funes.gateway.route.RoutingTable;
 import dev.funes.gateway.route.SubscriberSearch;
@@ -132,6 +133,11 @@ public final class MessageDispatcher implements AutoCloseable {
   /** Returns the targets of a message, for a forwarder. See {@link BindingRouter#route}. */
   public RouteTargets route(String virtualHost, Message message, Author author) {
     return router.route(virtualHost, message, RoutingKeys.all(message), author, false);
+  }
+
+  /** See {@link BindingRouter#routeRecord}. */
+  public RouteTargets routeRecord(String virtualHost, Message message, List<FormerBinding> former) {
+    return router.routeRecord(virtualHost, message, RoutingKeys.all(message), former);
   }
 
   /** Returns the targets of a message whose delay in this exchange has ended. */

@@ -15,6 +15,7 @@ import dev.funes.proto.v1.Exchange;
 import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.proto.v1.StoredTap;
+import dev.funes.record.Header;
 import java.net.URL;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -55,7 +56,13 @@ public final class BindingRouter {
    */
   public RouteTargets route(
       String virtualHost, Message message, List<String> keys, Author author, boolean isFromClient) {
-    return route(virtualHost, message, keys, author, isFromClient, false);
+    return route(virtualHost, message, keys, author, isFromClient, false, List.of());
+  }
+
+  /** Routes a record of an exchange's topic, also along the former bindings that apply to it. */
+  public RouteTargets routeRecord(
+      String virtualHost, Message message, List<String> keys, List<FormerBinding> former) {
+    return route(virtualHost, message, keys, Author.getDefaultInstance(), false, false, former);
   }
 
   private RouteTargets route(
@@ -64,7 +71,8 @@ public final class BindingRouter {
       List<String> keys,
       Author author,
       boolean isFromClient,
-      boolean isSubscribed) {
+      boolean isSubscribed,
+      List<FormerBinding> former) {
     String exchange = message.exchange();
     String firstTopic = ResourceNames.exchangeTopic(virtualHost, exchange);
     RoutingTable.Source first = routes.source(firstTopic);
@@ -103,17 +111,21 @@ public final class BindingRouter {
       boolean notified = notifySubscribers(source, message, isFirst, targets);
       List<StoredBinding> bindings = new ArrayList<>();
       boolean byHeaders = source.exchange().getType() == ExchangeType.EXCHANGE_TYPE_HEADERS;
-      source
-          .matcher()
-          .match(
-              matched,
-              byHeaders
-                  ? HeadersMatcher.visible(message.headers(), isFromClient)
-                  : message.headers(),
-              bindings::add);
+      List<Header> headers =
+          byHeaders ? HeadersMatcher.visible(message.headers(), isFromClient) : message.headers();
+      source.matcher().match(matched, headers, bindings::add);
       boolean followed = hasSessions && isSubscribed;
       for (StoredBinding binding : bindings) {
         followed |= follow(binding, keys, targets, topics);
+      }
+      boolean takesOne = source.exchange().getType() == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH;
+      for (FormerBinding each : former) {
+        if (!takesOne || bindings.isEmpty()) {
+          int before = bindings.size();
+          each.match(topic, matched, headers, bindings::add);
+          followed |=
+              bindings.size() > before && followFormer(bindings.getLast(), keys, targets, topics);
+        }
       }
       if (!followed && !notified && targets.stoppedCount() == stopped) {
         Exchange withPolicy = authors.broker().queueLookup().policies().applyTo(source.exchange());
@@ -125,7 +137,7 @@ public final class BindingRouter {
                 new RouteTargets.Diversion(
                     read,
                     matched,
-                    () -> route(virtualHost, message, keys, author, isFromClient, true)));
+                    () -> route(virtualHost, message, keys, author, isFromClient, true, former)));
           }
         }
       }
@@ -200,13 +212,34 @@ public final class BindingRouter {
     return true;
   }
 
+  /** Notes a queue that only this binding leads to. Returns false if it skips the message. */
+  private boolean followFormer(
+      StoredBinding stored, List<String> keys, RouteTargets targets, Deque<String> topics) {
+    String resource = stored.getBinding().getResource();
+    boolean isBound = targets.queues().containsKey(resource);
+    int refused = targets.refusals().size();
+    boolean followed = follow(stored, keys, targets, topics);
+    if (stored.getBinding().getDestinationType() == Binding.DestinationType.QUEUE
+        && followed
+        && !targets.queues().containsKey(resource)
+        && !targets.isUnbound(resource)) {
+      var cause = new GatewayException(GatewayException.Kind.NOT_FOUND, "it has been deleted");
+      targets.refusals().add(new RouteTargets.Refusal(resource, RoutingDropReason.REJECTED, cause));
+    }
+    if (!isBound) {
+      targets.markUnbound(
+          targets.refusals().size() > refused ? targets.refusals().getLast().queue() : resource);
+    }
+    return followed;
+  }
+
   private boolean isAuthorized(
       StoredBinding stored, List<String> keys, String queue, RouteTargets targets) {
     try {
       authors.require(stored, routes.members(stored), keys);
       return true;
     } catch (GatewayException denial) {
-      if (!authors.onlySkips(stored)) {
+      if (!authors.onlySkips(stored, keys)) {
         deny(queue, denial, targets);
       }
       return false;

@@ -9,11 +9,13 @@ import dev.funes.cluster.Topic;
 import dev.funes.gateway.DeclaredQueue;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.RoutingKeyAccess;
+import dev.funes.gateway.TopicAddress;
 import dev.funes.proto.v1.Author;
 import dev.funes.proto.v1.Binding;
 import dev.funes.proto.v1.Queue;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.security.MqttRuleFilter.Scope;
+import dev.funes.security.MqttTopicSet;
 import dev.funes.security.Operation;
 import dev.funes.security.Resource;
 import java.util.List;
@@ -142,14 +144,26 @@ public record DeclarationAuthors(Broker broker, @Nullable Supplier<BrokerConnect
 
   /**
    * True if a denial only means that the binding does not match the message. That holds for an
-   * exclusive queue, whose only consumer is the author, and for the keys that a binding has not
-   * covered from the start.
+   * exclusive queue, whose only consumer is the author, and for the keys that a binding has never
+   * covered.
    */
+  boolean onlySkips(StoredBinding stored, List<String> keys) {
+    return isExclusive(stored)
+        || (isPartial(stored)
+            && keys.stream()
+                .map(TopicAddress::swapSeparators)
+                .noneMatch(covered(stored)::contains));
+  }
+
+  /** Like the other method, for every message. */
   public boolean onlySkips(StoredBinding stored) {
+    return isExclusive(stored)
+        || (isPartial(stored) && readable(stored).containsAll(covered(stored)));
+  }
+
+  /** True if the author may use the destination and read some keys, but never could read all. */
+  private boolean isPartial(StoredBinding stored) {
     Binding binding = stored.getBinding();
-    if (isExclusive(stored)) {
-      return true;
-    }
     if (stored.getAllKeys() || !reads(stored.getAuthor(), stored, Scope.SOME)) {
       return false;
     }
@@ -180,11 +194,32 @@ public record DeclarationAuthors(Broker broker, @Nullable Supplier<BrokerConnect
     return RoutingKeyAccess.through(broker, author, stored).allows(filterOf(stored), scope);
   }
 
-  /** Returns the binding with a note of whether its author may read all of its keys now. */
+  /** Returns the binding with a note of the keys that its author may read now. */
   public StoredBinding withCoverage(StoredBinding stored) {
+    var bare = stored.toBuilder().clearAllKeys().clearAllowedFilters().clearDeniedFilters();
     return stored.getAuthor().getPrincipal().isEmpty()
-        ? stored.toBuilder().clearAllKeys().build()
-        : stored.toBuilder().setAllKeys(reads(stored.getAuthor(), stored, Scope.EVERY)).build();
+        ? bare.build()
+        : withWiderCoverage(bare.setAllKeys(false).build());
+  }
+
+  /** Adds the keys that the author may read now to the binding's note. */
+  public StoredBinding withWiderCoverage(StoredBinding stored) {
+    var noted = stored.toBuilder().clearAllowedFilters().clearDeniedFilters();
+    if (stored.getAllKeys() || reads(stored.getAuthor(), stored, Scope.EVERY)) {
+      return noted.setAllKeys(true).build();
+    }
+    MqttTopicSet wider = covered(stored).union(readable(stored));
+    return noted.addAllAllowedFilters(wider.allowed()).addAllDeniedFilters(wider.denied()).build();
+  }
+
+  private static MqttTopicSet covered(StoredBinding stored) {
+    return new MqttTopicSet(stored.getAllowedFiltersList(), stored.getDeniedFiltersList());
+  }
+
+  private MqttTopicSet readable(StoredBinding stored) {
+    return RoutingKeyAccess.through(broker, stored.getAuthor(), stored)
+        .topics()
+        .around(TopicAddress.swapSeparators(filterOf(stored)));
   }
 
   private static String filterOf(StoredBinding stored) {

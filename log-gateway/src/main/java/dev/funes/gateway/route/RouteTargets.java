@@ -56,6 +56,7 @@ public final class RouteTargets {
   private final List<Notified> notified = new ArrayList<>(0);
   private final Set<String> urlTopics = new HashSet<>();
   private final List<String> delayingTopics = new ArrayList<>(0);
+  private final List<String> unbound = new ArrayList<>(0);
   private boolean reachesUrl;
   private boolean isOrdered;
   private boolean hasReaders;
@@ -116,6 +117,15 @@ public final class RouteTargets {
   /** Grows until the copies have been checked. */
   public List<Refusal> refusals() {
     return refusals;
+  }
+
+  /** True if a record is routed to the queue although its binding has been removed. */
+  public boolean isUnbound(String queue) {
+    return unbound.contains(queue);
+  }
+
+  void markUnbound(String queue) {
+    unbound.add(queue);
   }
 
   public int storedCount() {

@@ -69,6 +69,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A node forwards a message only where the author of the declaration may write. Each test has its
@@ -362,7 +364,62 @@ class ForwardingAccessTest {
     add(onKeys(name + "/other/b").setEffect(AclEffect.ACL_EFFECT_DENY));
 
     assertStopped(() -> root.publish(TopicSession.EXCHANGE, name + ".other.b", "lost"));
-    assertThat(stopped()).map(Route::getRoutingKey).containsExactly(name + ".other.#");
+    assertThat(stopped())
+        .map(Route::getRoutingKey)
+        .containsExactlyInAnyOrder(name + ".#", name + ".other.#");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBindingThatCoversSomeKeysStopsForThoseThatItsAuthorLoses(boolean isGainedLater) {
+    AclRule.Builder lost = onKeys(name + "/%u/#");
+    add(isGainedLater ? onKeys(name + "/early") : lost, onKeys(name + "/kept/#"));
+    user.queue(in, QueueArguments.NONE);
+    user.bind(TopicSession.EXCHANGE, in, name + ".#");
+    add(lost);
+    await(() ->
+        assertThat(
+                root.broker
+                    .catalog()
+                    .current()
+                    .from(CatalogKind.BINDING, "")
+                    .map(ExchangeEntries::binding))
+            .anyMatch(each -> each.getAllowedFiltersList().contains(name + "/" + name + "/#")));
+    assertThat(stopped()).isEmpty();
+
+    var filter = AclFilter.newBuilder().setPrincipal(name).setResourceName(lost.getResourceName());
+    root.broker
+        .security()
+        .removeAcls(root.context, RemoveAclsRequest.newBuilder().addFilters(filter).build())
+        .join();
+
+    assertStopped(() -> root.publish(TopicSession.EXCHANGE, name + "." + name + ".a", "lost"));
+    assertThat(stopped()).map(Route::getRoutingKey).containsExactly(name + ".#");
+    root.publish(TopicSession.EXCHANGE, name + ".secret", "skipped");
+    root.publish(TopicSession.EXCHANGE, name + ".kept.a", "read");
+    assertThat(root.figures(in).getReady()).isOne();
+
+    user.bind(TopicSession.EXCHANGE, in, name + ".#");
+    assertThat(stopped()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"queue", "route"})
+  void deletingAnEmptyQueueOrItsRouteKeepsTheRecordsThatWaitForIt(String deleted) {
+    user.fanout(exchange, out);
+    deny(ACL_OPERATION_WRITE, out);
+    produce("");
+    awaitWaiting("queue " + out);
+
+    if (deleted.equals("queue")) {
+      root.api.deleteQueue(out, false, true).join();
+    } else {
+      routes()
+          .delete(root.context, DeleteRoutesRequest.newBuilder().setFilter(ofUser()).build())
+          .join();
+    }
+
+    root.awaitReady("funes.rejected." + exchange, 1);
   }
 
   @Test
@@ -375,17 +432,20 @@ class ForwardingAccessTest {
     for (CatalogEntry entry : catalog.current().from(CatalogKind.BINDING, "").toList()) {
       StoredBinding stored = ExchangeEntries.binding(entry);
       if (stored.getAuthor().getPrincipal().equals(name)) {
-        byte[] older = stored.toBuilder().clearAllKeys().build().toByteArray();
+        byte[] older =
+            stored.toBuilder().clearAllKeys().clearAllowedFilters().build().toByteArray();
         catalog.change(CatalogChange.NONE.put(entry.key(), entry.version(), older)).join();
       }
     }
 
-    new OlderBindings(root.broker).run();
+    new BindingCoverage(root.broker).run();
     add(onKeys(name + "/own/b").setEffect(AclEffect.ACL_EFFECT_DENY));
 
     root.publish(TopicSession.EXCHANGE, name + ".secret", "skipped");
     assertStopped(() -> root.publish(TopicSession.EXCHANGE, name + ".own.b", "lost"));
-    assertThat(stopped()).map(Route::getRoutingKey).containsExactly(name + ".own.#");
+    assertThat(stopped())
+        .map(Route::getRoutingKey)
+        .containsExactlyInAnyOrder(name + ".#", name + ".own.#");
   }
 
   private AclRule.Builder onKeys(String filter) {

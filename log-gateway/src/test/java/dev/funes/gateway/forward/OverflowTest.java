@@ -13,18 +13,23 @@ import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.ProposedChange;
 import dev.funes.client.QueueSettings;
+import dev.funes.cluster.CatalogKind;
 import dev.funes.concurrent.Futures;
+import dev.funes.gateway.BindingSpec;
 import dev.funes.gateway.GatewayException;
 import dev.funes.gateway.Message;
 import dev.funes.gateway.QueueSpec;
+import dev.funes.proto.v1.ExchangeType;
 import dev.funes.proto.v1.ReceiveRequest;
 import dev.funes.server.testing.FunesCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +131,72 @@ class OverflowTest {
     await(() -> assertThat(admin.exchanges().describe("/", "fan").routingProblem()).isEmpty());
     client.awaitDropped("fan.full", "queue-full", 1);
     assertThat(client.figures("fan.free").getReady()).as("duplicates").isZero();
+  }
+
+  @Test
+  void theNodeChecksNameAFullQueue() {
+    admin.queues().create("named", rejecting(2));
+
+    assertThat(publish(client, "", "named", "a b c")).isEqualTo("a b");
+
+    await(() ->
+        assertThat(admin.diagnostics().checkNodes())
+            .flatMap(node -> node.checks())
+            .anyMatch(check ->
+                check.code().equals("full-queues") && check.text().contains("Queue named ")));
+  }
+
+  /** More records wait than the router holds at a time, so most have never been routed. */
+  @ParameterizedTest
+  @ValueSource(strings = {"direct", "chained", "auto-delete"})
+  void anUnbindKeepsTheRecordsThatWaitForTheQueue(String way) {
+    String exchange = "retired-" + way;
+    String source = way.equals("chained") ? exchange + "-next" : exchange;
+    client.exchange(source, ExchangeType.EXCHANGE_TYPE_FANOUT, way.equals("auto-delete"));
+    if (!source.equals(exchange)) {
+      client.fanout(exchange);
+      client.api.bind(new BindingSpec(exchange, source, true, "", Map.of(), Set.of())).join();
+    }
+    admin.queues().create(exchange, rejecting(5));
+    client.bind(source, exchange, "");
+    produce("exchange." + exchange, 2_500);
+    await(() -> assertThat(admin.exchanges().describe("/", exchange).routingProblem()).isPresent());
+
+    unbind(source, exchange);
+
+    client.awaitReady("funes.rejected." + exchange, 2_495);
+    assertThat(client.figures(exchange).getReady()).isEqualTo(5);
+    await(() ->
+        assertThat(client.broker.catalog().current().count(CatalogKind.FORMER_BINDING)).isZero());
+  }
+
+  @Test
+  void aQueueGetsTheRecordsFromBeforeItsUnbindAndNoLaterOnes() {
+    client.fanout("shared", "shared.full", "shared.left");
+    admin.queues().alter("shared.full", rejecting(1));
+    produce("exchange.shared", 2_500);
+
+    client.awaitAdvice("shared.left", "Make room in a full queue");
+
+    unbind("shared", "shared.left");
+    produce("exchange.shared", 10);
+    admin.queues().alter("shared.full", rejecting(10_000));
+
+    client.awaitReady("shared.full", 2_510);
+    assertThat(client.figures("shared.left").getReady()).isEqualTo(2_500);
+  }
+
+  private void unbind(String exchange, String queue) {
+    other.api.unbind(new BindingSpec(exchange, queue, false, "", Map.of(), Set.of())).join();
+  }
+
+  private void produce(String topic, int count) {
+    try (Producer producer = Producer.open(config)) {
+      IntStream.range(0, count)
+          .mapToObj(_ -> producer.send(ProducerRecord.of(topic, null, new byte[1])))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
   }
 
   @Test

@@ -138,6 +138,7 @@ final class TestClient {
   }
 
   void awaitReady(String queue, long count) {
+    await(() -> assertThat(broker.queueLookup().byName(queue)).as(queue).isNotNull());
     await(() -> assertThat(figures(queue).getReady()).as(queue).isEqualTo(count));
   }
 

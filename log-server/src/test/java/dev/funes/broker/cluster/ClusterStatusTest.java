@@ -118,7 +118,8 @@ class ClusterStatusTest {
         List.of(),
         () -> 0,
         new SecurityStatus(replica.self(), null, null),
-        new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1, 1)));
+        new NodeLoad(new BrokerLimits(1, 1, 1, 1, 1, 1, 1)),
+        () -> 0);
   }
 
   /** Returns the status of each node, omitting the Raft group from that of one node. */

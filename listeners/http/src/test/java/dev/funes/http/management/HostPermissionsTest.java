@@ -15,6 +15,7 @@ import dev.funes.client.AccessRule.Operation;
 import dev.funes.client.AccessRule.ResourceType;
 import dev.funes.client.Admin;
 import dev.funes.client.NewQueue;
+import dev.funes.client.RouteSelection;
 import dev.funes.gateway.ReplyAddress;
 import dev.funes.http.TestHttp;
 import dev.funes.http.management.ProvisionedBroker.ChannelWork;
@@ -245,6 +246,28 @@ class HostPermissionsTest {
                 BROKER.connect("@u", "/"),
                 on -> on.basicPublish("", ReplyAddress.PREFIX + ledger, null, BODY)))
         .isFalse();
+  }
+
+  @Test
+  void aUserWithAPermissionCanTakeARouteOver() throws Exception {
+    ProvisionedBroker.onlyFunes();
+    Channel channel = owner("@v").createChannel();
+    channel.queueDeclare("q", true, false, false, null);
+    channel.queueBind("q", "amq.fanout", "");
+    BROKER.user("@app", "");
+    var routes = RouteSelection.STOPPED.withAuthor(BROKER.named("@owner")).includingWorking();
+
+    try (Admin admin = TestHttp.admin(BROKER.cluster())) {
+      String app = BROKER.named("@app");
+      assertThat(admin.security().takeOverRoutes(routes, app, false, false).skippedCount()).isOne();
+      BROKER.permit("@app", "@v", ".*", ".*", ".*");
+      assertThat(admin.security().takeOverRoutes(routes, app, false, false).changedCount()).isOne();
+    }
+
+    channel.confirmSelect();
+    channel.basicPublish("amq.fanout", "", null, BODY);
+    channel.waitForConfirmsOrDie();
+    assertThat(channel.basicGet("q", true)).isNotNull();
   }
 
   @Test
