@@ -29,6 +29,8 @@ final class StepFilter {
     BURST,
     /** Funes keeps a dead letter whose exchange is missing or whose target is full. */
     KEPT_DEAD_LETTER,
+    /** At a length limit, RabbitMQ commits in part, and Funes takes all messages or none. */
+    PARTIAL_COMMIT,
     /** RabbitMQ's quorum queues enforce reject-publish late, and Funes does so exactly. */
     FULL_QUORUM_QUEUE,
     /** Funes keeps requeued messages in their original order, also in quorum queues. */
@@ -99,7 +101,10 @@ final class StepFilter {
       }
       case Step.Transaction(var publishes, var settlements, var commit) when commit -> {
         for (Publish message : publishes) {
+          boolean isAlone =
+              publishes.size() == 1 && settlements.isEmpty() && targets(message).size() == 1;
           for (String queue : targets(message)) {
+            excludeIf(mayReject(queue) && !isAlone, Reason.PARTIAL_COMMIT);
             arrive(PUBLISHER, queue, publishes.size() > 1);
             // A rejection closes the channel, which requeues its messages.
             excludeIf(

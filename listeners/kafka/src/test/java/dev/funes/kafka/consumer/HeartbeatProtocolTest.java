@@ -89,7 +89,8 @@ final class HeartbeatProtocolTest {
   @Test
   void version0GetsItsMemberIdFromTheCoordinator() {
     try (GroupFixture group = new GroupFixture(BROKER, "version0")) {
-      var joined = send(join(group.name, "").setSubscribedTopicNames(List.of("missing")), 0);
+      var joined =
+          send(join(group.name, "").setSubscribedTopicNames(List.of(group.name + "-missing")), 0);
       assertThat(joined.memberId()).startsWith(TestBroker.isFunes() ? "test-" : "").isNotEmpty();
       assertThat(joined.memberEpoch()).isPositive();
       assertThat(joined.assignment().topicPartitions()).isEmpty();
