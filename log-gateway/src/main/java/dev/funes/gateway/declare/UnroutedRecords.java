@@ -96,19 +96,24 @@ public record UnroutedRecords(Broker broker, RequestContext node) {
     for (int i = 0; i < topics.size(); i++) {
       for (CatalogKey key :
           broker.queueLookup().referrers(CatalogKind.EXCHANGE.key(topics.get(i)))) {
-        CatalogEntry entry = catalog.get(key);
-        String source =
-            key.kind() == CatalogKind.EXCHANGE
-                ? key.name()
-                : key.kind() == CatalogKind.BINDING && entry != null
-                    ? ExchangeEntries.binding(entry).getSourceTopic()
-                    : topic;
-        if (seen.add(source)) {
+        String source = sourceOf(catalog.get(key));
+        if (source != null && seen.add(source)) {
           topics.add(source);
         }
       }
     }
     return topics;
+  }
+
+  /** Returns the topic of the exchange from which a binding or an alternate leads. */
+  private static @Nullable String sourceOf(@Nullable CatalogEntry referrer) {
+    return referrer == null
+        ? null
+        : switch (referrer.key().kind()) {
+          case EXCHANGE -> referrer.name();
+          case BINDING -> ExchangeEntries.binding(referrer).getSourceTopic();
+          default -> null;
+        };
   }
 
   private CompletableFuture<List<CatalogChange.Step>> steps(

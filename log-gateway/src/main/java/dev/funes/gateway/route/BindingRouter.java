@@ -120,11 +120,9 @@ public final class BindingRouter {
       }
       boolean takesOne = source.exchange().getType() == ExchangeType.EXCHANGE_TYPE_CONSISTENT_HASH;
       for (FormerBinding each : former) {
-        if (!takesOne || bindings.isEmpty()) {
-          int before = bindings.size();
-          each.match(topic, matched, headers, bindings::add);
-          followed |=
-              bindings.size() > before && followFormer(bindings.getLast(), keys, targets, topics);
+        if ((!takesOne || bindings.isEmpty()) && each.matches(topic, matched, headers)) {
+          bindings.add(each.stored());
+          followed |= followFormer(each, keys, targets, topics);
         }
       }
       if (!followed && !notified && targets.stoppedCount() == stopped) {
@@ -212,24 +210,23 @@ public final class BindingRouter {
     return true;
   }
 
-  /** Notes a queue that only this binding leads to. Returns false if it skips the message. */
+  /** Like {@link #follow}, and notes a target that only a former binding leads to. */
   private boolean followFormer(
-      StoredBinding stored, List<String> keys, RouteTargets targets, Deque<String> topics) {
-    String resource = stored.getBinding().getResource();
-    boolean isBound = targets.queues().containsKey(resource);
+      FormerBinding former, List<String> keys, RouteTargets targets, Deque<String> topics) {
+    Binding binding = former.stored().getBinding();
+    String resource = binding.getResource();
+    if (targets.queues().containsKey(resource)) {
+      return true;
+    }
     int refused = targets.refusals().size();
-    boolean followed = follow(stored, keys, targets, topics);
-    if (stored.getBinding().getDestinationType() == Binding.DestinationType.QUEUE
-        && followed
-        && !targets.queues().containsKey(resource)
-        && !targets.isUnbound(resource)) {
+    boolean followed = former.hasDestination() && follow(former.stored(), keys, targets, topics);
+    if (!former.hasDestination() && binding.getDestinationType() == Binding.DestinationType.QUEUE) {
       var cause = new GatewayException(GatewayException.Kind.NOT_FOUND, "it has been deleted");
       targets.refusals().add(new RouteTargets.Refusal(resource, RoutingDropReason.REJECTED, cause));
+      followed = true;
     }
-    if (!isBound) {
-      targets.markUnbound(
-          targets.refusals().size() > refused ? targets.refusals().getLast().queue() : resource);
-    }
+    targets.markUnbound(
+        targets.refusals().size() > refused ? targets.refusals().getLast().queue() : resource);
     return followed;
   }
 

@@ -7,9 +7,9 @@ import dev.funes.cluster.CatalogKey;
 import dev.funes.cluster.CatalogKind;
 import dev.funes.proto.v1.StoredBinding;
 import dev.funes.record.Header;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /**
  * A binding that was removed while records waited in the topic of an exchange, and that still
@@ -20,6 +20,7 @@ public final class FormerBinding {
   private final CatalogEntry entry;
   private final StoredBinding stored;
   private final BindingMatcher matcher;
+  private final boolean hasDestination;
 
   private FormerBinding(Catalog catalog, CatalogEntry entry) {
     this.entry = entry;
@@ -28,6 +29,8 @@ public final class FormerBinding {
     CatalogEntry source = catalog.get(CatalogKind.EXCHANGE, stored.getSourceTopic());
     this.matcher = BindingMatcher.of(ExchangeEntries.exchange(Objects.requireNonNull(source)));
     matcher.add(stored);
+    CatalogEntry destination = catalog.get(ExchangeEntries.destination(stored.getBinding()));
+    this.hasDestination = destination != null && destination.id() < entry.version();
   }
 
   /** Returns the key for a removed binding, and the topic in which records wait. */
@@ -55,11 +58,21 @@ public final class FormerBinding {
     return partition < stored.getEndOffsetsCount() && offset < stored.getEndOffsets(partition);
   }
 
-  /** Passes the binding to the consumer if it starts at this exchange, and matches. */
-  void match(
-      String source, List<String> keys, List<Header> headers, Consumer<StoredBinding> matched) {
+  StoredBinding stored() {
+    return stored;
+  }
+
+  /** False if it has been deleted. A later one with its name may belong to another user. */
+  boolean hasDestination() {
+    return hasDestination;
+  }
+
+  /** True if the binding starts at the exchange with this topic, and matches. */
+  boolean matches(String source, List<String> keys, List<Header> headers) {
+    List<StoredBinding> matched = new ArrayList<>(1);
     if (stored.getSourceTopic().equals(source)) {
-      matcher.match(keys, headers, matched);
+      matcher.match(keys, headers, matched::add);
     }
+    return !matched.isEmpty();
   }
 }

@@ -186,6 +186,24 @@ class OverflowTest {
     assertThat(client.figures("shared.left").getReady()).isEqualTo(2_500);
   }
 
+  @Test
+  void aLaterQueueOfTheSameNameGetsNoRecordsOfADeletedOne() {
+    client.fanout("handed", "handed.full", "handed.old");
+    admin.queues().alter("handed.full", rejecting(1));
+    produce("exchange.handed", 2_500);
+    client.awaitAdvice("handed.old", "Make room in a full queue");
+
+    admin.queues().delete("handed.old");
+    admin.queues().create("handed.old", QueueSettings.DEFAULTS);
+    admin.queues().alter("handed.full", rejecting(10_000));
+
+    client.awaitReady("handed.full", 2_500);
+    // The deleted queue has got at most one record more than the router holds at a time.
+    await(() ->
+        assertThat(client.figures("funes.rejected.handed").getReady()).isBetween(1_499L, 2_499L));
+    assertThat(client.figures("handed.old").getReady()).isZero();
+  }
+
   private void unbind(String exchange, String queue) {
     other.api.unbind(new BindingSpec(exchange, queue, false, "", Map.of(), Set.of())).join();
   }
