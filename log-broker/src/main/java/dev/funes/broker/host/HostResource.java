@@ -39,14 +39,14 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
         || (isTopic && !entry.ownsTopic() && !isReserved(catalog, entry.name(), entry.topicId()))) {
       return null;
     }
-    return isTopic && readsAnotherTopic(entry) ? null : of(entry);
-  }
-
-  /** The creator of a native queue can give it the attributes of a declared one, and any topic. */
-  private static boolean readsAnotherTopic(CatalogEntry entry) {
-    return entry.key().kind() == CatalogKind.QUEUE
-        && !ResourceNames.isHashedName(entry.name())
-        && !parse(entry).getTopic().equals(entry.name());
+    if (!isTopic || entry.key().kind() != CatalogKind.QUEUE) {
+      return of(entry);
+    }
+    // The creator of a native queue can give it the attributes of a declared one, and any topic.
+    Queue queue = parse(entry);
+    return queue.getTopic().equals(entry.name()) || ResourceNames.isHashedName(entry.name())
+        ? ofQueue(entry.name(), queue)
+        : null;
   }
 
   /** Returns null unless a client has declared the entry as a queue or exchange. */
@@ -60,7 +60,7 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
         StoredTap queue = ExchangeEntries.tap(entry);
         yield new HostResource(queue.getVirtualHost(), queue.getName(), false);
       }
-      case QUEUE -> ofQueue(entry);
+      case QUEUE -> ofQueue(entry.name(), parse(entry));
       default -> null;
     };
   }
@@ -119,11 +119,10 @@ public record HostResource(String virtualHost, String name, boolean isExchange) 
         : catalog.get(CatalogKind.TAP, resource.name());
   }
 
-  private static @Nullable HostResource ofQueue(CatalogEntry entry) {
-    Queue queue = parse(entry);
+  private static @Nullable HostResource ofQueue(String storedName, Queue queue) {
     String host = queue.getAttributesOrDefault(QueueAttributes.VIRTUAL_HOST, "");
     String name = queue.getAttributesOrDefault(QueueAttributes.DECLARED_NAME, "");
-    return !queue.getInternal() && ResourceNames.isDeclaredAs(entry.name(), host, name)
+    return !queue.getInternal() && ResourceNames.isDeclaredAs(storedName, host, name)
         ? new HostResource(host, name, false)
         : null;
   }
