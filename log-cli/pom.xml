@@ -103,6 +103,10 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+    </dependency>
     <!-- It ships in lib/sql, which only "funes sql" has on its class path. -->
     <dependency>
       <groupId>org.duckdb</groupId>

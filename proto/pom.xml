@@ -53,6 +53,11 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
           <protoc>${protoc.version}</protoc>
+          <sourceDirectories>
+            <sourceDirectory>src/main/proto</sourceDirectory>
+            <!-- What only nodes exchange or store. Its package is funes.v1 too, which is part of the names on the wire. -->
+            <sourceDirectory>src/main/proto-internal</sourceDirectory>
+          </sourceDirectories>
           <plugins>
             <plugin kind="binary-maven">
               <groupId>io.grpc</groupId>

@@ -69,5 +69,19 @@
         <include>org.duckdb:duckdb_jdbc</include>
       </includes>
     </dependencySet>
+    <!-- The details of an error have this type. -->
+    <dependencySet>
+      <outputDirectory>proto/src/main/proto</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>com.google.api.grpc:proto-google-common-protos</include>
+      </includes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>google/rpc/status.proto</include>
+        </includes>
+      </unpackOptions>
+    </dependencySet>
   </dependencySets>
 </assembly>

@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.record.InvalidBatchException;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MirroredBatches;
@@ -38,17 +39,17 @@ public record FetchResult(
    * @param stableOffset every transaction below it has ended
    * @param examinedBytes with a selector, the bytes of the records that the fetch has decoded in
    *     the partition so far
+   * @param tally the records that a filter has examined since the previous result
    */
   public record Source(
       long logStartOffset,
       long stableOffset,
       long endOffset,
-      boolean follower,
-      long examinedBytes) {
+      boolean follower, long examinedBytes, FilterTally tally) {
     public static final Source UNKNOWN = new Source(0, 0, 0, false);
 
     public Source(long logStartOffset, long stableOffset, long endOffset, boolean follower) {
-      this(logStartOffset, stableOffset, endOffset, follower, 0);
+      this(logStartOffset, stableOffset, endOffset, follower, 0, FilterTally.getDefaultInstance());
     }
   }
 
@@ -86,7 +87,7 @@ public record FetchResult(
   /** Decoded records. The fetch continues at {@code nextOffset}. */
   public record Records(List<LogRecord> records, long nextOffset) implements Content {}
 
-  /** The filter matched no record before {@code nextOffset}. */
+  /** The filter or the times matched no record before {@code nextOffset}. */
   public record Progress(long nextOffset) implements Content {}
 
   /** The requested range is complete. */

@@ -1,5 +1,6 @@
 package dev.funes.broker;
 
+import dev.funes.record.TimeWindow;
 import dev.funes.proto.v1.RecordSelector;
 import java.util.List;
 
@@ -17,6 +18,7 @@ import java.util.List;
  * @param forwardedHost the client's address in a fetch between nodes; otherwise empty
  * @param selector allows the fetch to leave out other decoded records. The reader must still match
  *     those that it gets
+ * @param times selects decoded records by their timestamps. Batches may also have other records
  */
 public record FetchSpec(
     List<FetchRange> ranges,
@@ -27,7 +29,7 @@ public record FetchSpec(
     Isolation isolation,
     boolean prefersLeader,
     String forwardedHost,
-    RecordSelector selector) {
+    RecordSelector selector, TimeWindow times) {
   public FetchSpec {
     ranges = List.copyOf(ranges);
   }
@@ -50,7 +52,7 @@ public record FetchSpec(
         isolation,
         prefersLeader,
         "",
-        RecordSelector.getDefaultInstance());
+        RecordSelector.getDefaultInstance(), TimeWindow.ALL);
   }
 
   /** A fetch that reads this node's replicas, where it has them. */
@@ -73,7 +75,10 @@ public record FetchSpec(
         filter,
         isolation,
         prefersLeader,
-        forwardedHost,
-        other);
+        forwardedHost, other, times);
+  }
+
+  public FetchSpec withTimes(TimeWindow other) {
+    return new FetchSpec(ranges, follow, responseBytesMax, decoded, filter, isolation, prefersLeader, forwardedHost, selector, other);
   }
 }

@@ -98,6 +98,7 @@ public final class FunesCommandLine {
     ArgumentRules.configure(commandLine);
     streams.checkOutputOf(commandLine);
     documentExitCodes(commandLine);
+ CommandHelp.shorten(commandLine);
     return commandLine;
   }
 
@@ -223,15 +224,7 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.UNHEALTHY), "the cluster is not healthy");
     codes.put(Integer.toString(ExitCode.NOT_ALLOWED), "acl test: the rules deny the operation");
     codes.put("130", "interrupted by Ctrl-C");
-    document(commandLine, codes);
-  }
+    commandLine.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(codes);
+ }
 
-  private static void document(CommandLine commandLine, Map<String, String> codes) {
-    commandLine
-        .getCommandSpec()
-        .usageMessage()
-        .exitCodeListHeading("%nExit codes:%n")
-        .exitCodeList(codes);
-    commandLine.getSubcommands().values().forEach(command -> document(command, codes));
-  }
 }

@@ -4,6 +4,7 @@ package dev.funes.client;
 final class AdminParts {
   final TopicCalls topics;
   final PositionCalls positions;
+  final OpenTransactionWait openTransactions;
   final OffsetCalls offsets;
   final GroupCalls groups;
   final ClusterCalls cluster;
@@ -28,6 +29,7 @@ final class AdminParts {
     UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
     this.topics = new TopicCalls(calls);
     this.positions = new PositionCalls(calls, topics, config.isolation());
+    this.openTransactions = new OpenTransactionWait(calls, topics, config.isolation(), config.requestTimeout(), connections.waitListener());
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
     this.partitionMoves = new PartitionMoveAdmin(calls);

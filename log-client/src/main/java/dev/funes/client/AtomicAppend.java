@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.util.Arrays;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.proto.v1.Appended;
 import dev.funes.proto.v1.ProduceRequest;
@@ -26,9 +27,9 @@ final class AtomicAppend {
   final TopicPartition partition;
   final int recordCount;
   private final long expectedOffset;
-  private final long firstTimestampMillis;
+  private final long[] timestampsMillis;
   private final ByteBuffer batch;
-  private final CompletableFuture<RecordPosition> future = new CompletableFuture<>();
+  private final CompletableFuture<List<RecordPosition>> future = new CompletableFuture<>();
 
   /** True if an unacknowledged attempt may have been written. */
   boolean maybeWritten;
@@ -39,13 +40,12 @@ final class AtomicAppend {
   private AtomicAppend(
       TopicPartition partition,
       long expectedOffset,
-      int recordCount,
-      long firstTimestampMillis,
+      long[] timestampsMillis,
       ByteBuffer batch) {
     this.partition = partition;
     this.expectedOffset = expectedOffset;
-    this.recordCount = recordCount;
-    this.firstTimestampMillis = firstTimestampMillis;
+    this.recordCount = timestampsMillis.length;
+    this.timestampsMillis = timestampsMillis;
     this.batch = batch;
   }
 
@@ -84,8 +84,7 @@ final class AtomicAppend {
     return new AtomicAppend(
         partition,
         expectedOffset,
-        records.size(),
-        timestampMillis(records.get(0), now),
+        records.stream().mapToLong(record -> timestampMillis(record, now)).toArray(),
         builder.build());
   }
 
@@ -127,7 +126,7 @@ final class AtomicAppend {
     return batch.remaining();
   }
 
-  CompletableFuture<RecordPosition> future() {
+  CompletableFuture<List<RecordPosition>> future() {
     return future;
   }
 
@@ -147,7 +146,7 @@ final class AtomicAppend {
   }
 
   void succeed(Appended result) {
-    future.complete(new BatchPositions(partition, result).next(firstTimestampMillis));
+    future.complete(Arrays.stream(timestampsMillis).mapToObj(new BatchPositions(partition, result)::next).toList());
   }
 
   void fail(FunesException failure) {

@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.util.List;
 import dev.funes.proto.v1.Appended;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -52,9 +53,9 @@ final class AtomicAppends {
   }
 
   /** Queues an append. Blocks while the buffer is full, and throws FunesException on timeout. */
-  CompletableFuture<RecordPosition> add(AtomicAppend append) {
+  CompletableFuture<List<RecordPosition>> add(AtomicAppend append) {
     acquireCapacity(permits(append));
-    CompletableFuture<RecordPosition> future = append.future();
+    CompletableFuture<List<RecordPosition>> future = append.future();
     open.add(append);
     synchronized (lanes) {
       if (!closed) {

@@ -328,10 +328,11 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Limits reading to the current {@link LogPosition.End ends} of the assigned partitions. The next
+   * Limits reading to the records that are in the assigned partitions now, as {@link Admin#end} does. The next
    * call to {@link #assign} removes the limit.
    *
    * @return the end offsets
+   * @throws FunesException TIMEOUT if an open transaction hides some of those records for too long
    * @throws OffsetOutOfRangeException under {@link OffsetReset#ERROR}, if a topic that was being
    *     read has been deleted and re-created
    * @throws IllegalStateException if the consumer is subscribed
@@ -373,6 +374,11 @@ public final class Consumer implements AutoCloseable {
   public void filter(String expression) {
     positions.filter(expression);
     fetcher.restart();
+  }
+
+  /** Returns the totals of the records that the filters of this consumer have examined. */
+  public FilterCounts filterCounts() {
+    return fetcher.filterCounts();
   }
 
   /**

@@ -66,11 +66,6 @@ public final class ConvertedValue {
         : null;
   }
 
-  /** After encoding: returns how the input was ambiguous or incomplete, or an empty string. */
-  public String warning() {
-    return encoded.getWarning();
-  }
-
   @Override
   public String toString() {
     return "ConvertedValue[problem=%s]".formatted(problem());

@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class CopyLane {
   private long bufferedBytes;
   private List<ConsumedRecord> sent = List.of();
   private SortedMap<TopicPartition, Long> sentPosition = new TreeMap<>();
-  private @Nullable CompletableFuture<RecordPosition> inFlight;
+  private @Nullable CompletableFuture<List<RecordPosition>> inFlight;
   private @Nullable RuntimeException permanentFailure;
   private long end;
   private long copied;
@@ -112,9 +113,10 @@ final class CopyLane {
     int attempts = 0;
     while (inFlight != null) {
       try {
-        RecordPosition written = inFlight.join();
-        end = written.offset() + sent.size();
-        copied += sent.size();
+        long stored = inFlight.join().stream().filter(each -> !each.isDuplicate()).count();
+ end += stored;
+ copied += stored;
+ skipped += sent.size() - stored;
         sentPosition.forEach((source, offset) -> progress.merge(source, offset, Math::max));
         inFlight = null;
       } catch (CompletionException e) {
@@ -154,7 +156,7 @@ final class CopyLane {
       boolean isLast = i == sent.size() - 1;
       records.add(CopyMark.copy(sent.get(i), target, id, isLast ? sentPosition : null, topics));
     }
-    inFlight = producer.appendAt(target, end, records);
+    inFlight = producer.appendBatch(target, OptionalLong.of(end), records);
   }
 
   private void readProgress() {

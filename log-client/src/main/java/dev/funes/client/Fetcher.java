@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.record.InvalidBatchException;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ final class Fetcher implements FetchStream.Events {
   // True if a partition may lack a stream. Avoids scanning all partitions in every poll.
   private boolean mayLackStreams = true;
   private boolean waitsForTopics;
+  private FilterCounts filterCounts = FilterCounts.NONE;
 
   Fetcher(ClientConfig config, NodeConnections connections, ReadPositions positions, Admin admin) {
     this.config = config;
@@ -89,6 +91,10 @@ final class Fetcher implements FetchStream.Events {
   /** Sets whether to tolerate a missing topic, whose partitions the coordinator will revoke. */
   void waitForTopics(boolean enabled) {
     waitsForTopics = enabled;
+  }
+
+  FilterCounts filterCounts() {
+    return filterCounts;
   }
 
   /** Wakes the consumer's thread. Thread-safe. */
@@ -244,6 +250,10 @@ final class Fetcher implements FetchStream.Events {
       return List.of(); // The partition was removed, or another stream reads it.
     }
     position.identify(response.getTopicId());
+    if (response.hasFilterTally()) {
+      FilterTally tally = response.getFilterTally();
+      filterCounts = filterCounts.plus(new FilterCounts(tally.getRecords(), tally.getMissing(), tally.getFailed()));
+    }
     if (response.getFromFollower()) {
       routes.readFromFollower();
     }

@@ -45,13 +45,19 @@ public final class KeyQuery {
     return new KeyQuery(request.toBuilder().setRecordsBeforeEnd(records));
   }
 
-  Optional<ConsumedRecord> run(UnaryCalls calls) {
+  Optional<ConsumedRecord> run(UnaryCalls calls, OpenTransactionWait transactions) {
+ long progressNanos = System.nanoTime();
     LookUpKeyResponse response = LookUpKeyResponse.getDefaultInstance();
     do {
       response =
           calls.callSlow(
               TraceServiceGrpc.getLookUpKeyMethod(),
               request.toBuilder().setCursor(response.getCursor()).build());
+    if (response.getOpenTransaction().isEmpty()) {
+        progressNanos = System.nanoTime();
+      } else if (transactions.isOver(progressNanos)) {
+        throw transactions.timedOut(response.getOpenTransaction());
+      }
     } while (response.hasCursor());
     if (response.hasRemoved()) {
       throw new FunesException(ErrorCode.OFFSET_OUT_OF_RANGE, response.getRemoved(), "at", 0, null);

@@ -1,5 +1,7 @@
 package dev.funes.client;
 
+import java.util.Set;
+import java.util.TreeSet;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.ListedOffset.OutcomeCase;
@@ -35,17 +37,15 @@ final class PositionCalls {
     return offsets;
   }
 
-  Cut cut(Collection<String> names, LogPosition position) {
-    Map<TopicPartition, LogPosition> positions = new TreeMap<>();
+  Set<TopicPartition> partitions(Collection<String> names) {
+    Set<TopicPartition> partitions = new TreeSet<>();
     for (String topic : names) {
       int count = topics.find(topic).topic().partitionCount();
       for (int partition = 0; partition < count; partition++) {
-        positions.put(new TopicPartition(topic, partition), position);
+        partitions.add(new TopicPartition(topic, partition));
       }
     }
-    SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
-    list(positions).forEach((partition, listed) -> offsets.put(partition, listed.offset()));
-    return new Cut(offsets);
+    return partitions;
   }
 
   /** Moves each offset of a cut back by a number of records, but not out of the log. */

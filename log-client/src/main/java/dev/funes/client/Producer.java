@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.util.OptionalLong;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -188,12 +189,7 @@ public final class Producer implements AutoCloseable {
    */
   public CompletableFuture<RecordPosition> appendAt(
       TopicPartition partition, long expectedOffset, List<ProducerRecord> records) {
-    if (expectedOffset < 0) {
-      return CompletableFuture.failedFuture(
-          AtomicAppend.invalid(
-              "expectedOffset", "expectedOffset: " + expectedOffset + " is negative"));
-    }
-    return append(partition, expectedOffset, records);
+    return first(appendBatch(partition, OptionalLong.of(expectedOffset), records));
   }
 
   /**
@@ -202,10 +198,27 @@ public final class Producer implements AutoCloseable {
    */
   public CompletableFuture<RecordPosition> appendAtomically(
       TopicPartition partition, List<ProducerRecord> records) {
-    return append(partition, AtomicAppend.ANY_OFFSET, records);
+    return first(appendBatch(partition, OptionalLong.empty(), records));
   }
 
-  private CompletableFuture<RecordPosition> append(
+  /**
+   * Like {@link #appendAt}, or without an offset like {@link #appendAtomically}, but returns the position of every record, which shows the {@linkplain RecordPosition#isDuplicate duplicates}.
+   */
+  public CompletableFuture<List<RecordPosition>> appendBatch(TopicPartition partition, OptionalLong expectedOffset, List<ProducerRecord> records) {
+    if (expectedOffset.orElse(0) < 0) {
+      return CompletableFuture.failedFuture(AtomicAppend.invalid("expectedOffset", "expectedOffset: " + expectedOffset.orElseThrow() + " is negative"));
+    }
+    return append(partition, expectedOffset.orElse(AtomicAppend.ANY_OFFSET), records);
+  }
+
+  /** Unlike {@code thenApply}, it passes a failure on without wrapping it. */
+  private static CompletableFuture<RecordPosition> first(CompletableFuture<List<RecordPosition>> all) {
+    var first = new CompletableFuture<RecordPosition>();
+    var _ = all.handle((positions, failure) -> failure == null ? first.complete(positions.getFirst()) : first.completeExceptionally(failure));
+    return first;
+  }
+
+  private CompletableFuture<List<RecordPosition>> append(
       TopicPartition partition, long expectedOffset, List<ProducerRecord> records) {
     try {
       AtomicAppend append = AtomicAppend.of(config, partition, expectedOffset, records);

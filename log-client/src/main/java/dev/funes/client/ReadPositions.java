@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.record.TimeWindow;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
@@ -27,6 +28,7 @@ final class ReadPositions {
   private boolean bounded;
   private boolean waitsForTransaction;
   private String filter = "";
+  private TimeWindow times = TimeWindow.ALL;
 
   ReadPositions(Admin admin, @Nullable String group) {
     this.admin = admin;
@@ -189,7 +191,7 @@ final class ReadPositions {
       }
       position.identify(id);
     }
-    Map<TopicPartition, Long> ends = list(new LogPosition.End());
+    Map<TopicPartition, Long> ends = admin.end(positions.keySet()).offsets();
     ends.forEach((partition, end) -> of(partition).stopAt(end));
     bounded = true;
     return ends;
@@ -204,6 +206,11 @@ final class ReadPositions {
   /** Sets the filter that the nodes apply. An empty one matches all records. */
   void filter(String expression) {
     filter = expression;
+  }
+
+  /** Lets the nodes skip records outside these times. They may still return some. */
+  void prefer(TimeWindow window) {
+    times = window;
   }
 
   boolean isAtEnd() {
@@ -263,8 +270,11 @@ final class ReadPositions {
                 filter.isEmpty()
                     ? FetchFormat.FETCH_FORMAT_BATCHES
                     : FetchFormat.FETCH_FORMAT_RECORDS);
+    if (!times.isAll()) {
+      request.getTimesBuilder().setFromMillis(times.fromMillis()).setUntilMillis(times.untilMillis());
+    }
     for (TopicPartition each : partitions) {
-      ReadPosition position = of(each);
+ ReadPosition position = of(each);
       var partition =
           request
               .addPartitionsBuilder()

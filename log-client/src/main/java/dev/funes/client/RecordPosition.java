@@ -12,4 +12,9 @@ public record RecordPosition(String topic, int partition, long offset, long time
 
   /** The timestamp in the position of a duplicate, which is that of its first copy. */
   public static final long NO_TIMESTAMP = -1;
+
+  /** Returns true if the record was not stored, because the topic already had its id. */
+  public boolean isDuplicate() {
+    return timestampMillis == NO_TIMESTAMP;
+  }
 }

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>Between cuts at times, it has exactly the records whose timestamps lie between them.
+ *
  * <p>The merge compares the next record of each partition and returns the one with the lowest
  * timestamp. Ties are broken by topic name and then by partition number. Records of one partition
  * are always in offset order, even if their timestamps decrease.
@@ -70,9 +72,9 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
     this.admin = Admin.over(connections, config);
     int count = range.from().offsets().size();
     ClientConfig each = shareOf(config, range.order() == ReplayRange.Order.BY_TIME ? count : 1);
-    for (TopicPartition partition : range.from().offsets().keySet()) {
-      readers.add(
-          new ReplayReader(partition, range, each, connections, admin, count <= STREAMS_MAX));
+    Cut end = range.end();
+ for (TopicPartition partition : range.from().offsets().keySet()) {
+ readers.add( new ReplayReader(partition, range, end.offset(partition), each, connections, admin, count <= STREAMS_MAX));
     }
     waiting.addAll(readers);
   }
@@ -103,7 +105,7 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
    *
    * @throws OffsetOutOfRangeException if part of the range is outside the log, or a topic was
    *     deleted and re-created during the replay
-   * @throws FunesException INVALID_ARGUMENT for an invalid filter; another code if a fetch fails
+   * @throws FunesException INVALID_ARGUMENT for an invalid filter; TIMEOUT if a transaction in the range stays open for {@link ClientConfig#requestTimeout()}; another code if a fetch fails
    *     permanently or for longer than {@link ClientConfig#deliveryTimeout()}
    */
   @Override
@@ -145,8 +147,9 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
 
   private @Nullable Head head() {
     if (!started) {
-      started = true;
       identifyTopics();
+ admin.parts.openTransactions.awaitIfReachable(range.end(), () -> stopped);
+ started = true;
     }
     switch (range.order()) {
       case BY_TIME -> fillAll();
@@ -194,7 +197,12 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   public Cut position() {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
     readers.forEach(reader -> offsets.put(reader.partition, reader.nextOffset()));
-    return new Cut(offsets);
+    return range.from().withOffsets(offsets);
+  }
+
+  /** Returns the totals of the records that the range's filter has examined so far. */
+  public FilterCounts filterCounts() {
+    return readers.stream().map(ReplayReader::filterCounts).reduce(FilterCounts.NONE, FilterCounts::plus);
   }
 
   /** Ends the replay early, so that {@link #hasNext()} returns false. Any thread may call it. */

@@ -105,8 +105,9 @@ public final class ReplayCopy implements AutoCloseable {
    *     earlier run of this copy, or if the partition count of that run is needed and unknown
    */
   public ReplayRange remaining(ReplayRange range) {
-    SortedMap<TopicPartition, Long> from = new TreeMap<>();
-    for (TopicPartition source : range.from().offsets().keySet()) {
+    Cut end = range.end();
+ SortedMap<TopicPartition, Long> from = new TreeMap<>();
+ for (TopicPartition source : range.from().offsets().keySet()) {
       topics.checkSource(source.topic());
       long first = range.from().offset(source);
       long next = Long.MAX_VALUE;
@@ -114,9 +115,9 @@ public final class ReplayCopy implements AutoCloseable {
         Long there = lane.next(source);
         next = Math.min(next, there == null ? first : there);
       }
-      from.put(source, Math.max(first, Math.min(next, range.to().offset(source))));
+      from.put(source, Math.max(first, Math.min(next, end.offset(source))));
     }
-    ReplayRange rest = new ReplayRange(new Cut(from), range.to(), range.order(), range.filter());
+    ReplayRange rest = new ReplayRange(range.from().withOffsets(from), range.to(), range.order(), range.filter());
     if (routing.isAmbiguous()
         && from.keySet().stream()
             .allMatch(source -> topics.sourceIds().containsKey(source.topic()))) {

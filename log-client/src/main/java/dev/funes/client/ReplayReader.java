@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import dev.funes.record.TimeWindow;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ final class ReplayReader {
   private final Fetcher fetcher;
   private final ReadPositions positions;
   private final boolean keepsStream;
+  private final TimeWindow times;
   private final Queue<ConsumedRecord> records = new ArrayDeque<>();
   private volatile boolean stopped;
 
@@ -24,8 +26,7 @@ final class ReplayReader {
    */
   ReplayReader(
       TopicPartition partition,
-      ReplayRange range,
-      ClientConfig config,
+      ReplayRange range, long end, ClientConfig config,
       NodeConnections connections,
       Admin admin,
       boolean keepsStream) {
@@ -35,9 +36,11 @@ final class ReplayReader {
     this.fetcher = new Fetcher(config, connections, positions, admin);
     positions.assign(List.of(partition));
     positions.filter(range.filter());
+    this.times = range.times();
+    positions.prefer(times);
     this.position = positions.of(partition);
     position.moveTo(range.from().offset(partition));
-    positions.stopAt(Map.of(partition, range.to().offset(partition)));
+    positions.stopAt(Map.of(partition, end));
   }
 
   /** Reads only the topic with this id; 0 accepts the first that it finds. */
@@ -48,7 +51,7 @@ final class ReplayReader {
   /** Opens the stream, so that it prefetches while the replay waits for other readers. */
   void begin() {
     if (keepsStream && records.isEmpty() && !positions.isAtEnd()) {
-      records.addAll(fetcher.next(0));
+      fetch(0);
     }
   }
 
@@ -57,13 +60,25 @@ final class ReplayReader {
     long started = System.nanoTime();
     long left = waitNanosMax;
     while (records.isEmpty() && !positions.isAtEnd() && left >= 0 && !stopped) {
-      records.addAll(fetcher.next(left));
+      fetch(left);
       left = waitNanosMax - (System.nanoTime() - started);
     }
     if (!keepsStream && !records.isEmpty()) {
       fetcher.restart();
     }
     return records.peek();
+  }
+
+  private void fetch(long waitNanosMax) {
+    for (ConsumedRecord each : fetcher.next(waitNanosMax)) {
+      if (times.contains(each.record().timestampMillis())) {
+        records.add(each);
+      }
+    }
+  }
+
+  FilterCounts filterCounts() {
+    return fetcher.filterCounts();
   }
 
   /** Consumes the record that {@link #head} returned. */

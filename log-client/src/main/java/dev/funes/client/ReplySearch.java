@@ -74,7 +74,7 @@ final class ReplySearch {
   /** Offsets order the replies within a partition, and timestamps across partitions. */
   private static @Nullable Reply scan(
       Consumer consumer, String correlationId, BooleanSupplier cancelled) {
-    consumer.stopAtEnd();
+    consumer.stopAt(consumer.endOffsets()); // A reply behind an open transaction has not come yet.
     Map<Integer, Reply> firsts = new TreeMap<>();
     while (!consumer.atEnd() && firsts.size() < consumer.assignment().size()) {
       if (cancelled.getAsBoolean()) {

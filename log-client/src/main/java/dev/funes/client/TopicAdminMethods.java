@@ -1,5 +1,6 @@
 package dev.funes.client;
 
+import java.util.Set;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -156,7 +157,12 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
       TopicSchema schema,
       LocalRetention local,
       Deduplication deduplication) {
-    return parts.topics.alter(name, settings, cleanup, schema, local, deduplication);
+    return alterTopic(name, settings, cleanup, schema, local, deduplication, /* allowDataLoss= */ false);
+  }
+
+  /** Like the other methods, which fail with INVALID_ARGUMENT if a new cleanup policy would delete records, but can allow that. */
+  public TopicInfo alterTopic(String name, TopicSettings settings, CleanupSettings cleanup, TopicSchema schema, LocalRetention local, Deduplication deduplication, boolean allowDataLoss) {
+    return parts.topics.alter(name, settings, cleanup, schema, local, deduplication, allowDataLoss);
   }
 
   /**
@@ -167,7 +173,12 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
    */
   public TopicInfo alterTopicConfigs(
       String name, Map<String, String> set, Collection<String> delete) {
-    return parts.topics.alterConfigs(name, set, delete);
+    return alterTopicConfigs(name, set, delete, /* allowDataLoss= */ false);
+  }
+
+  /** Like the other method, which fails with INVALID_ARGUMENT if a new {@code cleanup.policy} would delete records, but can allow that. */
+  public TopicInfo alterTopicConfigs(String name, Map<String, String> set, Collection<String> delete, boolean allowDataLoss) {
+    return parts.topics.alterConfigs(name, set, delete, allowDataLoss);
   }
 
   /**
@@ -256,12 +267,19 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
   }
 
   /**
-   * Resolves one position, such as a timestamp, in every partition of the named topics.
+   * Resolves one position, such as a timestamp, in every partition of the named topics. When reading committed,
+   * it waits for the transactions that are open now if they hide the position.
    *
-   * @throws FunesException UNKNOWN_TOPIC if any of the topics does not exist
+   * @throws FunesException UNKNOWN_TOPIC if any of the topics does not exist; TIMEOUT, with the field {@code transaction}, if such a
+   *     transaction stays open for {@link ClientConfig#requestTimeout()}
    */
   public Cut cut(Collection<String> names, LogPosition position) {
-    return parts.positions.cut(names, position);
+    return parts.openTransactions.cut(parts.positions.partitions(names), position);
+  }
+
+  /** Returns a cut after all records that these partitions have now. It waits and fails as {@link #cut} does. */
+  public Cut end(Set<TopicPartition> partitions) {
+    return parts.openTransactions.cut(partitions, new LogPosition.End());
   }
 
   /**

@@ -52,6 +52,7 @@ public final class Filter {
   private final Map<String, Number> literals;
   private final Set<String> references;
   private final @Nullable RequiredKeys requiredKeys;
+  private boolean lackedData;
 
   private Filter(
       String expression,
@@ -214,9 +215,16 @@ public final class Filter {
     RecordVariables variables = variables(topic, partition, record);
     Result result = run(variables);
     // A field that is null is as good as missing. CEL takes it for one of the wrong type.
-    return result == Result.ERROR && variables.hideNulls() && run(variables) == Result.NO_MATCH
-        ? Result.NO_MATCH
-        : result;
+    if (result == Result.ERROR && variables.hideNulls() && run(variables) == Result.NO_MATCH) {
+      lackedData = true;
+      return Result.NO_MATCH;
+    }
+    return result;
+  }
+
+  /** True if the last {@link #evaluate} gave NO_MATCH because of something missing or null. */
+  public boolean lackedData() {
+    return lackedData;
   }
 
   private RecordVariables variables(String topic, int partition, LogRecord record) {
@@ -246,6 +254,7 @@ public final class Filter {
     if (budget.isExhausted()) {
       throw variables.exceeds(budget.exceededLimit());
     }
+    lackedData = lacksData;
     if (value instanceof Boolean matched) {
       return matched ? Result.MATCH : Result.NO_MATCH;
     }

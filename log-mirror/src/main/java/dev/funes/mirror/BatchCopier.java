@@ -1,5 +1,6 @@
 package dev.funes.mirror;
 
+import dev.funes.record.TimeWindow;
 import dev.funes.client.FunesException;
 import dev.funes.record.Compression;
 import dev.funes.record.Filler;
@@ -45,7 +46,8 @@ final class BatchCopier {
   private long next;
 
   private @Nullable RecordBatchBuilder builder;
-  private Compression builderCodec = Compression.NONE;
+  private TimeWindow times = TimeWindow.ALL;
+ private Compression builderCodec = Compression.NONE;
   private long builderMillis;
 
   BatchCopier(Destination destination, long end) {
@@ -57,6 +59,12 @@ final class BatchCopier {
     this.next = end;
     this.rebuildsAll = rebuildsAll;
     this.rebuiltBytesMax = rebuiltBytesMax;
+  }
+
+  /** Leaves gaps in place of the records that are not older than this time. */
+  BatchCopier onlyBefore(long millis) {
+    times = TimeWindow.of(null, millis);
+    return this;
   }
 
   /**
@@ -97,7 +105,7 @@ final class BatchCopier {
     RecordBatch stored = rebuildsAll ? null : batch.inCurrentFormat();
     if (stored == null
         || stored.baseOffset() < next
-        || stored.nextOffset() > limit
+        || stored.nextOffset() > limit || !times.contains(stored.maxTimestamp())
         || stored.sizeBytes() > RecordBatch.BYTES_MAX) {
       rebuild(batch, limit, millis);
     } else {
@@ -115,7 +123,7 @@ final class BatchCopier {
       for (LogRecord each = records.next();
           each != null && each.offset() < limit;
           each = records.next()) {
-        if (each.offset() >= next) {
+        if (each.offset() >= next && times.contains(each.timestampMillis())) {
           addRecord(each, codec, millis);
         }
       }

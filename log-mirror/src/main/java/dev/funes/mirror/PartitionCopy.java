@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class PartitionCopy {
   private final MirrorInfo mirror;
   private final TopicPartition partition;
-  private volatile long end;
+  private final long untilMillis;
+ private volatile long end;
   private volatile boolean ended;
   private volatile @Nullable String error;
 
@@ -35,6 +36,12 @@ final class PartitionCopy {
   }
 
   PartitionCopy(MirrorInfo mirror, TopicPartition partition, long end) {
+    this(mirror, partition, end, Long.MAX_VALUE);
+  }
+
+  /** Copies only the records with a timestamp before this time. */
+  PartitionCopy(MirrorInfo mirror, TopicPartition partition, long end, long untilMillis) {
+    this.untilMillis = untilMillis;
     this.mirror = mirror;
     this.partition = partition;
     this.end = end;
@@ -70,7 +77,7 @@ final class PartitionCopy {
                   mirror, partition.partition(), from, origin.dated(copies, appendMillis));
           copies.forEach(each -> counter.add(each.recordCount(), each.sizeBytes()));
         };
-    new BatchCopier(destination, end).copy(batches, limit);
+    new BatchCopier(destination, end).onlyBefore(untilMillis).copy(batches, limit);
   }
 
   void fail(KafkaException failure) {

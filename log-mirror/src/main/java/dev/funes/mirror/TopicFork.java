@@ -33,7 +33,7 @@ public final class TopicFork {
   }
 
   /**
-   * Copies the committed records before a cut of all partitions. It continues an interrupted fork.
+   * Copies the committed records before a cut of all partitions. If the cut has a time, only older records are copied. It continues an interrupted fork.
    *
    * @param protect runs once the copy exists, before it gets records
    * @return the complete copy, which is still a mirror
@@ -53,7 +53,7 @@ public final class TopicFork {
     Map<String, String> configs = new HashMap<>(original.configs());
     configs.remove(CopiedConfigs.MIN_REPLICAS);
     if (!configs.isEmpty()) {
-      admin.alterTopicConfigs(name, configs, List.of());
+      admin.alterTopicConfigs(name, configs, List.of(), /* allowDataLoss= */ true);
     }
     int partitions = admin.topic(name).partitionCount();
     if (partitions > before.offsets().size()) {
@@ -65,6 +65,8 @@ public final class TopicFork {
       admin.mirrors().addPartitions(mirror, before.offsets().size());
     }
     Cut ends = admin.cut(List.of(name), new LogPosition.End());
+ Cut.Time time = before.time();
+ long untilMillis = time == null ? Long.MAX_VALUE : time.millis();
 
     before
         .offsets()
@@ -77,7 +79,7 @@ public final class TopicFork {
                     .formatted(inCopy(partition), to));
           }
           cluster.startAt(mirror, partition.partition(), end, from);
-          copy(new PartitionCopy(mirror, inCopy(partition), from), to);
+          copy(new PartitionCopy(mirror, inCopy(partition), from, untilMillis), to);
         });
     if (admin.topic(original.name()).topicId() != original.topicId()) {
       throw new MirrorException(

@@ -1,5 +1,7 @@
 package dev.funes.record;
 
+import java.util.Objects;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -19,6 +21,7 @@ public final class PublisherIds {
 
   private static final String RABBITMQ = "x-deduplication-header";
   private static final String ARTEMIS = "_AMQ_DUPL_ID";
+  private static final List<String> COPY_HEADERS = List.of("funes-replay", "funes-source-topic", "funes-source-partition", "funes-source-offset");
   private static final String DEATHS = "x-death";
   private static final String SPRING_FAILURE = "x-exception-stacktrace";
   private static final String MASSTRANSIT_FAILURE = "MT-Reason";
@@ -41,7 +44,7 @@ public final class PublisherIds {
    */
   public static byte @Nullable [] of(List<Header> headers, boolean usesMessageId) {
     byte[] id = first(headers, usesMessageId);
-    return id == null ? null : ofAttempt(id, headers);
+    return id == null ? null : ofAttempt(ofCopy(id, headers), headers);
   }
 
   /**
@@ -134,6 +137,20 @@ public final class PublisherIds {
    */
   public static String numbered(String key, long number) {
     return number == 1 ? key : key + "#" + number;
+  }
+
+  /** The copy that a replay makes is a new message, even in the topic that has the original. */
+  private static byte[] ofCopy(byte[] id, List<Header> headers) {
+    if (MessageHeaders.value(headers, COPY_HEADERS.getFirst()) == null) {
+      return id;
+    }
+    var out = new ByteArrayOutputStream();
+    out.writeBytes(id);
+    for (String name : COPY_HEADERS) {
+      out.write(0);
+      out.writeBytes(Objects.requireNonNullElse(MessageHeaders.value(headers, name), new byte[0]));
+    }
+    return out.toByteArray();
   }
 
   /**

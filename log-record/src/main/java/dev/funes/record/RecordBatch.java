@@ -199,6 +199,16 @@ public final class RecordBatch {
     return bytes.getLong(BatchLayout.MAX_TIMESTAMP);
   }
 
+  /**
+   * Returns the smallest timestamp, which the header lacks, so this reads every record.
+   *
+   * @return {@code Long.MAX_VALUE} without records
+   * @throws InvalidBatchException if the batch is corrupt
+   */
+  public long minTimestamp() {
+    return RecordReader.minTimestamp(this);
+  }
+
   /** Returns the producer id, or -1 if the producer is not idempotent. */
   public long producerId() {
     return bytes.getLong(BatchLayout.PRODUCER_ID);

@@ -71,6 +71,17 @@ final class RecordReader {
     visitWhile(batch, uncompressedBytesMax, reader -> visitor.test(reader.read(reader.head())));
   }
 
+  static long minTimestamp(RecordBatch batch) {
+    long[] min = {Long.MAX_VALUE};
+    visitWhile(batch, RecordBatch.UNCOMPRESSED_BYTES_MAX, reader -> {
+      reader.in.read();
+      min[0] = Math.min(min[0], reader.timestamp(reader.in.varlong()));
+      reader.skipTail();
+      return true;
+    });
+    return min[0];
+  }
+
   /** Verifies the checksum and passes the reader at each record. The visitor must consume it. */
   static void visitWhile(
       RecordBatch batch, int uncompressedBytesMax, Predicate<RecordReader> visitor) {

@@ -1,5 +1,7 @@
 package dev.funes.broker.log;
 
+import dev.funes.broker.select.TimeSkipper;
+import dev.funes.record.TimeWindow;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
@@ -47,9 +49,9 @@ final class FetchPump implements Consumer<PartitionId> {
    * @param query rules records out before the filter does; null rules out none
    */
   record ResultFormat(
-      int responseBytesMax, boolean decoded, @Nullable Filter filter, @Nullable TermQuery query) {
+      int responseBytesMax, boolean decoded, @Nullable Filter filter, @Nullable TermQuery query, TimeWindow times) {
     boolean isSelective() {
-      return filter != null || query != null;
+      return filter != null || query != null || !times.isAll();
     }
   }
 
@@ -80,7 +82,7 @@ final class FetchPump implements Consumer<PartitionId> {
   private final FetchBytes buffered;
   private final ConnectionThrottle throttle;
   private final ResultFormat format;
-  private final BlockFilters blockFilters;
+  private final FetchContext context;
   private final CoalescingTask task;
   private final AtomicBoolean retryPending = new AtomicBoolean();
   private final Runnable wake = this::wake;
@@ -114,16 +116,19 @@ final class FetchPump implements Consumer<PartitionId> {
     this.buffered = context.bytes();
     this.throttle = throttle;
     this.format = format;
-    this.blockFilters = context.blockFilters();
-    Executor unfiltered = format.query == null ? context.executor() : context.selectExecutor();
+    this.context = context;
+    Executor unfiltered = format.isSelective() ? context.selectExecutor() : context.executor();
     Executor executor = format.filter == null ? unfiltered : context.filterExecutor();
     int roundsMax = format.isSelective() ? 1 : ROUNDS_MAX;
     this.task = new CoalescingTask("fetch", executor, roundsMax, this::pump, this::fail);
   }
 
-  /** Returns null if the fetch must read every record. */
-  @Nullable BlockSkipper newSkipper(PartitionId partition) {
-    return format.query == null ? null : blockFilters.skipper(partition, format.query);
+  /** Returns what selects the records for one reader of a partition. */
+  RecordSelection newSelection(PartitionId partition) {
+    return new RecordSelection(
+        format.filter,
+        format.query == null ? null : context.blockFilters().skipper(partition, format.query),
+        format.times.isAll() ? null : new TimeSkipper(context.timeBounds(), partition, format.times));
   }
 
   int unsentBytesMax() {
@@ -254,7 +259,7 @@ final class FetchPump implements Consumer<PartitionId> {
     for (Iterator<PartitionReader> each = readers.iterator(); each.hasNext() && canSend(); ) {
       PartitionReader reader = each.next();
       int bytesMax = buffered.chunkBytesMax(throttle.responseBytesMax(format.responseBytesMax));
-      sent |= send(reader.next(bytesMax, format.decoded, format.filter, this::admits));
+      sent |= send(reader.next(bytesMax, format.decoded, this::admits));
       if (reader.isDone()) {
         each.remove();
         PartitionReader.Remainder remainder = reader.remainder();

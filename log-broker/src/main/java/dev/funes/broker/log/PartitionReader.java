@@ -49,7 +49,7 @@ final class PartitionReader {
   private long until;
   private final ReplicaFinder otherReplica;
   private final Isolation isolation;
-  private final @Nullable BlockSkipper skipper;
+  private final RecordSelection selection;
   private @Nullable IsolatedLog isolated;
   private @Nullable Remainder remainder;
   private boolean done;
@@ -88,8 +88,8 @@ final class PartitionReader {
       Isolation isolation,
       Runnable wake,
       ReplicaFinder otherReplica,
-      @Nullable BlockSkipper skipper) {
-    this.skipper = skipper;
+      RecordSelection selection) {
+ this.selection = selection;
     this.isolation = isolation;
     this.replica = replica;
     this.range = range;
@@ -136,12 +136,11 @@ final class PartitionReader {
   /**
    * Returns the next chunk, or null if none is available yet.
    *
-   * @param filter selects decoded records; null selects all
    * @param admits is asked with the stored size of the chunk, and with the decoded size of its last
    *     record. If it declines, the result is null
    */
   @Nullable FetchResult next(
-      int bytesMax, boolean decoded, @Nullable Filter filter, IntPredicate admits) {
+      int bytesMax, boolean decoded, IntPredicate admits) {
     if (offset < until && waitsForSlowDisk()) {
       return continueElsewhere(BrokerErrors.unavailable("the disk of this node is slow"));
     }
@@ -154,7 +153,7 @@ final class PartitionReader {
             return null;
           }
           return decoded
-              ? records(found, hidden, bytesMax, filter, admits)
+              ? records(found, hidden, bytesMax, admits)
               : batches(found, hidden);
         });
   }
@@ -199,15 +198,15 @@ final class PartitionReader {
       return isHere() ? null : continueElsewhere(MOVED);
     }
     try {
-      if (skipper == null) {
+      if (!selection.isSelective()) {
         chunkUntil = until;
         return resultOf(open.fetch(offset, until, bytesMax), consumer);
       }
-      BlockSkipper.Stop stop = skipper.skip(open, offset, until);
+      BlockSkipper.Stop stop = selection.skip(open, offset, until);
       offset = stop.offset();
       chunkUntil = stop.readUntil();
       return stop.mustRead()
-          ? resultOf(open.fetch(offset, chunkUntil, skipper.readBytes(bytesMax)), consumer)
+          ? resultOf(open.fetch(offset, chunkUntil, selection.readBytes(bytesMax)), consumer)
           : result(new FetchResult.Progress(offset));
     } catch (NotCachedException e) {
       downloads.watch(e);
@@ -308,13 +307,11 @@ final class PartitionReader {
   private @Nullable FetchResult records(
       PartitionLog.Fetch.Batches found,
       HiddenBatches hidden,
-      int bytesMax,
-      @Nullable Filter filter,
-      IntPredicate admits) {
+      int bytesMax, IntPredicate admits) {
     RecordChunk chunk =
         new RecordChunk(
             new RecordChunk.Selection(
-                range.topic(), range.partition(), offset, chunkUntil, filter, skipper),
+                range.topic(), range.partition(), offset, chunkUntil, selection),
             bytesMax,
             System::nanoTime);
     long reached;
@@ -393,7 +390,7 @@ final class PartitionReader {
                 open.stableOffset(),
                 open.endOffset(),
                 isLedElsewhere(),
-                skipper == null ? 0 : skipper.examinedBytes());
+                selection.examinedBytes(), selection.takeTally());
     return new FetchResult(
         range.topic(), range.partition(), id.topicId(), source, content, aborted, appendMillis);
   }

@@ -22,28 +22,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordChunk implements Predicate<LogRecord> {
   /** The partition, offset range and filter that select the records. */
-  record Selection(
-      String topic,
-      int partition,
-      long from,
-      long until,
-      @Nullable Filter filter,
-      @Nullable BlockSkipper skipper) {
+  record Selection(String topic, int partition, long from, long until, RecordSelection records) {
     boolean isSelective() {
-      return filter != null || skipper != null;
+      return records.isSelective();
     }
 
     long nextWanted(long offset) {
       long first = Math.max(offset, from);
-      if (first >= until) {
-        return Long.MAX_VALUE;
-      }
-      return skipper == null ? first : skipper.nextCandidate(first);
+      return first >= until ? Long.MAX_VALUE : records.nextCandidate(first);
     }
 
     boolean has(LogRecord record) {
-      return (skipper == null || skipper.mayMatch(record))
-          && (filter == null || filter.matches(topic, partition, record));
+      return records.has(topic, partition, record);
     }
   }
 

@@ -131,7 +131,7 @@ final class RoutingFetch implements FetchSession {
                 spec.isolation(),
                 /* prefersLeader= */ false,
                 context.connection().host(),
-                spec.selector()),
+                spec.selector(), spec.times()),
             new PeerClient.FetchEvents() {
               @Override
               public void changed() {
@@ -186,7 +186,7 @@ final class RoutingFetch implements FetchSession {
             spec.isolation(),
             pump.waker(),
             this::otherReplica,
-            pump.newSkipper(id));
+            pump.newSelection(id));
     if (spec.follow() && range.offset() <= reader.localEnd()) {
       return CompletableFuture.completedFuture(new Source.Local(reader));
     }

@@ -1,5 +1,6 @@
 package dev.funes.broker.node;
 
+import dev.funes.broker.select.TimeBounds;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ConnectionApi;
@@ -270,7 +271,7 @@ public final class BrokerParts {
                     threads.fetches(),
                     threads.filters(),
                     threads.selections(),
-                    new BlockFilters(replica, blockFilterBytesMax, registry, threads.selections()),
+                    new BlockFilters(replica, blockFilterBytesMax, registry, threads.selections()), new TimeBounds(),
                     decoders::ofFilters,
                     load.fetches()),
                 audit(),
@@ -328,7 +329,7 @@ public final class BrokerParts {
             unmeasuredLog,
             groups,
             offsets,
-            schemas,
+            schemas, access.protect(transactions.operations()),
             decoders,
             catalog,
             queueDefinitions.lookup(),

@@ -1,5 +1,6 @@
 package dev.funes.broker.schema;
 
+import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -81,20 +82,19 @@ final class PartEncoding {
     int id = version.getId();
     Schema schema = message(schemas.get(registry, version), request.getMessage());
     if (request.getMessage().isEmpty() && schema.type() == SchemaType.PROTOBUF) {
-      try {
-        schema = message(schema, origin.message());
-      } catch (InvalidValueException e) {
-        result.setWarning(
-            "it is written as " + schema.messageName() + ", because " + e.getMessage());
-      }
+      schema = message(schema, origin.message());
     }
+    if (origin.details().isInexact()) {
+      throw new InvalidValueException(
+          "its original had undeclared fields or another layout, which JSON lacks; copy it without decoding, or remove its origin to write only this");
+    }
+    List<String> ambiguities = new ArrayList<>();
     byte[] payload =
         request.getKeys()
-            ? KeyEncoding.encode(schema, json, origin.details(), result::setWarning)
-            : schema.fromJson(json, origin.details(), result::setWarning);
-    if (origin.details().isInexact()) {
-      result.setWarning(
-          "it differs from the original, which had undeclared fields or another layout; to keep the bytes, copy without decoding");
+            ? KeyEncoding.encode(schema, json, origin.details(), ambiguities::add)
+            : schema.fromJson(json, origin.details(), ambiguities::add);
+    if (!ambiguities.isEmpty()) {
+      throw new InvalidValueException(ambiguities.getFirst());
     }
     if (origin.isInHeader()) {
       result.setSchemaHeader(

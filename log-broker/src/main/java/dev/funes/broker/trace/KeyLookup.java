@@ -1,5 +1,10 @@
 package dev.funes.broker.trace;
 
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeUnit;
+import dev.funes.broker.OpenTransactionNames;
+import java.util.function.Predicate;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
@@ -26,6 +31,7 @@ import java.util.stream.IntStream;
  */
 final class KeyLookup {
   private static final int PLANNED_PARTITIONS_MAX = 256;
+  private static final long SETTLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   private final TraceCall call;
   private final Topic topic;
@@ -59,8 +65,10 @@ final class KeyLookup {
       if (!cursor.hasProgress()) {
         cursor.setProgress(plan(cursor.getPartition()));
       }
-      var search =
-          new PartitionLookup(
+      if (!settle(cursor)) {
+        return waiting(cursor.build());
+      }
+      var search = new PartitionLookup(
               call, topic, request, cursor.getPartition(), cursor.getProgressBuilder());
       if (search.step()) {
         continue;
@@ -70,9 +78,8 @@ final class KeyLookup {
         return removed("");
       } else if (!done.hasHit()) {
         cursor.setMayBeRemoved(cursor.getMayBeRemoved() || search.mayHaveMissedValue());
-      } else if (!cursor.hasBest()
-          || done.getHit().getTimestampMillis() >= cursor.getBest().getTimestampMillis()) {
-        cursor.setBest(done.getHit());
+      } else if (cursor.addHits(done.getHit()).getHitsCount() > HitOrder.HITS_MAX) {
+        throw HitOrder.unknown(topic, cursor.getHitsList());
       }
       cursor.clearProgress().setPartition(cursor.getPartition() + 1);
       if (cursor.getPartition() == partitionsEnd) {
@@ -83,22 +90,19 @@ final class KeyLookup {
   }
 
   private LookUpKeyResponse answer(LookupCursor.Builder cursor) {
-    if (!cursor.hasBest()) {
+    if (cursor.getHitsCount() == 0) {
       return cursor.getMayBeRemoved() ? removed("") : LookUpKeyResponse.getDefaultInstance();
     }
     // Compaction and retention remove the records of a key from the oldest on. If this one still
     // exists, the search has therefore missed no later one.
-    LookupCursor.Hit best = cursor.getBest();
+    var order = new HitOrder(call.sources().routing().replica(), topic, cursor.getHitsList());
+    LookupCursor.Hit best = order.last();
     List<LogRecord> found = new ArrayList<>(1);
-    call.read(
-        topic,
-        Span.at(best.getPartition(), best.getOffset()),
-        Isolation.READ_COMMITTED,
-        1,
-        found::add);
+    call.read(topic, Span.at(best.getPartition(), best.getOffset()), Isolation.READ_COMMITTED, 1, found::add);
     if (found.isEmpty()) {
       return unfinished(first);
     }
+    order.requireKnown(Objects.requireNonNullElse(found.getFirst().key(), new byte[0]));
     if (cursor.getMayBeRemoved() && mayHaveLostSuccessor(best.getPartition(), found.getFirst())) {
       return removed(
           "; if the key was written only to partition "
@@ -137,47 +141,73 @@ final class KeyLookup {
   /** Also looks up the offsets of the following partitions, in the same calls. */
   private LookupCursor.Progress plan(int partition) {
     if (planned.isEmpty()) {
-      int count = Math.min(PLANNED_PARTITIONS_MAX, partitionsEnd - partition);
-      List<Long> bounds =
-          offsets(
-              2 * count,
-              i ->
-                  i < count
-                      ? OffsetQuery.earliest(topic.name(), partition + i)
-                      : OffsetQuery.stable(topic.name(), partition + i - count));
-      List<Long> ends = bounds.subList(count, 2 * count);
-      List<Long> cuts =
-          switch (request.getAtCase()) {
-            case AT_NOT_SET -> ends;
-            case OFFSET -> ends.stream().map(end -> Math.min(end, request.getOffset())).toList();
-            case TIMESTAMP_MILLIS ->
-                offsets(
-                    count,
-                    i ->
-                        OffsetQuery.atTime(
-                            topic.name(), partition + i, request.getTimestampMillis()));
-            case RECORDS_BEFORE_END ->
-                offsets(
-                    count,
-                    i ->
-                        OffsetQuery.shift(
-                            topic.name(),
-                            partition + i,
-                            ends.get(i),
-                            -request.getRecordsBeforeEnd()));
-          };
-      for (int i = 0; i < count; i++) {
-        planned.add(
+      planned.addAll(plan(partition, Math.min(PLANNED_PARTITIONS_MAX, partitionsEnd - partition)));
+    }
+    return planned.remove();
+  }
+
+  private List<LookupCursor.Progress> plan(int partition, int count) {
+    List<OffsetQuery.Position> kinds =
+        List.of(new OffsetQuery.Earliest(), new OffsetQuery.Latest(), new OffsetQuery.Stable());
+    List<Long> bounds =
+        offsets(3 * count, i -> new OffsetQuery(topic.name(), partition + i % count, kinds.get(i / count)));
+    List<Long> ends = bounds.subList(2 * count, 3 * count);
+    List<Long> cuts =
+        switch (request.getAtCase()) {
+          case AT_NOT_SET -> ends;
+          case OFFSET -> ends.stream().map(end -> Math.min(end, request.getOffset())).toList();
+          case TIMESTAMP_MILLIS ->
+              offsets(count, i -> OffsetQuery.atTime(topic.name(), partition + i, request.getTimestampMillis()));
+          case RECORDS_BEFORE_END ->
+              offsets(count, i -> OffsetQuery.shift(topic.name(), partition + i, ends.get(i), -request.getRecordsBeforeEnd()));
+        };
+    return IntStream.range(0, count)
+        .mapToObj(i ->
             LookupCursor.Progress.newBuilder()
                 .setStart(bounds.get(i))
                 .setCut(cuts.get(i))
                 // A fast clock puts the cut before records with an earlier time.
                 .setOlder(request.hasTimestampMillis() ? ends.get(i) : cuts.get(i))
                 .setEnd(ends.get(i))
-                .build());
-      }
+                .setWritten(Math.min(bounds.get(count + i), request.hasOffset() ? request.getOffset() : Long.MAX_VALUE))
+                .build())
+        .toList();
+  }
+
+  /** Returns false if an open transaction still hides offsets that may change the answer. */
+  private boolean settle(LookupCursor.Builder cursor) {
+    long written = cursor.getProgress().getWritten();
+    Span hidden = new Span(cursor.getPartition(), cursor.getProgress().getEnd(), written);
+    if (hidden.length() == 0 || (!request.hasRecordsBeforeEnd() && lacksKey(hidden))) {
+      cursor.getProgressBuilder().clearWritten();
+      return true;
     }
-    return planned.remove();
+    while (true) {
+      LookupCursor.Progress now = plan(cursor.getPartition(), 1).getFirst();
+      if (now.getEnd() >= written) {
+        cursor.setProgress(now.toBuilder().clearWritten());
+        return true;
+      } else if (call.elapsedMillis() >= PartitionLookup.SEARCH_MILLIS_MAX) {
+        return false;
+      }
+      LockSupport.parkNanos(SETTLE_PAUSE_NANOS);
+    }
+  }
+
+  private boolean lacksKey(Span span) {
+    Predicate<LogRecord> hasKey = new TraceDecoding(call, topic).hasKey(request.getKey().toByteArray());
+    AtomicBoolean found = new AtomicBoolean();
+    var reader = new SpanReader(span, Long.MAX_VALUE, () -> call.elapsedMillis() < PartitionLookup.SEARCH_MILLIS_MAX, record -> {
+      found.set(hasKey.test(record));
+      return !found.get();
+    });
+    return call.read(topic, Isolation.READ_UNCOMMITTED, TraceSelectors.hint(request.getKey()), reader).rest().length() == 0 && !found.get();
+  }
+
+  private LookUpKeyResponse waiting(LookupCursor cursor) {
+    return unfinished(cursor).toBuilder()
+        .setOpenTransaction(call.await(OpenTransactionNames.of(call.sources().transactions(), call.context(), topic.name(), cursor.getPartition())))
+        .build();
   }
 
   private List<Long> offsets(int count, IntFunction<OffsetQuery> query) {
@@ -197,7 +227,7 @@ final class KeyLookup {
           cursor.getTopicId() == topic.topicId()
               && cursor.getPartition() >= first.getPartition()
               && cursor.getPartition() < partitionsEnd
-              && cursor.getProgress().getStart() >= 0,
+              && cursor.getProgress().getStart() >= 0 && cursor.getHitsList().stream().allMatch(hit -> topic.hasPartition(hit.getPartition())),
           "cursor",
           rule);
       return cursor;

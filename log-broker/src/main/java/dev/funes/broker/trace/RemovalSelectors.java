@@ -45,10 +45,6 @@ final class RemovalSelectors {
         request.hasFilter()
             ? _ -> true
             : TraceSelectors.of(call, asTrace(request), topic, partition);
-    if (request.hasMessageId()) {
-      byte[] id = request.getMessageIdBytes().toByteArray();
-      selected = selected.or(record -> Arrays.equals(id, PublisherIds.asSent(record.headers())));
-    }
     // An exchange's topic also has copies of the messages that it has routed.
     return request.hasExchange()
         ? selected.and(record -> !FoundRecord.wasRouted(record))

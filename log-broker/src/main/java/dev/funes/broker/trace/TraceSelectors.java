@@ -1,5 +1,8 @@
 package dev.funes.broker.trace;
 
+import java.util.Arrays;
+import dev.funes.record.PublisherIds;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -103,7 +106,8 @@ final class TraceSelectors {
   }
 
   private static Predicate<LogRecord> byId(String id, Topic topic, int partition) {
-    Predicate<LogRecord> stored = record -> MessageHeaders.messageId(record.headers()).equals(id);
+    byte[] bytes = id.getBytes(UTF_8);
+ Predicate<LogRecord> stored = record -> MessageHeaders.messageId(record.headers()).equals(id) || Arrays.equals(bytes, PublisherIds.asSent(record.headers()));
     return DerivedMessageIds.mayBeDerived(id)
         ? stored.or(record ->
             DerivedMessageIds.inTopic(topic.topicId(), partition, record.offset()).equals(id))

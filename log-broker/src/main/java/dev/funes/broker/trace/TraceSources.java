@@ -1,5 +1,6 @@
 package dev.funes.broker.trace;
 
+import dev.funes.broker.TransactionApi;
 import dev.funes.broker.Authorizer;
 import dev.funes.broker.CatalogApi;
 import dev.funes.broker.GroupApi;
@@ -12,7 +13,7 @@ import dev.funes.broker.routing.Routing;
 import dev.funes.broker.schema.RecordDecoders;
 
 /**
- * The parts of a node that a trace reads. The log, groups, offsets and schemas check permissions;
+ * The parts of a node that a trace reads. The log, groups, offsets, schemas and transactions check permissions;
  * the others do not.
  */
 public record TraceSources(
@@ -21,7 +22,7 @@ public record TraceSources(
     LogApi log,
     GroupApi groups,
     OffsetApi offsets,
-    SchemaApi schemas,
+    SchemaApi schemas, TransactionApi transactions,
     RecordDecoders decoders,
     CatalogApi catalog,
     QueueLookup queueLookup,

@@ -1,5 +1,7 @@
 package dev.funes.cli.access;
 
+import dev.funes.client.Role;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
 import dev.funes.cli.common.ExitCode;
@@ -27,6 +29,7 @@ final class RoleDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
+ @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "ROLE", description = "The role's name.")
   private String name;
@@ -38,6 +41,12 @@ final class RoleDeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (dryRun.isSet()) {
+      try (Admin admin = connection.admin()) {
+        Role role = admin.roles().describe(name);
+        return dryRun.report(format.value(), "delete role %s (rules: %d, members: %d)".formatted(name, role.rules().size(), role.members().size()));
+      }
+    }
     if (!yes) {
       DeletionPrompt.confirm(spec, "a role", name, "This deletes role '%s'.".formatted(name));
     }

@@ -1,5 +1,8 @@
 package dev.funes.cli.access;
 
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
 import dev.funes.cli.common.ExitCode;
@@ -35,6 +38,7 @@ final class UserDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
+ @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "USER", description = "The user's name.")
   private String name;
@@ -46,6 +50,15 @@ final class UserDeleteCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (dryRun.isSet()) {
+      try (Admin admin = connection.admin()) {
+        if (admin.security().listUsers().stream().noneMatch(user -> user.name().equals(name))) {
+          throw new CommandFailure(ExitCode.NOT_FOUND, "user '%s' does not exist".formatted(Terminal.printable(name)));
+        }
+        int rules = admin.security().listRules(AccessRuleFilter.ALL.withPrincipal(name)).size();
+        return dryRun.report(format.value(), "delete user %s, who has %s".formatted(name, NotePrinter.rules(rules)));
+      }
+    }
     if (!yes) {
       DeletionPrompt.confirm(
           spec, "a user", name, "This deletes user '%s' with its access rules.".formatted(name));

@@ -47,7 +47,7 @@ final class RestoredRecords {
           new TopicLoad(new MirrorTarget(connection.config().build(), admin), mirror, this::count);
       // After the trims to the start offsets, which the configs may forbid.
       if (!configs.isEmpty()) {
-        admin.alterTopicConfigs(mirror.topic(), configs, List.of());
+        admin.alterTopicConfigs(mirror.topic(), configs, List.of(), /* allowDataLoss= */ true);
       }
       for (PartitionId id : topic.partitions().toList()) {
         int number = id.partition();

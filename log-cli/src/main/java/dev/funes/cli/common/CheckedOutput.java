@@ -1,5 +1,8 @@
 package dev.funes.cli.common;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.util.concurrent.atomic.AtomicLong;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -19,6 +22,7 @@ public final class CheckedOutput extends OutputStream {
   private final String name;
   private final OutputStream out;
   private volatile @Nullable IOException failure;
+ private final AtomicLong written = new AtomicLong();
 
   CheckedOutput(String name, OutputStream out) {
     this.name = name;
@@ -51,14 +55,22 @@ public final class CheckedOutput extends OutputStream {
     }
   }
 
+  /** Returns what tells how much of this output its reader has taken. */
+  public OutputReader reader() throws IOException {
+    boolean isStandard = out instanceof FileOutputStream file && file.getFD().equals(FileDescriptor.out);
+    return new OutputReader(written::get, isStandard && StandardPipe.exists());
+  }
+
   @Override
   public void write(int b) throws IOException {
     attempt(() -> out.write(b));
+ written.incrementAndGet();
   }
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
     attempt(() -> out.write(bytes, from, length));
+ written.addAndGet(length);
   }
 
   @Override

@@ -109,8 +109,10 @@ public final class CommandFailures {
               INTERNAL ->
               ExitCode.FAILED;
         };
-    String hint =
-        switch (failure.isOutcomeUnknown() ? ErrorCode.UNKNOWN_OUTCOME : failure.code()) {
+    if (failure.code() == ErrorCode.TIMEOUT && failure.field().equals("transaction")) {
+      return new CommandFailure(exitCode, oneLine(failure) + "; wait longer with --timeout, or end it with 'funes transaction abort'", null, failure);
+    }
+    String hint = switch (failure.isOutcomeUnknown() ? ErrorCode.UNKNOWN_OUTCOME : failure.code()) {
           case UNREACHABLE -> CHECK_NODES;
           case UNKNOWN_OUTCOME -> "check whether the change was made before you repeat the command";
           case UNAUTHENTICATED ->
@@ -148,7 +150,7 @@ public final class CommandFailures {
       }
       partition = range.partition().topic() + ":" + range.partition().partition();
     }
-    return "'funes offsets reset GROUP --to start --topic %s' resets a group to the partition's oldest retained record"
+    return "read from 'start' for the records that are left; 'funes offsets reset GROUP --to start --topic %s' resets a group to the partition's oldest retained record"
         .formatted(partition);
   }
 

@@ -1,5 +1,8 @@
 package dev.funes.cli.common;
 
+import dev.funes.cli.format.Utf8Detector;
+import dev.funes.client.TopicInfo;
+import java.util.concurrent.ConcurrentHashMap;
 import dev.funes.cli.format.Decoding;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
@@ -33,10 +36,14 @@ public final class DecodeOption implements Decoding {
   @Option(
       names = "--decode",
       description =
-          "Convert keys and values to JSON with their schemas. A value that cannot be decoded stays unchanged, with a warning.")
+          "Convert keys and values to JSON with their schemas. Fail at one that cannot be decoded.")
   private boolean decode;
 
+  @Option(names = "--lenient", description = "With --decode, pass on what cannot be decoded unchanged, with a warning.")
+  private boolean lenient;
+
   private int warnings;
+  private final Map<String, TopicInfo> topics = new ConcurrentHashMap<>();
 
   /** Arrays are compared by identity, and an entry lasts as long as its record is in use. */
   @SuppressWarnings("ArrayAsKeyOfSetOrMap")
@@ -62,9 +69,15 @@ public final class DecodeOption implements Decoding {
     List<ConsumedRecord> decoded = new ArrayList<>();
     for (ConsumedRecord each : records) {
       LogRecord record = each.record();
+      Optional<ConvertedValue> key = keys.next();
       Optional<ConvertedValue> value = values.next();
-      // Keys get no warning, because binary numbers often look like frames.
-      value.map(ConvertedValue::problem).ifPresent(problem -> warn(each, problem));
+      // Without a subject, a key that looks like a frame is a binary number, and text is just text.
+      key.map(ConvertedValue::problem)
+          .filter(_ -> topic(admin, each).keySubject() != null)
+          .ifPresent(problem -> reject(each, "in the key: " + problem));
+      value.map(ConvertedValue::problem)
+          .filter(_ -> !isPlainText(each) || topic(admin, each).valueSubject() != null)
+          .ifPresent(problem -> reject(each, problem));
       decoded.add(
           new ConsumedRecord(
               each.topic(),
@@ -72,7 +85,7 @@ public final class DecodeOption implements Decoding {
               new LogRecord(
                   record.offset(),
                   record.timestampMillis(),
-                  orStored(keys.next(), record.key()),
+                  orStored(key, record.key()),
                   orStored(value, record.value()),
                   record.headers())));
     }
@@ -110,7 +123,20 @@ public final class DecodeOption implements Decoding {
         .iterator();
   }
 
-  private synchronized void warn(ConsumedRecord record, String problem) {
+  private TopicInfo topic(Admin admin, ConsumedRecord record) {
+    return topics.computeIfAbsent(record.topic(), admin::topic);
+  }
+
+  private static boolean isPlainText(ConsumedRecord record) {
+    return part(record, SchemaHeader.VALUE).filter(part -> !part.mayNameSchema() && Utf8Detector.isValid(part.bytes())).isPresent();
+  }
+
+  private synchronized void reject(ConsumedRecord record, String problem) {
+    if (!lenient) {
+      throw new CommandFailure(
+          ExitCode.FAILED,
+          "cannot decode offset %d of %s/%d: %s; --lenient passes such records on unchanged".formatted(record.offset(), record.topic(), record.partition(), Terminal.printable(problem)));
+    }
     if (warnings < WARNINGS_MAX) {
       warnings++;
       PrintWriter err = spec.commandLine().getErr();

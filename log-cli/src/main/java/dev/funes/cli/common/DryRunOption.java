@@ -1,5 +1,6 @@
 package dev.funes.cli.common;
 
+import java.io.PrintWriter;
 import dev.funes.client.Admin;
 import dev.funes.client.ProposedChange;
 import java.util.List;
@@ -7,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code --dry-run} of the commands whose change the broker can assess. */
+/** {@code --dry-run} of the commands that delete something, or may. */
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 public final class DryRunOption {
   @Spec(Spec.Target.MIXEE)
@@ -15,7 +16,7 @@ public final class DryRunOption {
 
   @Option(
       names = "--dry-run",
-      description = "Show what would be deleted and who is affected, and change nothing.")
+      description = "Show what the command would do, and change nothing.")
   private boolean dryRun;
 
   /**
@@ -52,6 +53,20 @@ public final class DryRunOption {
 
   public boolean isSet() {
     return dryRun;
+  }
+
+  /** Prints the output of a dry run, for a change that the broker does not assess, and returns the exit code. */
+  public int report(OutputFormat format, String change) {
+    PrintWriter out = spec.commandLine().getOut();
+    switch (format) {
+      case JSON -> JsonOut.print(out, json -> {
+        json.writeBooleanField("dryRun", true);
+        json.writeStringField("change", change);
+      });
+      case TABLE -> out.println("dry run: would " + Terminal.printable(change));
+    }
+    out.flush();
+    return ExitCode.OK;
   }
 
   private void print(Admin admin, ProposedChange change, OutputFormat format) {

@@ -1,5 +1,8 @@
 package dev.funes.cli.common;
 
+import dev.funes.cli.format.SizeFormat;
+import dev.funes.client.FilterCounts;
+import java.io.PrintWriter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cli.format.TypedBytes;
@@ -24,6 +27,8 @@ public final class FilterOptions {
   private @Nullable Choice choice;
 
   @Mixin private KeyFormatOption keyFormat = new KeyFormatOption();
+
+ private boolean hasReported;
 
   @SuppressWarnings("UnusedVariable") // picocli sets the fields
   private static final class Choice {
@@ -66,6 +71,18 @@ public final class FilterOptions {
           .ifPresent(form -> addAlternatives(form, alternatives));
     }
     return String.join(" || ", alternatives);
+  }
+
+  /** Says what {@code --filter} has left out, if nothing matched or it could not decide on some records. */
+  public void reportOnce(FilterCounts counts, long matched, PrintWriter err) {
+    boolean isSuspect = counts.missing() + counts.failed() > 0 || (matched == 0 && counts.records() > 0);
+    if (isSuspect && !hasReported && choice != null && choice.filter != null) {
+      hasReported = true;
+      err.println(
+          "--filter read %s records: %s lacked a field or header that it needs, and %s could not be evaluated"
+              .formatted(SizeFormat.count(counts.records()), SizeFormat.count(counts.missing()), SizeFormat.count(counts.failed())));
+      err.flush();
+    }
   }
 
   /**

@@ -28,7 +28,7 @@ public final class Terminal {
     return STDOUT;
   }
 
-  /** True if standard input and output are a terminal, which makes resets dry runs by default. */
+  /** True if standard input and output are a terminal, so that a person is at both ends. */
   public static boolean onBothEnds() {
     return STDIN && STDOUT;
   }

@@ -29,20 +29,22 @@ public final class TextOptions {
   private static final Pattern WIDE_LINES =
       Pattern.compile(WIDE_MARK + "|\\x00?([^\\x00-\\x08]\\x00){3}[^\\x00-\\x08]");
 
+  private static final Pattern DOCUMENT_START = Pattern.compile("\\s*+(\\{|\\[\\s*+\\{?|\\[\\s*+\\{.*,)\\s*+");
+  private static final String NOT_TEXT = "the input is not UTF-8 text; save it as UTF-8, or keep its bytes with --raw";
+
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
   @Option(
       names = "--raw",
       description =
-          "Read the input unchanged. By default, a byte order mark is removed, and UTF-16 is rejected.")
+          "Read the input unchanged. By default, a byte order mark and the CR that ends a line are removed, and lines must be UTF-8.")
   private boolean raw;
 
   @Option(
       names = "--crlf",
       description =
-          "Remove the carriage return from Windows (CR LF) line endings. By default, it is"
-              + " kept.")
+          "Also change Windows (CR LF) line endings within a value to LF.")
   private boolean crlf;
 
   /** Rejects options that contradict each other. */
@@ -62,14 +64,14 @@ public final class TextOptions {
     return crlf;
   }
 
-  /** Acts as {@code --crlf} does, unless {@code --raw} was given. */
-  public void removeCarriageReturns() {
-    crlf = !raw;
-  }
-
-  /** Reads the input as lines; the separator is null when lines have no key. */
-  public LineSource lines(InputStream in, byte @Nullable [] keySeparator) {
-    return new LineSource(in, keySeparator, rules());
+  /**
+   * Reads the input as lines.
+   *
+   * @param keySeparator null when lines have no key
+   * @param rejectsDocuments true if the user may not know that the input is split into lines
+   */
+  public LineSource lines(InputStream in, byte @Nullable [] keySeparator, boolean rejectsDocuments) {
+    return new LineSource(in, keySeparator, raw ? LineRules.RAW : new TextLineRules(rejectsDocuments));
   }
 
   /**
@@ -80,53 +82,33 @@ public final class TextOptions {
     if (!raw && bytes.length <= bytesMax) {
       bytes = Arrays.copyOfRange(bytes, markLength(bytes, bytes.length, WIDE_MARK), bytes.length);
     }
-    // In binary data, CR LF is not a line end and deserves no warning.
-    if (bytes.length > bytesMax || (!crlf && !Utf8Detector.isValid(bytes))) {
-      return bytes;
-    }
-    LineRules rules = rules();
-    ByteArrayOutputStream value = new ByteArrayOutputStream(bytes.length);
-    long line = 1;
-    for (int at = 0; at < bytes.length; at++) {
-      boolean endsLine = bytes[at] == '\r' && at + 1 < bytes.length && bytes[at + 1] == '\n';
-      if (!endsLine || rules.keepsCarriageReturn(line)) {
-        value.write(bytes[at]);
-      }
-      line += bytes[at] == '\n' ? 1 : 0;
-    }
-    return value.toByteArray();
-  }
-
-  private LineRules rules() {
-    return raw ? LineRules.RAW : new TextLineRules();
+    return bytes.length > bytesMax || !crlf ? bytes : new String(bytes, ISO_8859_1).replace("\r\n", "\n").getBytes(ISO_8859_1);
   }
 
   private static int markLength(byte[] bytes, int length, Pattern rejected)
       throws BadInputException {
     if (rejected.matcher(new String(bytes, 0, Math.min(length, 8), ISO_8859_1)).lookingAt()) {
       throw new BadInputException(
-          1, "the input is not UTF-8 text; save it as UTF-8, or keep its bytes with --raw");
+          1, NOT_TEXT);
     }
     return Utf8Text.markLength(bytes, 0, length);
   }
 
-  /** Applies {@code --crlf}, and warns once of each kind of bytes that may be a mistake. */
-  private final class TextLineRules implements LineRules {
-    private boolean warned;
-    private boolean warnedOfEncoding;
-
+  /** Rejects the input that would not give the records that its user sees in an editor. */
+  private record TextLineRules(boolean rejectsDocuments) implements LineRules {
     @Override
     public int markLength(byte[] bytes, int length) throws BadInputException {
       return TextOptions.markLength(bytes, length, WIDE_LINES);
     }
 
     @Override
-    public void read(InputRecord line) {
-      if (!warnedOfEncoding && !(isText(line.key()) && isText(line.value()))) {
-        warnedOfEncoding = true;
-        warn(
-            "line %d is not UTF-8 text, and keeps its bytes; use UTF-8 for text"
-                .formatted(line.lineNumber()));
+    public void read(InputRecord line) throws BadInputException {
+      byte[] value = line.value();
+      if (!isText(line.key()) || !isText(value)) {
+        throw new BadInputException(line.lineNumber(), NOT_TEXT);
+      }
+      if (rejectsDocuments && line.lineNumber() == 1 && line.key() == null && value != null && DOCUMENT_START.matcher(new String(value, ISO_8859_1)).matches()) {
+        throw new BadInputException(1, "the input looks like JSON on several lines; use -f objects for a record per object, or -f lines for one per line");
       }
     }
 
@@ -135,27 +117,13 @@ public final class TextOptions {
     }
 
     @Override
-    public boolean keepsCarriageReturn(long line) {
-      if (!crlf && !warned) {
-        warned = true;
-        warn(
-            "line "
-                + line
-                + " ends with CR LF, and the value keeps the carriage return; use --crlf to remove it");
-      }
-      return !crlf;
+    public boolean keepsCarriageReturn() {
+      return false;
     }
 
     @Override
-    public void foundOnlyCarriageReturns() {
-      warn(
-          "the input has carriage returns but no line feed, so it is one record; use tr '\\r' '\\n' to split it");
-    }
-
-    private void warn(String message) {
-      PrintWriter err = spec.commandLine().getErr();
-      err.println("warning: " + message + ", or --raw to silence this warning");
-      err.flush();
+    public void foundOnlyCarriageReturns() throws BadInputException {
+      throw new BadInputException(1, "the input has carriage returns but no line feed; split it with tr '\\r' '\\n', or keep it as one record with --raw");
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.cli.consume;
 
+import dev.funes.record.TimeWindow;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DecodeOption;
@@ -42,8 +43,7 @@ import picocli.CommandLine.Spec;
       "Print records from one or more topics.",
       "By default, start at the beginning and keep waiting for new records.",
       "With -g, join a consumer group, which divides the partitions among its members."
-          + " Reading resumes from the group's committed offsets. Offsets are committed only"
-          + " after the records are printed, so no record is skipped, but some may be"
+          + " Reading resumes from the group's committed offsets. An offset is committed only" + " after its record is printed and has left any pipe, so no record is skipped, but some may be"
           + " repeated after a crash."
     },
     footer = {
@@ -103,7 +103,7 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   @Option(
       names = {"-e", "--exit-at-end"},
-      description = "Exit at the end offsets that the partitions had when the command started.")
+      description = "Exit after the records that the partitions had when the command started.")
   private boolean exitAtEnd;
 
   @Option(
@@ -188,7 +188,7 @@ public final class ConsumeCommand implements Callable<Integer> {
           new ConsumerPositioner(consumer, admin, group != null, startPosition);
       consumer.filter(filter.expression(admin, chosen.partitionCounts().keySet()));
       WrittenOffsets written =
-          new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), positioner);
+          new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), positioner, streams.out().reader());
       StopCondition until = null;
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
@@ -208,12 +208,19 @@ public final class ConsumeCommand implements Callable<Integer> {
               written,
               until,
               count == null ? Long.MAX_VALUE : count,
+              // For a group, a time is only the position at which it starts.
+              group == null && startPosition instanceof PositionArgument.AtTime(long millis) ? TimeWindow.of(millis, null) : TimeWindow.ALL,
               records -> decode.apply(admin, records),
               recordFormat,
               new ByteSink(streams.out()),
               new ProgressLine(err));
       try (InterruptHandler interruption = InterruptHandler.listen(consumer::wakeup)) {
-        loop.run(interruption);
+        loop.run(interruption, connection.waiting(), () -> {
+          if (!exitAtEnd) {
+            filter.reportOnce(consumer.filterCounts(), loop.records(), err);
+          }
+        });
+        filter.reportOnce(consumer.filterCounts(), loop.records(), err);
         consumer.unsubscribe(); // Leave the group before the process can exit.
         if (interruption.isRequested()) {
           loop.printSummary(

@@ -1,5 +1,9 @@
 package dev.funes.cli.consume;
 
+import dev.funes.cli.common.OutputReader;
+import dev.funes.cli.common.WaitMessages;
+import java.util.ArrayList;
+import dev.funes.record.TimeWindow;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.InterruptHandler;
 import dev.funes.cli.common.ProgressLine;
@@ -16,7 +20,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls and prints records. With a consumer group, it flushes the output before it commits offsets.
+ * Polls and prints records. 
  */
 final class ConsumeLoop {
   private static final Duration POLL = Duration.ofMillis(500);
@@ -28,6 +32,7 @@ final class ConsumeLoop {
   private final WrittenOffsets written;
   private final StopCondition until;
   private final long countMax;
+ private final TimeWindow times;
   private final UnaryOperator<List<ConsumedRecord>> decoder;
   private final RecordFormat format;
   private final ByteSink out;
@@ -40,8 +45,7 @@ final class ConsumeLoop {
       Consumer consumer,
       WrittenOffsets written,
       @Nullable StopCondition until,
-      long countMax,
-      UnaryOperator<List<ConsumedRecord>> decoder,
+      long countMax, TimeWindow times, UnaryOperator<List<ConsumedRecord>> decoder,
       RecordFormat format,
       ByteSink out,
       ProgressLine progress) {
@@ -50,60 +54,78 @@ final class ConsumeLoop {
     this.until = until == null ? () -> false : until;
     this.exitsAtEnd = until != null;
     this.countMax = countMax;
+ this.times = times;
     this.decoder = decoder;
     this.format = format;
     this.out = out;
     this.progress = progress;
   }
 
-  /** Runs until the record limit, the stop condition, Ctrl-C or a closed output pipe. */
-  void run(InterruptHandler interruption) throws IOException {
+  /**
+   * Runs until the record limit, the stop condition, Ctrl-C or a closed output pipe.
+   *
+   * @param onIdle runs after each poll without records
+   */
+  void run(InterruptHandler interruption, WaitMessages waiting, Runnable onIdle) throws IOException {
     try {
       while (records < countMax && !until.isReached() && !interruption.isRequested()) {
         List<ConsumedRecord> polled = consumer.poll(exitsAtEnd ? POLL_AT_END : POLL);
         print(polled);
         if (polled.isEmpty()) {
           written.reachedPositions(until);
+          onIdle.run();
+          if (written.isReaderGone()) {
+            break;
+          }
         }
         written.commitWhenDue(polled.isEmpty());
+      }
+      if (records < countMax && until.isReached()) {
+        written.reachedPositions(until);
+      }
+      try (var _ = waiting.begin(OutputReader.AWAITED)) {
+        written.awaitReader(() -> !interruption.isRequested());
       }
     } catch (IOException e) {
       if (!CheckedOutput.isClosedPipe(e)) {
         throw e;
       }
-      // A closed pipe is not an error. Records that its reader may have missed stay uncommitted.
-      return;
-    }
-    if (records < countMax && until.isReached()) {
-      written.reachedPositions(until);
+      // A closed pipe is not an error. The records that its reader has left stay uncommitted.
     }
     written.commit();
   }
 
   private void print(List<ConsumedRecord> polled) throws IOException {
-    int wanted = 0;
-    // A poll returns records of one partition, so the wanted records are a prefix.
-    while (wanted < polled.size()
-        && wanted < countMax - records
-        && until.wants(polled.get(wanted))) {
-      wanted++;
+    List<ConsumedRecord> wanted = new ArrayList<>(polled.size());
+    for (ConsumedRecord each : polled) {
+      // A poll returns records of one partition, so none is wanted after the first that is not.
+      if (wanted.size() >= countMax - records || !until.wants(each)) {
+        break;
+      } else if (times.contains(each.record().timestampMillis())) {
+        wanted.add(each);
+      }
     }
     ConsumedRecord last = null;
-    for (ConsumedRecord consumed : decoder.apply(polled.subList(0, wanted))) {
+    for (ConsumedRecord consumed : decoder.apply(wanted)) {
       LogRecord record = consumed.record();
       format.write(consumed.topic(), consumed.partition(), record, out);
       records++;
       bytes += length(record.key()) + length(record.value());
-      last = consumed;
+      written.wrote(consumed, out.position());
+ last = consumed;
     }
     out.flush();
     if (last != null) {
-      written.wrote(last);
+      written.flushed(last);
     }
   }
 
   private static int length(byte @Nullable [] content) {
     return content == null ? 0 : content.length;
+  }
+
+  long records() {
+    return records;
   }
 
   /**

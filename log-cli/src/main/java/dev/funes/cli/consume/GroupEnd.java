@@ -37,10 +37,7 @@ final class GroupEnd implements StopCondition {
     this.consumer = consumer;
     this.admin = admin;
     this.group = group;
-    Map<TopicPartition, LogPosition> positions = new HashMap<>();
-    partitions.forEach(partition -> positions.put(partition, new LogPosition.End()));
-    Map<TopicPartition, ListedOffset> listed = admin.listOffsets(positions);
-    listed.forEach((partition, end) -> ends.put(partition, end.offset()));
+    ends.putAll(admin.end(Set.copyOf(partitions)).offsets());
   }
 
   @Override

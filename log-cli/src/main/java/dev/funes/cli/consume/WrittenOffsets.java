@@ -1,5 +1,12 @@
 package dev.funes.cli.consume;
 
+import java.util.ArrayDeque;
+import dev.funes.cli.common.OutputReader;
+import java.util.Set;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.function.BooleanSupplier;
+import java.util.Map;
 import dev.funes.client.CommitFencedException;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
@@ -16,8 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Tracks the printed offsets of each partition and commits them to the consumer group, including
- * before a partition is revoked.
+ * Tracks the printed offsets of each partition. It commits those that the reader of the output has taken to the consumer group, including before a partition is revoked.
  */
 final class WrittenOffsets implements RebalanceListener {
   private static final long COMMIT_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -26,8 +32,15 @@ final class WrittenOffsets implements RebalanceListener {
   private final boolean commits;
   private final boolean isFiltered;
   private final ConsumerPositioner positioner;
-  // The offset after the last record that was written out.
+  private final OutputReader reader;
+
+  /** A partition is read up to an offset once the output is taken up to a position. */
+  private record Mark(long outputPosition, TopicPartition partition, long offset) {}
+
+  private final Deque<Mark> untaken = new ArrayDeque<>();
+  // The offset after the last record that was written out, and after the last that was taken.
   private final SortedMap<TopicPartition, Long> next = new TreeMap<>();
+  private final Map<TopicPartition, Long> taken = new HashMap<>();
   private boolean uncommitted;
   private long lastCommitNanos = System.nanoTime();
 
@@ -35,17 +48,63 @@ final class WrittenOffsets implements RebalanceListener {
    * @param positioner positions assigned partitions that have no committed offset
    */
   WrittenOffsets(
-      Consumer consumer, boolean commits, boolean isFiltered, ConsumerPositioner positioner) {
+      Consumer consumer, boolean commits, boolean isFiltered, ConsumerPositioner positioner, OutputReader reader) {
+ this.reader = reader;
     this.isFiltered = isFiltered;
     this.consumer = consumer;
     this.commits = commits;
     this.positioner = positioner;
   }
 
-  /** Marks a record as printed. The output must be flushed before the next commit. */
-  void wrote(ConsumedRecord last) {
+  /** Notes a record that ends at this position of the output. */
+  void wrote(ConsumedRecord record, long outputPosition) {
+    if (commits) {
+      untaken.add(new Mark(outputPosition, record.topicPartition(), record.offset() + 1));
+    }
+  }
+
+  /** Notes the last record of a poll, once the output is flushed. */
+  void flushed(ConsumedRecord last) {
     next.put(last.topicPartition(), last.offset() + 1);
-    uncommitted = true;
+    collect();
+  }
+
+  /** True if records wait for a reader that is gone. */
+  boolean isReaderGone() {
+    collect();
+    return !untaken.isEmpty() && reader.isGone();
+  }
+
+  /** Waits until the reader has taken all records or is gone, and commits its progress meanwhile. */
+  void awaitReader(BooleanSupplier keepsWaiting) {
+    if (!untaken.isEmpty()) {
+      var _ = reader.await(untaken.getLast().outputPosition, () -> {
+        if (isCommitDue()) {
+          var _ = consumer.poll(Duration.ZERO); // A member that does not poll loses its partitions.
+          commitWhenDue(true);
+        }
+        return keepsWaiting.getAsBoolean();
+      });
+    }
+  }
+
+  private void collect() {
+    while (!untaken.isEmpty() && reader.hasTaken(untaken.getFirst().outputPosition)) {
+      Mark mark = untaken.removeFirst();
+      taken.put(mark.partition, mark.offset);
+      uncommitted = true;
+    }
+  }
+
+  private void reached(TopicPartition partition, long offset) {
+    next.put(partition, offset);
+    if (commits) {
+      untaken.add(new Mark(untaken.isEmpty() ? 0 : untaken.getLast().outputPosition, partition, offset));
+    }
+  }
+
+  private boolean isCommitDue() {
+    return System.nanoTime() - lastCommitNanos >= COMMIT_EVERY_NANOS;
   }
 
   SortedMap<TopicPartition, Long> offsets() {
@@ -62,15 +121,14 @@ final class WrittenOffsets implements RebalanceListener {
       long position = consumer.position(partition);
       Long before = next.get(partition);
       if (position <= until.end(partition) && (before == null ? isFiltered : before < position)) {
-        next.put(partition, position);
-        uncommitted = true;
+        reached(partition, position);
       }
     }
   }
 
   /** Commits if idle or if the interval has elapsed. After a timeout, a later call retries. */
   void commitWhenDue(boolean idle) {
-    if (idle || System.nanoTime() - lastCommitNanos >= COMMIT_EVERY_NANOS) {
+    if (idle || isCommitDue()) {
       try {
         commit();
       } catch (CommitFencedException e) {
@@ -86,9 +144,10 @@ final class WrittenOffsets implements RebalanceListener {
 
   void commit() {
     lastCommitNanos = System.nanoTime();
-    if (commits && uncommitted) {
-      uncommitted = false;
-      consumer.commit(next);
+    collect();
+ if (commits && uncommitted) {
+ uncommitted = false;
+ consumer.commit(taken);
     }
   }
 
@@ -99,7 +158,8 @@ final class WrittenOffsets implements RebalanceListener {
       // Commit the start position, so that new records are not skipped if the command exits before
       // it receives any.
       next.put(partition, of.position(partition));
-      uncommitted = true;
+ taken.put(partition, of.position(partition));
+ uncommitted = true;
     }
   }
 
@@ -109,12 +169,15 @@ final class WrittenOffsets implements RebalanceListener {
       commit();
     } catch (CommitFencedException e) {
       uncommitted = true; // The next owner rereads the uncommitted records.
-    }
-    next.keySet().removeAll(partitions);
+ }
+ onLost(of, partitions);
   }
 
   @Override
   public void onLost(Consumer of, Collection<TopicPartition> partitions) {
-    next.keySet().removeAll(partitions);
+    Set<TopicPartition> lost = Set.copyOf(partitions);
+    next.keySet().removeAll(lost);
+    taken.keySet().removeAll(lost);
+    untaken.removeIf(mark -> lost.contains(mark.partition));
   }
 }

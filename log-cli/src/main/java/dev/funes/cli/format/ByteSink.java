@@ -15,6 +15,7 @@ public final class ByteSink extends OutputStream {
   private final OutputStream out;
   private final byte[] buffer = new byte[BUFFER_BYTES];
   private int used;
+  private long drained;
 
   /** Writes to the given output, which {@link #close} does not close. */
   public ByteSink(OutputStream out) {
@@ -40,7 +41,8 @@ public final class ByteSink extends OutputStream {
       drain();
       if (length >= buffer.length) {
         out.write(bytes, from, length);
-        return;
+ drained += length;
+ return;
       }
     }
     System.arraycopy(bytes, from, buffer, used, length);
@@ -68,6 +70,11 @@ public final class ByteSink extends OutputStream {
     used += digits;
   }
 
+  /** The number of bytes written so far, including those that are not flushed. */
+  public long position() {
+    return drained + used;
+  }
+
   @Override
   public void flush() throws IOException {
     drain();
@@ -83,6 +90,7 @@ public final class ByteSink extends OutputStream {
     // Reset first, so that close() does not repeat a failed write, such as to a closed pipe.
     int length = used;
     used = 0;
-    out.write(buffer, 0, length);
+ drained += length;
+ out.write(buffer, 0, length);
   }
 }

@@ -27,4 +27,13 @@ public record InputRecord(
     Map<SchemaHeader, String> origins) {
   /** The time at which the record is sent. */
   public static final long NOW = -1;
+
+  /** A record that has only a value. */
+  public static InputRecord ofValue(long lineNumber, byte[] value) {
+    return new InputRecord(lineNumber, null, NOW, null, value, List.of(), false, Map.of());
+  }
+
+  public InputRecord withKey(byte[] other) {
+    return new InputRecord(lineNumber, partition, timestampMillis, other, value, headers, isStored, origins);
+  }
 }

@@ -1,5 +1,8 @@
 package dev.funes.cli.format;
 
+import dev.funes.schema.TimeText;
+import java.time.DateTimeException;
+import java.util.regex.Pattern;
 import static dev.funes.cli.format.JsonRecordFormat.BASE64_SUFFIX;
 
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -21,11 +24,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the output of {@code -f json}. All fields are optional. The command names the topic and
+ * Parses the output of {@code -f json}, also that of {@code funes sql}. All fields are optional. The command names the topic and
  * the log assigns the offset, so an offset only shows that the record was stored.
  */
 public final class JsonSource implements RecordSource {
-  private final InputStream in;
+  private static final Pattern ESCAPED_BYTE = Pattern.compile("(?<!\\\\)\\\\x[89A-F][0-9A-F]");
+
+ private final InputStream in;
 
   /** Opening it reads from the input, where a password may come first. */
   @SuppressWarnings("NullAway.Init") // the first call of next() sets it
@@ -44,12 +49,11 @@ public final class JsonSource implements RecordSource {
       if (json == null) {
         json = UserJson.open(in);
       }
-      JsonToken token = json.nextToken();
-      if (token == null) {
+      if (!JsonItems.next(json)) {
         return null;
       }
-      line = json.currentTokenLocation().getLineNr();
-      if (token != JsonToken.START_OBJECT) {
+      line = Math.max(line + 1, json.currentTokenLocation().getLineNr()); // It must identify the record.
+      if (json.currentToken() != JsonToken.START_OBJECT) {
         throw bad(UserJson.notAnObject(json, "fields such as key and value"));
       }
       return record();
@@ -68,6 +72,8 @@ public final class JsonSource implements RecordSource {
     List<Header> headers = List.of();
     boolean hasOffset = false;
     boolean decoded = false;
+ boolean isRow = false; // SQL prints decoded keys and values.
+ byte[] fields = null;
     Map<SchemaHeader, String> origins = new EnumMap<>(SchemaHeader.class);
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       String name = json.currentName();
@@ -82,18 +88,50 @@ public final class JsonSource implements RecordSource {
         case JsonRecordFormat.KEY_ORIGIN -> origins.put(SchemaHeader.KEY, object(name));
         case JsonRecordFormat.VALUE_ORIGIN -> origins.put(SchemaHeader.VALUE, object(name));
         case "partition" -> partition = partition();
-        case "timestamp" -> timestampMillis = timestamp();
+        case "timestamp" -> {
+          isRow |= json.currentToken() == JsonToken.VALUE_STRING;
+          timestampMillis = timestamp();
+        }
+        case "json" -> {
+          isRow = true;
+          fields = json.currentToken() == JsonToken.VALUE_NULL ? null : JsonItems.compact(json, line);
+        }
         case "key" -> key = text(name);
         case "key" + BASE64_SUFFIX -> key = binary(name);
         case "value" -> value = text(name);
         case "value" + BASE64_SUFFIX -> value = binary(name);
-        case "headers" -> headers = headers();
+        case "headers" -> {
+          isRow |= json.isExpectedStartObjectToken();
+          headers = json.isExpectedStartObjectToken() ? headersByName() : headers();
+        }
         case JsonRecordFormat.QUEUE_FIELD -> json.skipChildren();
-        default -> throw bad("unknown field \"" + name + "\"");
+        default -> throw bad("unknown field \"" + name + "\"; to write each object as a value, use -f objects");
       }
     }
-    return new InputRecord(
-        line, partition, timestampMillis, key, value, headers, hasOffset && !decoded, origins);
+    if (isRow) {
+      requireNotEscaped("key", key);
+      requireNotEscaped("value", value);
+      for (Header header : headers) {
+        requireNotEscaped("headers", header.value());
+      }
+    }
+    return new InputRecord(line, partition, timestampMillis, key, value == null ? fields : value, headers, hasOffset && !decoded && !isRow, origins);
+  }
+
+  /** SQL prints bytes that are not UTF-8 like the text that spells their escapes. */
+  private void requireNotEscaped(String name, byte @Nullable [] text) throws BadInputException {
+    if (text != null && ESCAPED_BYTE.matcher(new String(text, StandardCharsets.ISO_8859_1)).find()) {
+      throw bad("\"%s\" may be binary data that SQL has escaped; copy such records with 'funes consume -f json'".formatted(name));
+    }
+  }
+
+  private List<Header> headersByName() throws IOException {
+    List<Header> headers = new ArrayList<>();
+    for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+      json.nextToken();
+      headers.add(new Header(name, text(name)));
+    }
+    return List.copyOf(headers);
   }
 
   private String object(String name) throws IOException {
@@ -125,7 +163,14 @@ public final class JsonSource implements RecordSource {
     if (json.currentToken() == JsonToken.VALUE_NULL) {
       return InputRecord.NOW;
     }
-    return number("timestamp");
+    if (json.currentToken() != JsonToken.VALUE_STRING) {
+      return number("timestamp");
+    }
+    try {
+      return TimeText.instant(json.getText()).toEpochMilli();
+    } catch (DateTimeException | ArithmeticException _) {
+      throw bad("\"timestamp\" must be milliseconds since 1970, or a time such as 2026-01-31T12:00:00Z");
+    }
   }
 
   private boolean flag(String name) throws IOException {
@@ -181,6 +226,9 @@ public final class JsonSource implements RecordSource {
   }
 
   private List<Header> headers() throws IOException {
+ if (json.currentToken() == JsonToken.VALUE_NULL) {
+ return List.of();
+ }
     if (json.currentToken() != JsonToken.START_ARRAY) {
       throw bad("\"headers\" must be an array of objects with name and value");
     }

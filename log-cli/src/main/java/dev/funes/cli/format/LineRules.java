@@ -4,10 +4,10 @@ package dev.funes.cli.format;
 @FunctionalInterface
 public interface LineRules {
   /** Keeps every byte. */
-  LineRules RAW = _ -> true;
+  LineRules RAW = () -> true;
 
-  /** Called for each line that ends with CR LF; lines count from 1. */
-  boolean keepsCarriageReturn(long lineNumber);
+  /** Called for each line that ends with CR LF. */
+  boolean keepsCarriageReturn();
 
   /** Called with the first bytes of the input. Returns how many of them to skip. */
   default int markLength(byte[] bytes, int length) throws BadInputException {
@@ -15,8 +15,8 @@ public interface LineRules {
   }
 
   /** Called for each record. */
-  default void read(InputRecord line) {}
+  default void read(InputRecord line) throws BadInputException {}
 
   /** Called if the input has no line feed but a carriage return in its middle. */
-  default void foundOnlyCarriageReturns() {}
+  default void foundOnlyCarriageReturns() throws BadInputException {}
 }

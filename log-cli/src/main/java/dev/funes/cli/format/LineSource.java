@@ -1,5 +1,6 @@
 package dev.funes.cli.format;
 
+import com.fasterxml.jackson.core.JsonParser;
 import dev.funes.record.RecordBatch;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one record per line. The newline is removed and is optional on the last line. {@link
  * LineRules} decides whether to keep a carriage return before it. If a key separator is set, its
- * first occurrence splits the line into key and value; a line without it has no key.
+ * first occurrence splits the line into key and value; a line without it has no key. A JSON object at the start of the line is never split.
  */
 public final class LineSource implements RecordSource {
   /** The maximum batch size. A longer line can never be a valid record. */
@@ -50,7 +51,7 @@ public final class LineSource implements RecordSource {
         boolean dropsCr =
             newline > from
                 && buffer[newline - 1] == '\r'
-                && !rules.keepsCarriageReturn(lineNumber + 1);
+                && !rules.keepsCarriageReturn();
         InputRecord record = record(from, dropsCr ? newline - 1 : newline);
         from = newline + 1;
         return record;
@@ -104,7 +105,7 @@ public final class LineSource implements RecordSource {
     }
   }
 
-  private InputRecord record(int start, int end) {
+  private InputRecord record(int start, int end) throws BadInputException {
     InputRecord record = split(buffer, start, end, keySeparator, ++lineNumber);
     rules.read(record);
     return record;
@@ -116,7 +117,7 @@ public final class LineSource implements RecordSource {
     byte[] key = null;
     int valueStart = start;
     if (separator != null) {
-      int keyEnd = indexOf(separator, bytes, start, end);
+      int keyEnd = indexOf(separator, bytes, afterObject(bytes, start, end), end);
       if (keyEnd >= 0) {
         key = Arrays.copyOfRange(bytes, start, keyEnd);
         valueStart = keyEnd + separator.length;
@@ -125,6 +126,19 @@ public final class LineSource implements RecordSource {
     byte[] value = Arrays.copyOfRange(bytes, valueStart, end);
     return new InputRecord(
         lineNumber, null, InputRecord.NOW, key, value, List.of(), false, Map.of());
+  }
+
+  /** Returns where a JSON object at the start ends, or the start if there is none. */
+  private static int afterObject(byte[] bytes, int start, int end) {
+    if (start == end || bytes[start] != '{') {
+      return start;
+    }
+    try (JsonParser json = JsonStreams.FACTORY.createParser(bytes, start, end - start)) {
+      json.nextToken();
+      return start + (int) Math.max(0, json.skipChildren().currentLocation().getByteOffset());
+    } catch (IOException _) {
+      return start;
+    }
   }
 
   private static int indexOf(byte[] separator, byte[] bytes, int start, int end) {

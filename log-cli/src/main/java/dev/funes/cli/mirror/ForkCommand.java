@@ -1,5 +1,10 @@
 package dev.funes.cli.mirror;
 
+import dev.funes.client.Replay;
+import dev.funes.client.ReplayRange;
+import java.util.HashMap;
+import dev.funes.client.TopicPartition;
+import java.util.Map;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DataLossOption;
@@ -60,7 +65,7 @@ public final class ForkCommand implements Callable<Integer> {
       names = "--at",
       paramLabel = "POSITION",
       description =
-          "The first record to leave out: an offset, @timestamp, @-1h for an hour ago, -N for the last N records of each partition, or end (the default).")
+          "Copy the records before this position: an offset, @timestamp, @-1h for an hour ago, -N for all but the last N of each partition, or end (the default).")
   private String at = "end";
 
   @Mixin private ForkReaders readers;
@@ -73,12 +78,7 @@ public final class ForkCommand implements Callable<Integer> {
     var progress = new CopyProgressPrinter(spec.commandLine().getErr());
     try (Admin admin = connection.admin()) {
       TopicInfo original = TopicFinder.find(admin, source);
-      // Read first, so that records which arrive in between do not look held back.
-      Cut written = position instanceof PositionArgument.End ? writtenEnd() : null;
       Cut end = cut(admin, position);
-      if (written != null) {
-        noteOpenTransactions(written, end);
-      }
       var positions = readers.prepare(admin, source, target, end);
       MirrorInfo fork =
           new TopicFork(
@@ -100,47 +100,35 @@ public final class ForkCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private Cut writtenEnd() {
-    try (Admin admin =
-        Admin.open(connection.config().isolation(Isolation.READ_UNCOMMITTED).build())) {
-      return admin.cut(List.of(source), new LogPosition.End());
-    }
-  }
-
-  private void noteOpenTransactions(Cut written, Cut stable) {
-    written
-        .offsets()
-        .forEach((partition, end) -> {
-          if (stable.offset(partition) < end) {
-            spec.commandLine()
-                .getErr()
-                .println(
-                    "%s: the fork ends at an open transaction, and leaves out the offsets %d to %d"
-                        .formatted(partition, stable.offset(partition), end - 1));
-          }
-        });
-  }
-
   private Cut cut(Admin admin, PositionArgument position) {
     List<String> topic = List.of(source);
-    Cut end = admin.cut(topic, new LogPosition.End());
     return switch (position) {
-      case PositionArgument.End _ -> end;
+      case PositionArgument.End _ -> admin.cut(topic, new LogPosition.End());
       case PositionArgument.Start _ -> admin.cut(topic, new LogPosition.Start());
-      case PositionArgument.AtTime(long millis) ->
-          admin.cut(topic, new LogPosition.Timestamp(millis));
-      case PositionArgument.BeforeEnd(long count) -> admin.cutBefore(end, count);
+      case PositionArgument.AtTime(long millis) -> afterLateRecords(admin.cut(topic, new LogPosition.Timestamp(millis)));
+      case PositionArgument.BeforeEnd(long count) -> admin.cutBefore(admin.cut(topic, new LogPosition.End()), count);
       case PositionArgument.At offset -> {
-        long highest = Collections.max(end.offsets().values());
+        Cut cut = admin.cut(topic, new LogPosition.At(offset.offset()));
+        long highest = Collections.max(cut.offsets().values());
         if (offset.offset() > highest) {
           offset.requireNotATime(Clock.systemUTC());
           throw new CommandFailure(
               ExitCode.NOT_FOUND,
               "--at %s is beyond the end of topic %s, which is %d".formatted(at, source, highest));
         }
-        yield admin.cut(topic, new LogPosition.At(offset.offset()));
+        yield cut;
       }
     };
+  }
+
+  /** Moves a cut at a time behind the last older record of each partition. */
+  private Cut afterLateRecords(Cut atTime) {
+    Map<TopicPartition, Long> ends = new HashMap<>(atTime.offsets());
+    ReplayRange late = ReplayRange.between(Cut.of(ends), atTime).withOrder(ReplayRange.Order.BY_PARTITION);
+    try (Replay replay = Replay.open(connection.config().build(), late, connection.waiting())) {
+      replay.forEachRemaining(each -> ends.put(each.topicPartition(), each.offset() + 1));
+    }
+    return atTime.withOffsets(ends);
   }
 
   /**

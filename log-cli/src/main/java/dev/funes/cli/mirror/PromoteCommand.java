@@ -69,6 +69,11 @@ final class PromoteCommand implements Callable<Integer> {
               + " 1000000000, plus the lag, plus 100000 for each second since the last copy.")
   private @Nullable Long offsetGap;
 
+  @Option(names = "--without-schemas", description = "Promote records that look encoded with a schema that this cluster lacks.")
+  private boolean withoutSchemas;
+
+  private boolean checksFrames;
+
   @Override
   public Integer call() throws IOException {
     if (!force && !from.hasAddress()) {
@@ -95,7 +100,8 @@ final class PromoteCommand implements Callable<Integer> {
         promotion.force(mirrors, from.topics(), gap(mirrors, admin));
       } else {
         try (MirrorScope scope = from.open(connection, target)) {
-          promotion.promote(scope);
+          checksFrames = scope.registry() == null && !withoutSchemas;
+ promotion.promote(scope);
         }
       }
     } finally {
@@ -145,7 +151,10 @@ final class PromoteCommand implements Callable<Integer> {
     public void approve(List<MirrorInfo> mirrors) {
       progress.clear();
       List<String> topics = mirrors.stream().map(MirrorInfo::topic).toList();
-      Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
+      if (checksFrames) {
+ topics.forEach(new FramedRecords(connection.config().build(), admin)::requireDecodable);
+ }
+ Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
       dataLoss.check(impact, spec.commandLine().getErr());
     }
 

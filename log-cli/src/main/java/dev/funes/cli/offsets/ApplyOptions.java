@@ -13,13 +13,12 @@ public final class ApplyOptions {
   @Option(
       names = DRY_RUN,
       description =
-          "Show the changes without applying them. This is the default when standard input"
-              + " and output are both a terminal.")
+          "Show the changes without applying them. This is the default on a terminal.")
   private boolean dryRun;
 
   @Option(
       names = {YES, "-y"},
-      description = "Apply the changes. This is the default in scripts and pipes.")
+      description = "Apply the changes. Required in scripts.")
   private boolean yes;
 
   /** True if either option was given. */
@@ -28,13 +27,16 @@ public final class ApplyOptions {
   }
 
   public boolean isDryRun() {
-    return isDryRun(dryRun, yes, Terminal.onBothEnds());
+    return isDryRun(dryRun, yes, Terminal.onStandardInput());
   }
 
   static boolean isDryRun(boolean dryRun, boolean yes, boolean onTerminal) {
     if (dryRun && yes) {
       throw new CommandFailure(ExitCode.USAGE, YES + " and " + DRY_RUN + " are mutually exclusive");
     }
-    return dryRun || (onTerminal && !yes);
+    if (!dryRun && !yes && !onTerminal) {
+      throw new CommandFailure(ExitCode.USAGE, "moving offsets requires --yes when standard input is not a terminal; --dry-run shows the change");
+    }
+    return !yes;
   }
 }

@@ -18,6 +18,7 @@ final class AcknowledgementCounter {
   // All fields are guarded by this, but the sender reads firstFailure without the lock.
   private final long[] lastOffsets;
   private long records;
+ private long duplicates;
   private long bytes;
   private volatile @Nullable Failed firstFailure;
 
@@ -35,8 +36,11 @@ final class AcknowledgementCounter {
     if (position != null) {
       records++;
       bytes += recordBytes;
-      int partition = position.partition();
-      lastOffsets[partition] = Math.max(lastOffsets[partition], position.offset());
+      duplicates += position.isDuplicate() ? 1 : 0;
+ int partition = position.partition();
+      if (!position.isDuplicate()) {
+ lastOffsets[partition] = Math.max(lastOffsets[partition], position.offset());
+ }
     } else if (cause != null) {
       Failed before = firstFailure;
       if (before == null || precedes(lineNumber, cause, before)) {
@@ -51,7 +55,16 @@ final class AcknowledgementCounter {
 
   /** The count as a clause for an error message. */
   synchronized String written() {
-    return records == 1 ? "1 record was written" : records + " records were written";
+    long stored = records - duplicates;
+    return (stored == 1 ? "1 record was written" : stored + " records were written") + (duplicates == 0 ? "" : " (" + duplicates() + ")");
+  }
+
+  /** A clause about the acknowledged records that were not stored; empty if there are none. */
+  synchronized String duplicates() {
+    if (duplicates == 0) {
+      return "";
+    }
+    return duplicates == 1 ? "1 record was a duplicate, and was not stored again" : duplicates + " records were duplicates, and were not stored again";
   }
 
   /** Returns the total size of keys and values. */

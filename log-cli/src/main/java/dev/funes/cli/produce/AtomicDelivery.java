@@ -1,5 +1,6 @@
 package dev.funes.cli.produce;
 
+import java.util.OptionalLong;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ExitCode;
@@ -80,12 +81,11 @@ final class AtomicDelivery {
     if (!state.compareAndSet(State.READING, State.APPENDING)) {
       return done;
     }
-    RecordPosition first = append(new TopicPartition(template.topic().name(), partition), input);
+    List<RecordPosition> positions = append(new TopicPartition(template.topic().name(), partition), input);
     for (int i = 0; i < input.size(); i++) {
       InputRecord record = input.get(i);
       RecordPosition position =
-          new RecordPosition(
-              first.topic(), partition, first.offset() + i, record.timestampMillis());
+          positions.get(i);
       offsets.add(record.lineNumber(), CompletableFuture.completedFuture(position));
       done.completed(record.lineNumber(), RecordTemplate.bytes(record), position, null);
     }
@@ -147,14 +147,11 @@ final class AtomicDelivery {
     return partition == null ? "an unspecified partition" : "partition " + partition;
   }
 
-  private RecordPosition append(TopicPartition partition, List<InputRecord> input) {
+  private List<RecordPosition> append(TopicPartition partition, List<InputRecord> input) {
     List<ProducerRecord> records =
         input.stream().map(record -> template.recordToSend(record, partition.partition())).toList();
     try {
-      return (expectedOffset == null
-              ? producer.appendAtomically(partition, records)
-              : producer.appendAt(partition, expectedOffset, records))
-          .join();
+      return producer.appendBatch(partition, expectedOffset == null ? OptionalLong.empty() : OptionalLong.of(expectedOffset), records).join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof FunesException failure
           && failure.code() == ErrorCode.OFFSET_CONFLICT) {

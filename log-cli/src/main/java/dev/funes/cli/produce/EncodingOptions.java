@@ -16,11 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options that say how {@code produce} treats a topic with a schema. */
-@SuppressWarnings("NullAway.Init") // picocli sets the fields before the command is called
 final class EncodingOptions {
-  @Spec(Spec.Target.MIXEE)
-  private CommandSpec spec;
-
   @Option(
       names = "--no-encode",
       description =
@@ -63,7 +59,7 @@ final class EncodingOptions {
                         .schemas()
                         .encodeParts(name, SchemaHeader.VALUE, type, documents, origins));
     if (valueEncoder != null && mode != null) {
-      input.readDocuments();
+      
       valueEncoder = isNeeded(valueEncoder, mode) ? valueEncoder : null;
     }
     PartEncoder keyEncoder =
@@ -80,8 +76,7 @@ final class EncodingOptions {
             record -> input.isBlankLine(record, values),
             mode,
             keyEncoder,
-            valueEncoder,
-            spec.commandLine().getErr());
+            valueEncoder);
   }
 
   /** Fails before any input is read if values cannot be encoded. */

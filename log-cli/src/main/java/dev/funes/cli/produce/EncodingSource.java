@@ -29,26 +29,15 @@ import org.jspecify.annotations.Nullable;
  * Converts the keys and values of a source to a topic's schemas. It returns the records before the
  * first one that does not match, and then fails. One thread calls it.
  *
- * <p>A topic that does not validate may have scripts that write bytes. So a value that is framed or
- * is not JSON stays unchanged there, together with its key. A copy of a stored record keeps its
- * bytes, except for a value that the topic would reject.
+ * <p>A key or value that names its schema is already encoded, and stays unchanged. Anything else is encoded or rejected.
  */
 final class EncodingSource implements RecordSource {
-  private static final Pattern JSON_START = Pattern.compile("[\\s\\uFEFF]*+(\\{|\\[\\s*+(\\{|$))");
-
-  private static final int GUESSES_SHOWN_MAX = 10;
-
   private final ReadAhead input;
   private final Predicate<InputRecord> blank;
   private final @Nullable SchemaMode mode;
   private final @Nullable PartEncoder keys;
   private final @Nullable PartEncoder values;
-  private final PrintWriter err;
-  private final Set<String> warnedParts = new HashSet<>();
   private Iterator<InputRecord> records = List.<InputRecord>of().iterator();
-  private boolean skipsBlankLines;
-  private int guesses;
-
   /**
    * The mode is null if the topic does not validate, and an encoder if its part stays unchanged.
    */
@@ -57,15 +46,14 @@ final class EncodingSource implements RecordSource {
       Predicate<InputRecord> blank,
       @Nullable SchemaMode mode,
       @Nullable PartEncoder keys,
-      @Nullable PartEncoder values,
-      PrintWriter err) {
+      @Nullable PartEncoder values) {
     this.input = ReadAhead.start(source);
     this.blank = blank;
     this.mode = mode;
     this.keys = keys;
     this.values = values;
-    this.err = err;
-    this.skipsBlankLines = mode != null;
+    
+    
   }
 
   @Override
@@ -74,7 +62,7 @@ final class EncodingSource implements RecordSource {
       InputRecord record = records.next();
       Result key = keys != null && encodesKey(record) ? keys.next() : null;
       Result value = values != null && encodesValue(record) ? values.next() : null;
-      if (!skipsBlankLines || !blank.test(record)) {
+      if (values == null || !blank.test(record)) {
         return convert(record, key, value);
       }
     }
@@ -95,77 +83,44 @@ final class EncodingSource implements RecordSource {
 
   private InputRecord convert(InputRecord record, @Nullable Result key, @Nullable Result value)
       throws BadInputException {
-    if (isCopyWithHeader(record)) {
-      return record;
-    }
-    if (record.isStored() && isText(record.key())) {
-      warn("key", keys, record);
-    }
     byte[] given = record.value();
     EncodedPart encoded = value == null ? null : value.part();
     EncodedPart encodedKey = key == null ? null : key.part();
-    if (given != null && encoded == null) {
-      if (value != null
-          && (mode != null || JSON_START.matcher(new String(given, UTF_8)).lookingAt())) {
-        throw new BadInputException(
-            record.lineNumber(), "the value " + value.problem() + advice(given));
-      }
-      if (values != null || SchemaFrame.isIn(given)) {
-        warn("value", SchemaFrame.isIn(given) ? null : values, record);
-        warn("key", key == null ? null : keys, record);
-        return record;
-      }
+    if (values != null && given != null && encoded == null && (value != null || !isEncoded(SchemaHeader.VALUE, record))) {
+      throw new BadInputException(record.lineNumber(), "the value " + problem(value, values, record) + advice(given));
     }
-    if (key != null && encodedKey == null) {
-      throw new BadInputException(
-          record.lineNumber(),
-          "the key " + key.problem() + " (to write it unchanged, use --no-encode-key)");
+    if (keys != null && record.key() != null && encodedKey == null && !isEncoded(SchemaHeader.KEY, record)) {
+      throw new BadInputException(record.lineNumber(), "the key " + problem(key, keys, record) + " (to write it unchanged, use --no-encode-key)");
     }
-    skipsBlankLines |= encoded != null;
-    List<Header> headers = apply(SchemaHeader.KEY, key, record, record.headers());
+    List<Header> headers = encodedKey == null ? record.headers() : SchemaHeader.KEY.update(record.headers(), encodedKey);
     return new InputRecord(
         record.lineNumber(),
         record.partition(),
         record.timestampMillis(),
         encodedKey == null ? record.key() : encodedKey.bytes(),
         encoded == null ? given : encoded.bytes(),
-        apply(SchemaHeader.VALUE, value, record, headers),
+        encoded == null ? headers : SchemaHeader.VALUE.update(headers, encoded),
         record.isStored(),
         Map.of());
   }
 
-  /** Prints the warning of a result, and returns the headers that its record needs. */
-  private List<Header> apply(
-      SchemaHeader which, @Nullable Result result, InputRecord record, List<Header> headers) {
-    if (result == null || result.part() == null) {
-      return headers;
+  /** The result is null if the part was not sent for encoding. */
+  private static String problem(@Nullable Result result, PartEncoder encoder, InputRecord record) {
+    if (result != null) {
+      return result.problem();
     }
-    if (!result.warning().isEmpty() && guesses < GUESSES_SHOWN_MAX) {
-      guesses++;
-      err.println(
-          "warning: the %s of record %d: %s%s"
-              .formatted(
-                  which.name().toLowerCase(Locale.ROOT),
-                  record.lineNumber(),
-                  result.warning(),
-                  guesses == GUESSES_SHOWN_MAX ? "; further warnings are omitted" : ""));
-      err.flush();
-    }
-    return which.update(headers, result.part());
+    return (record.isStored() ? "is a copy that is not encoded with subject " : "is neither text nor encoded with subject ") + encoder.subject();
+  }
+
+  /** Only in a stored record is a header known to describe the bytes beside it. */
+  private static boolean isEncoded(SchemaHeader which, InputRecord record) {
+    EncodedPart part = which.part(which == SchemaHeader.KEY ? record.key() : record.value(), record.isStored() ? record.headers() : List.of());
+    return part != null && part.mayNameSchema();
   }
 
   private static boolean isCopyWithHeader(InputRecord record) {
     EncodedPart value = SchemaHeader.VALUE.part(record.value(), record.headers());
     return record.isStored() && value != null && value.hasHeader();
-  }
-
-  private void warn(String part, @Nullable PartEncoder unused, InputRecord record) {
-    if (unused != null && warnedParts.add(part)) {
-      err.println(
-          "warning: the %s of record %d is written unchanged, not encoded with subject %s; use --no-encode to silence this warning"
-              .formatted(part, record.lineNumber(), unused.subject()));
-      err.flush();
-    }
   }
 
   private static boolean encodesKey(InputRecord record) {
@@ -190,10 +145,10 @@ final class EncodingSource implements RecordSource {
   private String advice(byte[] document) {
     String text = new String(document, UTF_8).strip();
     if (text.equals("{") || (text.startsWith("<?xml") && text.endsWith("?>"))) {
-      return " (for one document on several lines, use --whole)";
+      return " (for JSON on several lines, use -f objects; for one document, --whole)";
     }
     if (text.equals("[") || text.startsWith("[{")) {
-      return " (to write each item of an array as a record, convert it with jq -c '.[]')";
+      return " (to write each item of an array as a record, use -f objects)";
     }
     if (mode == null) {
       return " (to write it unchanged, use --no-encode)";

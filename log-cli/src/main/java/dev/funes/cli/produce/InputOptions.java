@@ -1,5 +1,7 @@
 package dev.funes.cli.produce;
 
+import java.util.function.Supplier;
+import dev.funes.schema.ValueType;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.InputFiles;
 import dev.funes.cli.common.Terminal;
@@ -26,8 +28,7 @@ import picocli.CommandLine.Spec;
 final class InputOptions {
   /** How the input is to be read. */
   enum InputFormat {
-    LINES,
-    JSON;
+    LINES, CSV, TSV, OBJECTS, JSON;
 
     @Override
     public String toString() {
@@ -59,11 +60,24 @@ final class InputOptions {
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
-      defaultValue = "lines",
       description =
-          "Input format: lines, or json for the output of 'consume -f json', including"
-              + " partitions and timestamps. Default: ${DEFAULT-VALUE}.")
-  private InputFormat format;
+          "Input format: lines; csv or tsv with a header; objects, for JSON objects or an array of them; or json,"
+              + " for the records that 'consume -f json' prints. Default: csv, tsv or objects for a file named .csv, .tsv or .json, or else lines.")
+  private @Nullable InputFormat givenFormat;
+
+  @Option(
+      names = "--delimiter",
+      paramLabel = "CHAR",
+      description = "The character between the columns of CSV, such as ';'.")
+  private @Nullable Character delimiter;
+
+  @Option(
+      names = "--key-field",
+      paramLabel = "FIELD",
+      description = "Take each key from this column or JSON field, such as id or customer.id.")
+  private @Nullable String keyField;
+
+  private Supplier<List<ValueType>> valueTypes = List::of;
 
   @Option(
       names = {"-k", "--key"},
@@ -83,7 +97,8 @@ final class InputOptions {
   /** Validates the options and opens the input: the VALUE arguments, if there are any. */
   RecordSource open(List<String> values, InputStream standardInput) throws IOException {
     check(values);
-    RecordSource source = source(values, standardInput);
+    RecordSource read = source(values, standardInput);
+ RecordSource source = keyField == null ? read : new KeyFieldSource(read, keyField, record -> isBlankLine(record, values));
     return key == null && !tombstone
         ? source
         : new KeyedSource(source, key == null ? null : TypedBytes.encode(key), tombstone);
@@ -91,18 +106,28 @@ final class InputOptions {
 
   private void check(List<String> values) {
     text.check();
-    boolean json = format == InputFormat.JSON;
+    boolean isLines = format() == InputFormat.LINES;
+    String name = "-f " + format();
     reject(!values.isEmpty() && file != null, "use VALUE arguments or --file, not both");
-    reject(
-        json && keySeparator != null,
-        "-K cannot be used with -f json; set the key field of each JSON record");
-    reject(
-        json && text.isRaw(), "--raw cannot be used with -f json; put binary data in value_base64");
-    reject(
-        whole && !values.isEmpty(), "--whole reads standard input or --file, not VALUE arguments");
-    reject(
-        whole && (json || keySeparator != null || text.isCrlf()),
-        "--whole cannot be used with -K, -f json or --crlf; use -k to set the key");
+    reject(!isLines && keySeparator != null, "-K cannot be used with " + name + "; use --key-field");
+    reject(!isLines && text.isRaw(), "--raw cannot be used with " + name + "; with -f json, put binary data in value_base64");
+    reject(keyField != null && (key != null || keySeparator != null), "--key-field cannot be used with -k or -K");
+    reject(delimiter != null && format() != InputFormat.CSV, "--delimiter requires -f csv");
+    reject(whole && !values.isEmpty(), "--whole reads standard input or --file, not VALUE arguments");
+    reject(whole && (!isLines || keySeparator != null || text.isCrlf()), "--whole cannot be used with -K, -f or --crlf; use -k to set the key");
+  }
+
+  private InputFormat format() {
+    if (givenFormat != null) {
+      return givenFormat;
+    }
+    String name = file == null || whole || keySeparator != null || text.isRaw() ? "" : file.toLowerCase(Locale.ROOT);
+    return switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
+      case ".csv" -> InputFormat.CSV;
+      case ".tsv" -> InputFormat.TSV;
+      case ".json" -> InputFormat.OBJECTS;
+      default -> InputFormat.LINES;
+    };
   }
 
   private void reject(boolean condition, String message) {
@@ -114,24 +139,25 @@ final class InputOptions {
   private RecordSource source(List<String> values, InputStream standardInput) throws IOException {
     byte[] separator = keySeparator == null ? null : ByteEscapes.parse(keySeparator);
     reject(separator != null && separator.length == 0, "-K: the key separator is empty");
-    if (!values.isEmpty()) {
-      return switch (format) {
-        case LINES -> new ValueSource(values, separator);
-        case JSON ->
-            new JsonSource(new ByteArrayInputStream(TypedBytes.encode(String.join("\n", values))));
-      };
+    if (!values.isEmpty() && format() == InputFormat.LINES) {
+      return new ValueSource(values, separator);
     }
     InputStream in =
-        file == null || file.equals("-") ? standardInput : InputFiles.open(TypedBytes.path(file));
-    return switch (format) {
-      case LINES -> whole ? new SingleRecordSource(in) : text.lines(in, separator);
+        !values.isEmpty()
+            ? new ByteArrayInputStream(TypedBytes.encode(String.join("\n", values)))
+            : file == null || file.equals("-") ? standardInput : InputFiles.open(TypedBytes.path(file));
+    return switch (format()) {
+      case LINES -> whole ? new SingleRecordSource(in) : text.lines(in, separator, givenFormat == null);
+      case CSV -> new CsvSource(in, delimiter == null ? ',' : delimiter, () -> valueTypes.get());
+      case TSV -> new CsvSource(in, '\t', () -> valueTypes.get());
+      case OBJECTS -> new ObjectSource(in);
       case JSON -> new JsonSource(in);
     };
   }
 
-  /** Call before the first read if each value is a JSON or XML document. */
-  void readDocuments() {
-    text.removeCarriageReturns();
+  /** Call before the first read, with the types of the topic's schema, newest first. */
+  void readCellsAs(Supplier<List<ValueType>> types) {
+    valueTypes = types;
   }
 
   /** True if the record came from a line with nothing but white space. */
@@ -140,7 +166,7 @@ final class InputOptions {
     if (value == null
         || !values.isEmpty()
         || whole
-        || format != InputFormat.LINES
+        || format() != InputFormat.LINES
         || (keySeparator != null && record.key() != null)) {
       return false;
     }
@@ -156,18 +182,18 @@ final class InputOptions {
     return text.isRaw();
   }
 
-  /** The value of {@code --file}, or null. */
-  @Nullable String file() {
-    return file;
+  /** The value of {@code --file} if each of its lines is a record, or null. */
+  @Nullable String fileOfLines() {
+    return format() == InputFormat.LINES || format() == InputFormat.JSON ? file : null;
   }
 
   /** What messages call one item of the input. */
   String unit(List<String> values) {
-    return values.isEmpty() && !whole ? "line" : "value";
+    return format() == InputFormat.OBJECTS ? "object" : values.isEmpty() && !whole ? "line" : "value";
   }
 
   /** True if a person types the records, one per line. */
   boolean isTypedLines(List<String> values) {
-    return values.isEmpty() && file == null && !whole && Terminal.onStandardInput();
+    return values.isEmpty() && file == null && !whole && format() == InputFormat.LINES && Terminal.onStandardInput();
   }
 }

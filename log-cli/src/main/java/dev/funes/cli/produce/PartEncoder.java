@@ -24,7 +24,7 @@ final class PartEncoder {
    * @param part null if the document was not encoded
    * @param problem completes a sentence about the document
    */
-  record Result(@Nullable EncodedPart part, String problem, String warning) {}
+  record Result(@Nullable EncodedPart part, String problem) {}
 
   private final String subject;
   private final BiFunction<List<byte[]>, List<String>, List<ConvertedValue>> request;
@@ -71,13 +71,12 @@ final class PartEncoder {
   /** Returns the result for the next document of the last batch. */
   Result next() {
     if (denial != null) {
-      return new Result(null, denial, "");
+      return new Result(null, denial);
     }
     ConvertedValue result = results.next();
     String problem = result.problem();
     return new Result(
         result.part(),
-        problem == null ? "" : "does not match the topic's schema: " + Terminal.printable(problem),
-        Terminal.printable(result.warning()));
+        problem == null ? "" : "does not match the topic's schema: " + Terminal.printable(problem));
   }
 }

@@ -1,5 +1,6 @@
 package dev.funes.cli.produce;
 
+import dev.funes.cli.common.SubjectTypes;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Spec;
     name = "produce",
     description = {
       "Write records to a topic.",
-      "Writes one record per VALUE argument, or one per line of standard input or a file.",
+      "Writes one record per VALUE argument, or per line, CSV row or JSON object of standard input or a file.",
       "JSON values are encoded with the topic's schema or the subject TOPIC-value, and their keys with TOPIC-key.",
       "The command succeeds when a majority of replicas have fsynced every record. On"
           + " failure, it reports the first line that failed. On Ctrl-C, it sends the records"
@@ -50,7 +51,8 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes produce greetings hello 'hello again'",
       "  printf 'anna:1\\nbert:2\\n' | funes produce visits -K :",
-      "  funes produce events --file events.tsv -K '\\t' --compression zstd",
+      "  funes produce orders --file orders.csv --key-field id",
+      "  curl -s $URL | funes produce orders -f objects        # a JSON array",
       "  funes produce images -k logo --whole --file logo.png  # one binary record",
       "  funes produce users -k anna -Z ''                     # a tombstone",
       "  funes produce orders -H source=shop -H version=2 '{\"total\": 12}'",
@@ -160,7 +162,7 @@ public final class ProduceCommand implements Callable<Integer> {
       if (partition != null) {
         TopicFinder.requirePartition(topic, info.partitionCount(), partition);
       }
-      checkDeduplication(admin);
+      
       if (input.isTypedLines(values)) {
         printMessage("enter one record per line; press Ctrl-D to finish");
       }
@@ -174,8 +176,9 @@ public final class ProduceCommand implements Callable<Integer> {
               // Only a quota can keep the buffer full for longer than the delivery timeout.
               .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
               .build();
-      ProduceReport report = new ProduceReport(topic, input.file(), spec.commandLine().getErr());
-      try (RecordSource source = encoding.apply(read, input, values, info, admin)) {
+      ProduceReport report = new ProduceReport(topic, input.fileOfLines(), input.unit(values), spec.commandLine().getErr());
+      input.readCellsAs(() -> SubjectTypes.read(admin.schemas(), info.valueSubject()).versions());
+ try (RecordSource source = encoding.apply(read, input, values, info, admin)) {
         return write(config, source, template, report);
       }
     }
@@ -298,16 +301,6 @@ public final class ProduceCommand implements Callable<Integer> {
       streams.out().check();
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, e.getMessage() + "; " + written, null, e);
-    }
-  }
-
-  private void checkDeduplication(Admin admin) {
-    // An atomic append returns only its first position, and duplicates take no offsets.
-    boolean reportsBatch = reportFormat != null && (atomic || expectedOffset != null);
-    if (reportsBatch && !Objects.equals(admin.describeTopic(topic).deduplication().millis(), 0L)) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "--report cannot be combined with --atomic or --expect-offset on a topic that deduplicates; use --transaction");
     }
   }
 

@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class ProduceReport {
   private final String topic;
   private final @Nullable String file;
+ private final String unit;
   private final PrintWriter err;
   private final ProgressLine progress;
 
-  /** A report on standard error; the file is null when standard input is read. */
-  ProduceReport(String topic, @Nullable String file, PrintWriter err) {
+  /** A report on standard error; the file is null unless its lines can be read from any one on. */
+  ProduceReport(String topic, @Nullable String file, String unit, PrintWriter err) {
+ this.unit = unit;
     this.topic = topic;
     this.file = file;
     this.err = err;
@@ -35,8 +37,9 @@ final class ProduceReport {
       printMessage(
           progress.describe(done.records(), done.bytes()) + " acknowledged by the cluster");
       printUnacknowledged(done, sentRecords);
-    }
-  }
+ }
+ printDuplicates(done);
+ }
 
   /** Prints the summary after Ctrl-C, even without a terminal. */
   void interrupted(AcknowledgementCounter done, long sentRecords, long lastLine) {
@@ -55,7 +58,7 @@ final class ProduceReport {
     String input = file == null || file.equals("-") ? "" : " " + Hints.quoted(file);
     printMessage(
         input.isEmpty()
-            ? "to resume, start at line " + nextLine + " of the input"
+            ? "to resume, start at " + unit + " " + nextLine + " of the input"
             : "to resume: tail -n +" + nextLine + input + " | funes produce " + topic + " ...");
   }
 
@@ -70,8 +73,9 @@ final class ProduceReport {
     progress.clear();
     if (interrupted || Terminal.onStandardError()) {
       printMessage(progress.describe(done.records(), done.bytes()) + " committed");
-    }
-  }
+ }
+ printDuplicates(done);
+ }
 
   void aborted() {
     progress.clear();
@@ -87,6 +91,12 @@ final class ProduceReport {
 
   void clear() {
     progress.clear();
+  }
+
+  private void printDuplicates(AcknowledgementCounter done) {
+    if (!done.duplicates().isEmpty()) {
+      printMessage(done.duplicates());
+    }
   }
 
   private void printUnacknowledged(AcknowledgementCounter done, long sentRecords) {

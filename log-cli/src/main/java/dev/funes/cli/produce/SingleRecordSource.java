@@ -30,7 +30,7 @@ final class SingleRecordSource implements RecordSource {
       throw new BadInputException(
           1, "the input exceeds the limit of " + LineSource.LINE_BYTES_MAX + " bytes");
     }
-    return new InputRecord(1, null, InputRecord.NOW, null, value, List.of(), false, Map.of());
+    return InputRecord.ofValue(1, value);
   }
 
   @Override

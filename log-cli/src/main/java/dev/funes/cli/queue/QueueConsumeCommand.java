@@ -1,5 +1,7 @@
 package dev.funes.cli.queue;
 
+import dev.funes.cli.common.OutputReader;
+import java.util.function.BooleanSupplier;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.CommandFailures;
@@ -40,7 +42,7 @@ import picocli.CommandLine.Spec;
     name = "consume",
     description = {
       "Take records from a queue, and print them or run a command for each.",
-      "A record is acknowledged after it was written to standard output, or after the command exited with code 0. Leases are extended until then."
+      "A record is acknowledged after it was printed and has left any pipe, or after the command exited with code 0. Leases are extended until then."
     },
     footer = {
       "%nThe command runs in 'sh -c' with the record's value on standard input, and with",
@@ -163,8 +165,8 @@ final class QueueConsumeCommand implements Callable<Integer> {
             .toList();
     try {
       return admin == null ? stored : decode.apply(admin, stored);
-    } catch (FunesException e) {
-      release(records);
+    } catch (FunesException | CommandFailure e) {
+ release(records);
       throw e;
     }
   }
@@ -245,8 +247,10 @@ final class QueueConsumeCommand implements Callable<Integer> {
       Function<List<QueueRecord>, List<ConsumedRecord>> decoder)
       throws IOException {
     ByteSink out = new ByteSink(streams.out());
-    while (intake.isOpen()) {
-      List<QueueRecord> records = intake.next(PRINT_PREFETCH);
+    OutputReader reader = streams.out().reader();
+ while (intake.isOpen()) {
+ List<QueueRecord> records = intake.next(PRINT_PREFETCH);
+ long[] ends = new long[records.size()];
       List<ConsumedRecord> decoded = decoder.apply(records);
       try {
         for (int i = 0; i < records.size(); i++) {
@@ -261,16 +265,33 @@ final class QueueConsumeCommand implements Callable<Integer> {
                 more -> QueueJson.writeDelivery(name, record, more));
           } else {
             recordFormat.write(record.topic(), record.partition(), content, out);
-          }
-        }
-        out.flush();
+ }
+ ends[i] = out.position();
+ }
+ out.flush();
       } catch (IOException e) {
         release(records);
         throw e;
       }
-      records.forEach(record -> {
-        var _ = record.ack();
-      });
+      int taken = ackTaken(records, ends, reader, intake);
+      if (taken < records.size()) {
+        release(records.subList(taken, records.size()));
+        return;
+      }
     }
+  }
+
+  /** Acknowledges each record once the reader has its end, and returns how many those are. */
+  private int ackTaken(List<QueueRecord> records, long[] ends, OutputReader reader, QueueIntake intake) {
+    long started = System.nanoTime();
+    BooleanSupplier keepsWaiting = () -> {
+      connection.waiting().waiting(OutputReader.AWAITED, Duration.ofNanos(System.nanoTime() - started));
+      return !intake.isInterrupted();
+    };
+    int taken = 0;
+    while (taken < ends.length && reader.await(ends[taken], keepsWaiting)) {
+      var _ = records.get(taken++).ack();
+    }
+    return taken;
   }
 }

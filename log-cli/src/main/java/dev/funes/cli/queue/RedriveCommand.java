@@ -1,5 +1,7 @@
 package dev.funes.cli.queue;
 
+import dev.funes.client.QueueFigures;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
@@ -43,6 +45,7 @@ final class RedriveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
+ @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
   private String name;
@@ -88,6 +91,9 @@ final class RedriveCommand implements Callable<Integer> {
         positions.stream().map(RedriveCommand::position).distinct().toList();
     if (Stream.of(discard, toSource, from != null).filter(given -> given).count() > 1) {
       throw new IllegalArgumentException("use only one of --discard, --from and --to-source");
+    }
+    if (dryRun.isSet()) {
+      return dryRun.report(format.value(), QueueActions.call(connection, name, queues -> preview(queues, chosen)));
     }
     if (toSource || from != null) {
       return sendBack(chosen);
@@ -144,6 +150,14 @@ final class RedriveCommand implements Callable<Integer> {
               .formatted(chosen.size() - result.count()));
     }
     return ExitCode.OK;
+  }
+
+  private String preview(QueueAdmin queues, List<QueuePosition> chosen) {
+    String holder = from == null ? name : from;
+    QueueFigures figures = queues.describe(holder).summary().figures();
+    boolean sendsBack = toSource || from != null;
+    long count = Math.min(chosen.isEmpty() ? Long.MAX_VALUE : chosen.size(), sendsBack ? figures.ready() : figures.dead());
+    return "%s %s%s of queue %s".formatted(sendsBack ? "send back" : discard ? "discard" : "redrive", sendsBack || !chosen.isEmpty() ? "up to " : "", QueueActions.count(count, "dead letter"), holder);
   }
 
   private void print(long count) {

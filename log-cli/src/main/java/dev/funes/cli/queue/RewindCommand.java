@@ -1,5 +1,12 @@
 package dev.funes.cli.queue;
 
+import java.util.HashMap;
+import dev.funes.client.QueueDescription;
+import dev.funes.client.Admin;
+import dev.funes.client.TopicPartition;
+import dev.funes.client.LogPosition;
+import java.util.Map;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
@@ -41,6 +48,7 @@ final class RewindCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
+ @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
   private String name;
@@ -81,6 +89,9 @@ final class RewindCommand implements Callable<Integer> {
                   spec.commandLine(),
                   "--to: use start, a time or an offset; 'funes queue purge' skips to the end");
         };
+    if (dryRun.isSet()) {
+      return dryRun.report(format.value(), QueueActions.administer(connection, name, admin -> preview(admin, place)));
+    }
     if (!yes) {
       QueueActions.confirm(
           spec,
@@ -98,6 +109,21 @@ final class RewindCommand implements Callable<Integer> {
           spec.commandLine(), "an offset requires -p, because the topic has several partitions");
     }
     return partition == null ? 0 : partition;
+  }
+
+  private String preview(Admin admin, PositionArgument place) {
+    QueueDescription queue = admin.queues().describe(name);
+    String topic = queue.summary().info().topic();
+    Map<TopicPartition, LogPosition> targets = new HashMap<>();
+    if (place instanceof PositionArgument.At(long offset)) {
+      targets.put(new TopicPartition(topic, partition(admin.queues())), new LogPosition.At(offset));
+    } else {
+      LogPosition all = place instanceof PositionArgument.AtTime(long millis) ? new LogPosition.Timestamp(millis) : new LogPosition.Start();
+      queue.partitions().forEach(each -> targets.put(new TopicPartition(topic, each.partition()), all));
+    }
+    return admin.listOffsets(targets).entrySet().stream()
+        .map(each -> each.getKey().partition() + ":" + each.getValue().offset())
+        .collect(Collectors.joining(" ", "deliver the records of queue " + name + " again from ", ""));
   }
 
   private void print(List<QueuePosition> positions) {

@@ -1,5 +1,6 @@
 package dev.funes.cli.queue;
 
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
@@ -36,6 +37,7 @@ final class SessionDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
+ @Mixin private DryRunOption dryRun;
 
   @Parameters(arity = "1..*", paramLabel = "CLIENT", description = "The client ids.")
   private List<String> clientIds;
@@ -57,6 +59,14 @@ final class SessionDeleteCommand implements Callable<Integer> {
     List<String> missing = new ArrayList<>();
     try (Admin admin = connection.admin()) {
       for (String id : clientIds) {
+        if (dryRun.isSet()) {
+          if (admin.sessions().list(virtualHost).anyMatch(each -> each.clientId().equals(id))) {
+            var _ = dryRun.report(format.value(), "delete session " + id + " with its subscriptions");
+          } else {
+            missing.add(id);
+          }
+          continue;
+        }
         if (!yes) {
           DeletionPrompt.confirm(
               spec,

@@ -31,12 +31,10 @@ record CopyStorage(Admin admin, TopicInfo target) {
   /** Returns the codec of the first compressed batch at the start of a range, or the fallback. */
   Compression codec(ReplayRange range, Compression fallback) {
     List<Compression> found = new ArrayList<>();
-    Cut end = admin.cut(topics(range), new LogPosition.End());
-    List<TopicPartition> sampled =
+        List<TopicPartition> sampled =
         range.from().offsets().keySet().stream()
             .filter(each ->
-                offsets(range, each) > 0
-                    && range.from().offset(each) < end.offsets().getOrDefault(each, 0L))
+                offsets(range, each) > 0)
             .limit(SAMPLED_PARTITIONS_MAX)
             .toList();
     for (TopicPartition each : sampled) {

@@ -1,5 +1,6 @@
 package dev.funes.cli.replay;
 
+import dev.funes.client.PartitionDescription;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
@@ -134,9 +135,7 @@ public final class GetKeyCommand implements Callable<Integer> {
       case PositionArgument.AtTime(long millis) -> query.at(new LogPosition.Timestamp(millis));
       case PositionArgument.BeforeEnd(long count) -> query.beforeLast(count);
       case PositionArgument.At given -> {
-        if (given.offset()
-            > Collections.max(
-                admin.cut(List.of(topic), new LogPosition.End()).offsets().values())) {
+        if (admin.describeTopic(topic).partitions().stream().map(PartitionDescription::endOffset).allMatch(end -> end != null && given.offset() > end)) {
           given.requireNotATime(Clock.systemUTC());
         }
         yield query.at(new LogPosition.At(given.offset()));

@@ -1,5 +1,7 @@
 package dev.funes.cli.replay;
 
+import dev.funes.client.LogPosition;
+import java.util.HashMap;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Hints;
@@ -46,6 +48,7 @@ record GroupReplay(
   boolean run(boolean dryRun) {
     // This also checks that the group exists, because a reset would create it.
     boolean hasMembers = !admin.describeGroup(group).members().isEmpty();
+    requireRetained();
     List<OffsetTarget> targets =
         range.from().offsets().entrySet().stream()
             .map(each -> new OffsetTarget(each.getKey(), each.getValue()))
@@ -66,6 +69,19 @@ record GroupReplay(
       return true;
     }
     return awaitTheEnd(err);
+  }
+
+  /** A reset would move a deleted offset to the start of the log. */
+  private void requireRetained() {
+    Map<TopicPartition, LogPosition> starts = new HashMap<>();
+    range.from().offsets().keySet().forEach(partition -> starts.put(partition, new LogPosition.Start()));
+    admin.listOffsets(starts).forEach((partition, start) -> {
+      if (range.from().offset(partition) < start.offset()) {
+        throw new CommandFailure(
+            ExitCode.NOT_FOUND,
+            "offset %d of %s was deleted, and the log starts at %d; use a later --from".formatted(range.from().offset(partition), partition, start.offset()));
+      }
+    });
   }
 
   private boolean awaitTheEnd(PrintWriter err) {

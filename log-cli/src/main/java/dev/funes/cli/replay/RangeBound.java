@@ -1,5 +1,10 @@
 package dev.funes.cli.replay;
 
+import java.util.Optional;
+import java.util.Set;
+import java.util.HashSet;
+import org.jspecify.annotations.Nullable;
+import java.util.HashMap;
 import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.PositionArgument;
@@ -20,30 +25,51 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The value of {@code --from} or {@code --to}: one position for all partitions, or a list of {@code
- * TOPIC/PARTITION=OFFSET}.
+ * The value of {@code --from} or {@code --to}: one position for all partitions, a bookmark, or a list of {@code TOPIC/PARTITION=OFFSET}. A time in such a list also selects records by their timestamps.
  */
 public record RangeBound(String option, String text, InstantSource clock) {
-  static final String LANGUAGE = PositionArgument.LANGUAGE + ", or TOPIC/PARTITION=OFFSET,...";
+  private static final String BOOKMARK = "bookmark:";
 
   /** True if the text lists an offset for each partition. */
-  boolean isExplicit() {
-    return text.indexOf('=') >= 0;
+  public boolean isExplicit() {
+    return !isBookmark() && text.indexOf('=') >= 0;
+  }
+
+  private boolean isBookmark() {
+    return text.startsWith(BOOKMARK);
+  }
+
+  /** Looks for a bookmark without a group in this one, unless it is null. */
+  RangeBound inGroup(@Nullable String group) {
+    return group != null && isBookmark() && !text.contains("/")
+        ? new RangeBound(option, BOOKMARK + group + "/" + text.substring(BOOKMARK.length()), clock)
+        : this;
+  }
+
+  private boolean is(Class<? extends PositionArgument> kind) {
+    return !isExplicit() && !isBookmark() && kind.isInstance(place());
   }
 
   /** Throws IllegalArgumentException for invalid syntax, without contacting the cluster. */
   public void check() {
     if (isExplicit()) {
       var _ = parts();
-    } else {
+ var _ = listedTime();
+ } else if (!isBookmark()) {
       var _ = place();
     }
   }
 
   private List<CommittedOffset> parts() {
-    return Stream.of(text.split(",", -1))
-        .map(part -> OptionValues.parse(option, part, PartitionName::parseCommit))
+    return Stream.of(text.split(",", -1)).filter(part -> !part.startsWith("@")).map(part -> OptionValues.parse(option, part, PartitionName::parseCommit))
         .toList();
+  }
+
+  private Optional<Long> listedTime() {
+    return Stream.of(text.split(",", -1))
+        .filter(part -> part.startsWith("@"))
+        .map(part -> OptionValues.parse(option, part.substring(1), typed -> TimeFormat.parseTimestamp(typed, clock)))
+        .findFirst();
   }
 
   PositionArgument place() {
@@ -53,12 +79,17 @@ public record RangeBound(String option, String text, InstantSource clock) {
   /** True if the position is a duration before now or a count before the log end. */
   boolean isRelative() {
     return (text.startsWith("@") && TimeFormat.isRelative(text.substring(1)))
-        || (!isExplicit() && place() instanceof PositionArgument.BeforeEnd);
+        || is(PositionArgument.BeforeEnd.class);
   }
 
   /** True if the position is the end of every partition. */
   public boolean isEnd() {
-    return !isExplicit() && place() instanceof PositionArgument.End;
+    return is(PositionArgument.End.class);
+  }
+
+  /** True if the position is the start of every partition. */
+  public boolean isStart() {
+    return is(PositionArgument.Start.class);
   }
 
   /** Resolves the range from this position to another one. */
@@ -73,6 +104,8 @@ public record RangeBound(String option, String text, InstantSource clock) {
   Cut resolve(Admin admin, List<String> topics) {
     if (isExplicit()) {
       return explicit(admin, topics);
+    } else if (isBookmark()) {
+      return BookmarkCut.resolve(admin, text.substring(BOOKMARK.length()), cut(admin, topics, new LogPosition.Start()));
     }
     return switch (place()) {
       case PositionArgument.Start _ -> cut(admin, topics, new LogPosition.Start());
@@ -98,13 +131,10 @@ public record RangeBound(String option, String text, InstantSource clock) {
     return admin.cut(topics, position);
   }
 
-  /** The offset, clamped to each log. */
+  /** The offset, or the end of a shorter log. A read from a deleted offset must fail, so that stays. */
   private static Cut within(Admin admin, List<String> topics, long offset) {
-    Cut start = cut(admin, topics, new LogPosition.Start());
-    SortedMap<TopicPartition, Long> offsets =
-        new TreeMap<>(cut(admin, topics, new LogPosition.End()).offsets());
-    offsets.replaceAll(
-        (partition, end) -> Math.max(start.offset(partition), Math.min(offset, end)));
+    SortedMap<TopicPartition, Long> offsets = new TreeMap<>(cut(admin, topics, new LogPosition.At(offset)).offsets());
+    offsets.replaceAll((_, found) -> Math.min(offset, found));
     return new Cut(offsets);
   }
 
@@ -120,15 +150,22 @@ public record RangeBound(String option, String text, InstantSource clock) {
       TopicFinder.requirePartition(topic, count, offset.partition().partition());
       offsets.put(offset.partition(), offset.offset());
     }
-    Cut end = admin.cut(topics, new LogPosition.End());
-    offsets.replaceAll((partition, offset) -> Math.min(offset, end.offset(partition)));
-    return new Cut(offsets);
+    Map<TopicPartition, LogPosition> places = new HashMap<>();
+    offsets.forEach((partition, offset) -> places.put(partition, new LogPosition.At(offset)));
+    Set<TopicPartition> beyond = new HashSet<>(offsets.keySet());
+    admin.listOffsets(places).forEach((partition, found) -> {
+      if (found.offset() >= offsets.getOrDefault(partition, 0L)) {
+        beyond.remove(partition);
+      }
+    });
+    admin.end(beyond).offsets().forEach((partition, end) -> offsets.merge(partition, end, Math::min));
+    return listedTime().map(millis -> new Cut(offsets, new Cut.Time(millis, offsets))).orElseGet(() -> new Cut(offsets));
   }
 
   /** Formats a cut in the syntax that this class parses. */
   static String print(Cut cut) {
-    return cut.offsets().entrySet().stream()
-        .map(entry -> PartitionName.print(entry.getKey()) + "=" + entry.getValue())
+    Cut.Time time = cut.time();
+ return (time == null ? "" : "@" + time.millis() + "ms,") + cut.offsets().entrySet().stream().map(entry -> PartitionName.print(entry.getKey()) + "=" + entry.getValue())
         .collect(Collectors.joining(","));
   }
 
@@ -139,6 +176,6 @@ public record RangeBound(String option, String text, InstantSource clock) {
     SortedMap<TopicPartition, Long> end = new TreeMap<>(to.offsets());
     end.keySet().retainAll(begin.keySet());
     end.replaceAll((partition, offset) -> Math.max(offset, from.offset(partition)));
-    return Map.entry(new Cut(begin), new Cut(end));
+    return Map.entry(from.withOffsets(begin), to.withOffsets(end));
   }
 }

@@ -77,8 +77,7 @@ public final class ReplayCommand implements Callable<Integer> {
       showDefaultValue = Visibility.NEVER,
       description =
           "Start of the range: start (or earliest), end (or latest), an offset, -N for the"
-              + " last N records, @timestamp, @-1h (one hour ago), or a list of"
-              + " TOPIC/PARTITION=OFFSET separated by commas. Default: start.")
+              + " last N records, @timestamp, @-1h (one hour ago), bookmark:NAME, or a list of" + " TOPIC/PARTITION=OFFSET separated by commas. A time selects records by their timestamps. Default: start.")
   private String from;
 
   @Option(
@@ -179,8 +178,8 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Target where = target == null ? new Target() : target;
     Clock clock = Clock.systemUTC();
-    RangeBound begin = new RangeBound("--from", from, clock);
-    RangeBound end = new RangeBound("--to", to, clock);
+    RangeBound begin = new RangeBound("--from", from, clock).inGroup(where.group);
+    RangeBound end = new RangeBound("--to", to, clock).inGroup(where.group);
     begin.check();
     end.check();
     validateOptions(where, begin, end);
@@ -294,9 +293,10 @@ public final class ReplayCommand implements Callable<Integer> {
           return ExitCode.OK; // The reader closed the pipe.
         }
         throw e;
-      }
-      if (interruption.isRequested()) {
-        err.println("interrupted: " + run.summary() + " replayed");
+ }
+ filter.reportOnce(replay.filterCounts(), run.records(), err);
+ if (interruption.isRequested()) {
+ err.println("interrupted: " + run.summary() + " replayed");
         err.println("to resume: " + new ResumeCommandLine(spec).from(run.position()));
         err.flush();
         return InterruptHandler.EXIT_CODE;
@@ -331,15 +331,14 @@ public final class ReplayCommand implements Callable<Integer> {
           InterruptHandler interruption = InterruptHandler.listen(replay::stop)) {
         new ReplayRun(replay, new CopySink(copy), pace, stop, step ? streams.in() : null, err)
             .run(interruption, connection.waiting());
-        err.println(
-            "%s%d records copied into %s%s; id %s"
+ filter.reportOnce(replay.filterCounts(), copy.copied() + copy.skipped(), err);
+ err.println( "%s%d records copied into %s%s; id %s"
                 .formatted(
                     interruption.isRequested() ? "interrupted: " : "",
                     copy.copied(),
                     into,
-                    // With a filter, the number of matches in the skipped part is unknown.
-                    range.filter().isEmpty()
-                        ? ", %d already present"
+                    // With a filter or times, the number of matches in the skipped part is unknown.
+                    !range.isSelective() || rest.from().equals(range.from()) ? ", %d already present"
                             .formatted(
                                 copy.skipped() + admin.countRecords(range.from(), rest.from()))
                         : "",

@@ -118,7 +118,7 @@ final class ReplayRun {
     if (current != null) {
       offsets.put(current.topicPartition(), current.offset());
     }
-    return new Cut(offsets);
+    return replay.position().withOffsets(offsets);
   }
 
   String summary() {

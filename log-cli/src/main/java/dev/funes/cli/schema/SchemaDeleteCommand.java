@@ -1,5 +1,9 @@
 package dev.funes.cli.schema;
 
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.client.SubjectVersion;
+import dev.funes.cli.common.DryRunOption;
+import dev.funes.client.SchemaAdmin;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
 import dev.funes.cli.common.ExitCode;
@@ -36,6 +40,7 @@ final class SchemaDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
+ @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
   private String subject;
@@ -62,6 +67,9 @@ final class SchemaDeleteCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     Integer number = version == null ? null : SchemaCommand.version("VERSION", version);
     String verb = permanent ? "permanently delete" : "soft-delete";
+    if (dryRun.isSet()) {
+      return dryRun.report(format.value(), "%s versions %s of subject %s".formatted(verb, selected(number), subject));
+    }
     if (!yes) {
       DeletionPrompt.confirm(
           spec,
@@ -99,5 +107,21 @@ final class SchemaDeleteCommand implements Callable<Integer> {
           json.writeEndArray();
         });
     return ExitCode.OK;
+  }
+
+  private List<Integer> selected(@Nullable Integer number) {
+    try (Admin admin = connection.admin()) {
+      List<Integer> all =
+          admin.schemas().describe(subject, /* includeDeleted= */ true).versions().stream()
+              .filter(each -> each.deleted() == permanent)
+              .map(SubjectVersion::version)
+              .toList();
+      List<Integer> selected =
+          all.stream().filter(each -> number == null || each.equals(number == SchemaAdmin.LATEST ? all.getLast() : number)).toList();
+      if (selected.isEmpty()) {
+        throw new CommandFailure(ExitCode.NOT_FOUND, "subject '%s' has no such version that is %ssoft-deleted".formatted(Terminal.printable(subject), permanent ? "" : "not "));
+      }
+      return selected;
+    }
   }
 }

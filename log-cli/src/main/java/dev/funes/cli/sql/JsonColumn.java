@@ -36,6 +36,11 @@ final class JsonColumn {
     return isKey || query.usesField(field);
   }
 
+  /** Returns a column that has seen no value yet. */
+  JsonColumn emptyCopy() {
+    return new JsonColumn(topic, isKey ? SchemaHeader.KEY : SchemaHeader.VALUE, query);
+  }
+
   /** Gives the selected fields a type, unless values do. */
   synchronized void declare(ValueType type, Predicate<String> fields) {
     boolean isObject = type instanceof ValueType.Struct || type instanceof ValueType.MapOf;

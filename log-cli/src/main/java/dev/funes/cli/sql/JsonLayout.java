@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class JsonLayout {
   private static final SqlType NULL = new SqlType.Scalar("\"NULL\"");
   private static final String REST = "#other";
+ private static final String UNREADABLE = "include NaN or others that SQL cannot read";
 
   /**
    * @param isNamed whether the query has every name of the path
@@ -32,7 +33,8 @@ final class JsonLayout {
   private final ParsedQuery query;
   private final boolean usesDoubles;
   private final String topic;
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Doubt> doubts = new LinkedHashSet<>();
+ private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, TextOrder> orders = new TreeMap<>();
   private final Set<String> collisions = new TreeSet<>();
   private final SqlType type;
@@ -50,8 +52,13 @@ final class JsonLayout {
     return type;
   }
 
-  Set<String> warnings() {
-    return warnings;
+  Set<Doubt> doubts() {
+    return doubts;
+  }
+
+  /** What a user may not expect of a right result. */
+  Set<String> notes() {
+    return notes;
   }
 
   /** The order of each named scalar, by its folded name, and by that with its parent's. */
@@ -75,8 +82,8 @@ final class JsonLayout {
 
   private SqlType typeOf(JsonShape shape, Place place) {
     Set<Kind> kinds = shape.kinds();
-    warnIf(
-        shape.hasUnreadable(), place, "include NaN or others that SQL cannot read, which are NULL");
+    doubtIf(
+        shape.hasUnreadable(), place, UNREADABLE, "read them with value->>'NAME'");
     if (shape.isTooDeep()
         || kinds.size() > 1
         || (kinds.contains(Kind.STRUCT) && (shape.omitsFields() || hasCollision(shape)))) {
@@ -98,31 +105,31 @@ final class JsonLayout {
     FieldUses uses = query.uses();
     Set<Kind> kinds = shape.kinds();
     if (kinds.contains(Kind.LIST) && uses.isList(place.name())) {
-      warnIf(true, place, "include some that are no arrays, which are NULL");
+      doubtIf(true, place, "include some that are no arrays", "select the records with --filter");
       return new SqlType.ListOf(typeOf(shape.element(Kind.LIST), place));
     }
     if (shape.fields().keySet().stream().anyMatch(field -> uses.readsField(place.name(), field))) {
       return struct(shape, place);
     }
     if (kinds.contains(Kind.SCALAR) && uses.isOperand(place.name())) {
-      warnIf(true, place, "include objects or arrays, which count as JSON text");
+      doubtIf(query.needs().reliesOn(place.name()), place, "include objects or arrays", "compare them as JSON text with %s::varchar".formatted(place.path()));
       return scalar(shape.scalars(), "VARCHAR", place);
     }
-    warnIf(
+    doubtIf(
         shape.anywhere(JsonShape::hasUnreadable),
         place,
-        "include NaN or others that SQL cannot read, which are NULL");
-    warnAboutNumbers(shape.anywhere(each -> each.scalars().hasNumber() || each.isTooDeep()), place);
+        UNREADABLE, "read them with value->>'NAME'");
+    doubtNumbers(shape.anywhere(each -> each.scalars().hasNumber() || each.isTooDeep()), place);
     return new SqlType.Json();
   }
 
   private SqlType scalar(ScalarShape scalars, String sql, Place place) {
     boolean isText = sql.equals("VARCHAR");
-    warnAboutNumbers(isText && scalars.hasNumber(), place);
-    warnIf(
+    doubtNumbers(isText && scalars.hasNumber(), place);
+    doubtIf(
         scalars.hasNanos() && !isText && !sql.equals("TIMESTAMP_NS"),
         place,
-        "have no common type with nanoseconds, so they have microseconds");
+        "have no common type with nanoseconds, so they have microseconds", "");
     hasNanos |= scalars.hasNanos();
     if (query.mentions(place.name())) {
       TextOrder order = isText ? scalars.order() : TextOrder.NOT_TEXT;
@@ -131,8 +138,8 @@ final class JsonLayout {
     }
     boolean isDouble =
         usesDoubles && !isText && query.mentions(place.name()) && scalars.looksFloating();
-    warnIf(
-        isDouble, place, "are read as DOUBLE, because exact arithmetic needs more than 38 digits");
+    doubtIf(
+        isDouble, place, "need more than 38 digits for exact arithmetic", "round them with %s::double".formatted(place.path()));
     return new SqlType.Scalar(isDouble ? "DOUBLE" : sql);
   }
 
@@ -152,11 +159,12 @@ final class JsonLayout {
       names.put(key, unique(query.nameOf(key), taken, original));
       if (!visited.add(SqlText.folded(key))) {
         collisions.add(SqlText.folded(key));
-        warnIf(
-            !query.uses().spells(key),
-            place,
-            "have keys that differ only in case, so %s is the field %s"
-                .formatted(key, names.get(key)));
+        doubtIf(
+            !query.uses().spellingsOf(key).isEmpty() && query.uses().spellingsOf(key).stream().noneMatch(keys::contains),
+            place, "have keys that differ only in case, like " + key, "spell the key as the values do");
+        if (!query.uses().spells(key)) {
+          notes.add("the values of %s in %s have keys that differ only in case, so %s is the field %s".formatted(place.path(), topic, key, names.get(key)));
+        }
       }
     }
     Map<String, SqlType.Field> fields = new LinkedHashMap<>();
@@ -180,12 +188,12 @@ final class JsonLayout {
                 .anyMatch(kind ->
                     kind != Kind.STRUCT
                         && (kind != Kind.SCALAR || !keys.contains(JsonShape.XML_TEXT)));
-    warnIf(
+    doubtIf(
         hasRest
             && Stream.of("->>", "SINGLE_ARROW", "json_extract", "json_extract_string")
                 .anyMatch(query::mentions),
         place,
-        "are partly in the field #other; apply ->> to the column value instead");
+        "are partly in the field #other", "apply ->> to the column value instead");
     return new SqlType.Struct(
         fields,
         hasRest ? new SqlType.Field(unique(REST, taken, original), new SqlType.Json()) : null);
@@ -206,16 +214,14 @@ final class JsonLayout {
         < shape.fields().size();
   }
 
-  private void warnAboutNumbers(boolean hasNumbers, Place place) {
-    warnIf(
-        hasNumbers && place.isNamed(),
-        place,
-        "have no common type, so numbers there may compare as text or be rounded; use try_cast");
+  private void doubtNumbers(boolean hasNumbers, Place place) {
+    doubtIf(
+        hasNumbers && place.isNamed() && query.needs().reliesOn(place.name()), place, "have no common type, so their numbers would compare as text", "write cast(%s as double), or try_cast to leave out what is no number".formatted(place.path()));
   }
 
-  private void warnIf(boolean condition, Place place, String problem) {
-    if (condition) {
-      warnings.add("the values of %s in %s %s".formatted(place.path(), topic, problem));
+  private void doubtIf(boolean condition, Place place, String problem, String remedy) {
+    if (condition && !query.isDescription()) {
+      doubts.add(new Doubt("the values of %s in %s %s".formatted(place.path(), topic, problem), remedy));
     }
   }
 }

@@ -43,7 +43,7 @@ final class JsonValues {
 
   private static final int NUMBER_CHARS_MAX = 1_000;
 
-  /** A scalar that becomes NULL with a warning, such as NaN. */
+  /** A scalar that SQL cannot read, such as NaN. */
   enum Unreadable {
     VALUE
   }

@@ -34,6 +34,7 @@ final class ParsedQuery {
   private final String parsedText;
   private final boolean hasOpenPivot;
   private final FieldUses uses;
+ private final TypeNeeds needs;
   private final long selects;
 
   ParsedQuery(Database database, String sql) throws SQLException {
@@ -56,6 +57,7 @@ final class ParsedQuery {
     visit(tree, Set.of());
     usesAllFields |= columns.stream().anyMatch(wholeValues::contains);
     uses = new FieldUses(tree);
+ needs = new TypeNeeds(tree);
     List<JsonNode> nodes = Syntax.nodes(tree);
     nodes.forEach(node -> aliases.add(SqlText.folded(Syntax.alias(node))));
     selects = nodes.stream().filter(node -> node.has("select_list")).count();
@@ -75,6 +77,15 @@ final class ParsedQuery {
 
   FieldUses uses() {
     return uses;
+  }
+
+  TypeNeeds needs() {
+    return needs;
+  }
+
+  /** True if the result has types, and no values. */
+  boolean isDescription() {
+    return mentions("SHOW_REF") && !mentions("SUMMARY");
   }
 
   boolean expandsJson() {

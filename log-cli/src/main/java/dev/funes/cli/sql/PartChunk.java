@@ -1,5 +1,8 @@
 package dev.funes.cli.sql;
 
+import java.util.Collections;
+import java.util.Set;
+import java.util.HashSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -30,6 +33,7 @@ final class PartChunk {
   private final List<@Nullable EncodedPart> parts = new ArrayList<>();
   private final Map<Integer, ConvertedValue> decoded = new HashMap<>();
   private final NavigableMap<Integer, String> problems = new TreeMap<>();
+ private final Set<Integer> notJson = new HashSet<>();
 
   PartChunk(TopicSource topic, PartSource source, List<ConsumedRecord> records) {
     this.source = source;
@@ -73,9 +77,20 @@ final class PartChunk {
         && (part.bytes().length == Long.BYTES || !query.uses().isOperand("key"));
   }
 
-  /** Why rows have stayed encoded or have no fields. */
+  /**
+   * Why rows have stayed encoded or have no fields, where that can make the result wrong. Text that
+   * is not JSON has no fields by its nature, which matters only to a query that reads them.
+   */
   NavigableMap<Integer, String> problems() {
-    return problems;
+    boolean isValue = source.which() == SchemaHeader.VALUE;
+    if (isValue && query.needs().testsJson()) {
+      return Collections.emptyNavigableMap();
+    }
+    NavigableMap<Integer, String> relevant = new TreeMap<>(problems);
+    if (isValue && !query.mentions("json")) {
+      relevant.keySet().removeAll(notJson);
+    }
+    return relevant;
   }
 
   /**
@@ -128,13 +143,17 @@ final class PartChunk {
             trees.put(row, tree);
           }
         }
-      } catch (IOException | InvalidValueException e) {
+      } catch (IOException e) {
+        notJson.add(row);
+        problems.put(row, String.valueOf(e.getMessage()));
+      } catch (InvalidValueException e) {
         problems.put(row, String.valueOf(e.getMessage()));
       }
     }
     trees.forEach((row, tree) -> {
       if (!column.holds(tree)) {
-        problems.put(row, "the value is not a JSON object, unlike others");
+        notJson.add(row);
+ problems.put(row, "the value is not a JSON object, unlike others");
       }
     });
     trees.keySet().removeAll(problems.keySet());

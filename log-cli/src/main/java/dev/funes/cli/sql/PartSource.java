@@ -1,5 +1,6 @@
 package dev.funes.cli.sql;
 
+import dev.funes.cli.common.SubjectTypes;
 import dev.funes.client.SchemaAdmin;
 import dev.funes.client.SchemaMode;
 import dev.funes.client.TopicInfo;

@@ -1,5 +1,10 @@
 package dev.funes.cli.sql;
 
+import java.util.List;
+import dev.funes.cli.common.CommandFailure;
+import java.util.HashMap;
+import dev.funes.cli.common.ExitCode;
+import static java.util.Objects.requireNonNull;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
@@ -12,25 +17,32 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * The range of a query, with an end that divides no transaction if one is found (ADR 127).
- *
- * @param mayDivideTransaction whether records of a transaction may lie on both sides of the end
- */
-record QueryCut(ReplayRange range, boolean mayDivideTransaction) {
+/** Finds the ranges of a query, with an end that divides no transaction (ADR 127). */
+final class QueryCut {
   private static final int ATTEMPTS_MAX = 10;
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  /** Takes a client of each isolation, and ranges that end at the current stable offsets. */
-  static QueryCut find(Supplier<ReplayRange> ranges, Admin committed, Admin uncommitted) {
-    for (int attempt = 1; ; attempt++) {
-      ReplayRange range = ranges.get();
-      boolean mayDivide = hasTransactionAfter(range.to(), committed, uncommitted);
-      if (!mayDivide || attempt == ATTEMPTS_MAX) {
-        return new QueryCut(range, mayDivide);
+  
+  private QueryCut() {}
+
+  /**
+   * Takes a client of each isolation, and ranges by topic.
+   *
+   * @param current the topics whose ranges end at the current stable offsets
+   */
+  static Map<String, ReplayRange> find(Supplier<Map<String, ReplayRange>> ranges, List<String> current, Admin committed, Admin uncommitted) {
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      Map<String, ReplayRange> found = ranges.get();
+      Map<TopicPartition, Long> ends = new HashMap<>();
+      current.forEach(topic -> ends.putAll(requireNonNull(found.get(topic)).to().offsets()));
+      if (!hasTransactionAfter(Cut.of(ends), committed, uncommitted)) {
+        return found;
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     }
+    throw new CommandFailure(
+        ExitCode.FAILED,
+        "transactions overlap without a pause, so the result could include only a part of one; end the range at a time, as with --to @-1m, or accept this with --lenient");
   }
 
   /**
@@ -64,10 +76,4 @@ record QueryCut(ReplayRange range, boolean mayDivideTransaction) {
         .sum();
   }
 
-  void warn(PrintWriter err) {
-    if (mayDivideTransaction) {
-      err.println(
-          "warning: transactions are in progress, so the result may lack committed records behind them, including part of a transaction");
-    }
-  }
 }

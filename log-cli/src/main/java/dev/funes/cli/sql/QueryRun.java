@@ -1,5 +1,8 @@
 package dev.funes.cli.sql;
 
+import dev.funes.client.FilterCounts;
+import java.util.stream.Stream;
+import java.util.ArrayList;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
@@ -16,6 +19,8 @@ import java.util.Map;
  */
 final class QueryRun implements AutoCloseable {
   private static final int WARNINGS_MAX = 20;
+  private static final Doubt TEXT_COMPARISON =
+      new Doubt("this query compares some times or durations as text", "cast them with ::timestamptz or ::interval");
 
   /** Writes the rows of a table expression to a file, replacing that of an earlier attempt. */
   interface Attempt {
@@ -128,20 +133,43 @@ final class QueryRun implements AutoCloseable {
     return layouts().stream().anyMatch(JsonLayout::hasNanos);
   }
 
-  void warn(PrintWriter err) {
-    if (comparesAsText || hasTextComparison) {
-      err.println(
-          "warning: this query compares some times or durations as text; cast them with ::timestamptz or ::interval");
-    }
+  /** Throws if the result may be wrong. */
+  void requireRight() {
     for (TopicTable table : tables.values()) {
-      List<String> warnings = table.warnings();
-      warnings.stream()
-          .limit(WARNINGS_MAX)
-          .forEach(warning -> err.println("warning: " + Terminal.printable(warning)));
-      if (warnings.size() > WARNINGS_MAX) {
-        err.println("warning: further warnings are omitted");
+      List<Doubt> doubts = table.doubts();
+      if (!doubts.isEmpty()) {
+        throw doubts.getFirst().failure(table.example(doubts.getFirst()));
       }
     }
+    if (comparesAsText || hasTextComparison) {
+      throw TEXT_COMPARISON.failure("");
+    }
+  }
+
+  void warn(PrintWriter err) {
+    List<String> lines = new ArrayList<>();
+    if (comparesAsText || hasTextComparison) {
+      lines.add(TEXT_COMPARISON.warning());
+    }
+    tables.values().forEach(table -> table.doubts().forEach(doubt -> lines.add(doubt.warning())));
+    layouts().forEach(layout -> layout.notes().forEach(note -> lines.add("note: " + Terminal.printable(note))));
+    lines.stream().limit(WARNINGS_MAX).forEach(err::println);
+    if (lines.size() > WARNINGS_MAX) {
+      err.println("further warnings and notes are omitted");
+    }
+  }
+
+  FilterCounts filterCounts() {
+    return longestScans().map(TopicScan::filterCounts).reduce(FilterCounts.NONE, FilterCounts::plus);
+  }
+
+  /** The records that have passed a filter. */
+  long recordsRead() {
+    return longestScans().filter(scan -> scan.filterCounts().records() > 0).mapToLong(TopicScan::records).sum();
+  }
+
+  private Stream<TopicScan> longestScans() {
+    return tables.values().stream().flatMap(table -> table.longestScan().stream());
   }
 
   @Override

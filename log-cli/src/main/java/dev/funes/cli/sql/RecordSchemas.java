@@ -1,5 +1,6 @@
 package dev.funes.cli.sql;
 
+import dev.funes.cli.common.SubjectTypes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordSchemas {
   private static final int CACHED_MAX = 256;
-  private static final int WARNINGS_MAX = 10;
+  private static final int PROBLEMS_MAX = 10;
 
   private record Name(int writerId, String message) {}
 
@@ -45,7 +46,7 @@ final class RecordSchemas {
   private final boolean isPlain;
   private final JsonColumn column;
   private final Map<Name, Versions> cache = new HashMap<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<String> problems = new LinkedHashSet<>();
   private String originText = "";
   private ValueOrigin origin = ValueOrigin.NONE;
   private boolean hasDeclared;
@@ -99,9 +100,9 @@ final class RecordSchemas {
     if (currentId != name.writerId()) {
       reader = Objects.requireNonNullElse(parse(currentId).counterpart(writer), writer);
       reader.problemsReading(writer).stream()
-          .limit(warnings.size() < WARNINGS_MAX ? 1 : 0)
+          .limit(problems.size() < PROBLEMS_MAX ? 1 : 0)
           .forEach(problem ->
-              warnings.add(
+              problems.add(
                   "schema %d cannot read all of schema %d, so some fields may be NULL or keep their old form: %s"
                       .formatted(currentId, name.writerId(), problem)));
     }
@@ -122,7 +123,7 @@ final class RecordSchemas {
     return hasDeclared;
   }
 
-  synchronized List<String> warnings() {
-    return List.copyOf(warnings);
+  synchronized List<String> problems() {
+    return List.copyOf(problems);
   }
 }

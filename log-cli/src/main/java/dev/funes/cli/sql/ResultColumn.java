@@ -41,9 +41,8 @@ record ResultColumn(String name, String type) {
 
   /** Through text, a FLOAT of 0.1 does not become 0.10000000149011612. */
   String asJson() {
-    return "to_json("
-        + replacing(replacing(SqlText.name(name), "FLOAT", "VARCHAR"), "FLOAT", "DOUBLE")
-        + ")::VARCHAR";
+    String value = replacing(replacing(SqlText.name(name), "FLOAT", "VARCHAR"), "FLOAT", "DOUBLE");
+    return "to_json(" + Base64Blobs.of(value, type) + ")::VARCHAR";
   }
 
   String asText() {

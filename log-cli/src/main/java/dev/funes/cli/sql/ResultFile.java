@@ -1,5 +1,6 @@
 package dev.funes.cli.sql;
 
+import java.io.Writer;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -37,6 +38,11 @@ final class ResultFile {
   /** Receives the cells of a row. */
   interface RowHandler {
     void accept(List<@Nullable String> cells) throws IOException;
+  }
+
+  /** Writes the rows as text. */
+  interface Printer {
+    void print(Writer out) throws IOException;
   }
 
   private final Database database;
@@ -117,9 +123,22 @@ final class ResultFile {
 
   /** Atomically creates or replaces a file in the same file system. */
   void moveTo(Path target) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+    move(file, target);
+  }
+
+  /** Like {@link #moveTo}, for the text that a printer makes of the rows. */
+  void printTo(Path target, Printer printer) throws IOException {
+    Path text = file.resolveSibling("text");
+    try (Writer out = Files.newBufferedWriter(text)) {
+      printer.print(out);
+    }
+    move(text, target);
+  }
+
+  private static void move(Path source, Path target) throws IOException {
+    try (FileChannel channel = FileChannel.open(source, StandardOpenOption.WRITE)) {
       channel.force(true);
     }
-    Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
   }
 }

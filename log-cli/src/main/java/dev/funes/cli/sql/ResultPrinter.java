@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Prints a result so that neither a terminal nor a spreadsheet acts on its text, unless CSV is to
  * be exact.
  */
-record ResultPrinter(ResultFile result, Writer out, boolean isExact) {
+record ResultPrinter(ResultFile result, Writer out, boolean isExact, boolean isTerminal) {
   /** A longer cell is printed whole, but does not widen the other rows. */
   private static final int WIDTH_MAX = 80;
 
@@ -117,7 +117,7 @@ record ResultPrinter(ResultFile result, Writer out, boolean isExact) {
         (!isExact && FORMULA.matcher(cell).lookingAt() && !NUMBER.matcher(cell).matches()
                 ? "'"
                 : "")
-            + (Terminal.onStandardOutput() ? escaped(cell) : cell);
+            + (isTerminal ? escaped(cell) : cell);
     return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
   }
 }

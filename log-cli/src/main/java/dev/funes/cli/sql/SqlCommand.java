@@ -1,5 +1,9 @@
 package dev.funes.cli.sql;
 
+import java.util.Locale;
+import dev.funes.cli.common.Terminal;
+import java.util.Map;
+import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cli.common.CheckedOutput;
@@ -66,23 +70,12 @@ public final class SqlCommand implements Callable<Integer> {
 
   @Mixin private QueryArgument argument;
 
-  @Option(
-      names = "--from",
-      paramLabel = "WHERE",
-      defaultValue = "start",
-      showDefaultValue = Visibility.NEVER,
-      description = "Start of the range in every topic, as in 'funes replay'. Default: start.")
-  private String from;
+  @Mixin private QueryRanges ranges;
 
   @Option(
-      names = "--to",
-      paramLabel = "WHERE",
-      defaultValue = "end",
-      showDefaultValue = Visibility.NEVER,
-      description = "End of the range (exclusive). Default: the end when the query starts.")
-  private String to;
-
-  @Mixin private FilterOptions filter;
+      names = "--lenient",
+      description = "Warn instead of failing if the result may be wrong. A value that cannot be read is then NULL.")
+  private boolean isLenient;
 
   @Option(
       names = {"-f", "--format"},
@@ -93,7 +86,7 @@ public final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--output",
       paramLabel = "FILE",
-      description = "Create or replace this .parquet file instead of printing the result.")
+      description = "Create or replace this .parquet, .csv, .json or .jsonl file instead of printing the result.")
   private @Nullable Path output;
 
   @Option(
@@ -124,11 +117,7 @@ public final class SqlCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Clock now = Clock.fixed(Instant.now(), ZoneOffset.UTC);
-    RangeBound begin = new RangeBound("--from", from, now);
-    RangeBound end = new RangeBound("--to", to, now);
-    begin.check();
-    end.check();
+    ranges.check();
     validateOptions();
     String sql = argument.read(streams.in());
     ClientConfig config = connection.config().isolation(Isolation.READ_COMMITTED).build();
@@ -140,57 +129,52 @@ public final class SqlCommand implements Callable<Integer> {
       ResultFile result = new ResultFile(database, scratch.path(), monitor);
       ParsedQuery query = run.query();
       List<String> topics = query.topics();
-      QueryCut cut = topics.isEmpty() ? null : cut(begin, end, admin, topics);
-      if (cut != null) {
-        ReplayRange range = cut.range().withFilter(filter.expression(admin, topics));
-        for (String topic : topics) {
-          run.add(
-              TopicSource.of(
-                  topic,
-                  range,
-                  query,
-                  admin,
-                  part -> Replay.open(config, part, connection.waiting())));
-        }
+      Map<String, ReplayRange> found = resolve(admin, topics);
+      for (String topic : topics) {
+        run.add(TopicSource.of(topic, requireNonNull(found.get(topic)), query, admin, part -> Replay.open(config, part, connection.waiting())));
       }
       deliver(run, result, monitor);
-      run.warn(spec.commandLine().getErr());
-      if (cut != null) {
-        cut.warn(spec.commandLine().getErr());
-      }
       return ExitCode.OK;
     } catch (SQLException e) {
       throw Database.explain(e);
     }
   }
 
-  private QueryCut cut(RangeBound begin, RangeBound end, Admin admin, List<String> topics) {
-    if (!end.isEnd()) {
-      return new QueryCut(begin.until(end, admin, topics), /* mayDivideTransaction= */ false);
+  private Map<String, ReplayRange> resolve(Admin admin, List<String> topics) {
+    List<String> current = ranges.current(topics);
+    if (current.isEmpty() || isLenient) {
+      return ranges.resolve(admin, topics);
     }
-    try (Admin uncommitted =
-        Admin.open(
-            connection.config().isolation(Isolation.READ_UNCOMMITTED).build(),
-            connection.waiting())) {
-      return QueryCut.find(() -> begin.until(end, admin, topics), admin, uncommitted);
+    try (Admin uncommitted = Admin.open(connection.config().isolation(Isolation.READ_UNCOMMITTED).build(), connection.waiting())) {
+      return QueryCut.find(() -> ranges.resolve(admin, topics), current, admin, uncommitted);
     }
+  }
+
+  /** Returns null for Parquet. */
+  private @Nullable ResultFormat resultFormat() {
+    if (output == null) {
+      return format == null ? ResultFormat.TABLE : format;
+    }
+    String name = Files.isDirectory(output) ? "" : output.toString().toLowerCase(Locale.ROOT);
+    ResultFormat named =
+        switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
+          case ".parquet" -> null;
+          case ".csv" -> ResultFormat.CSV;
+          case ".json", ".jsonl", ".ndjson" -> ResultFormat.JSON;
+          default -> throw new CommandFailure(ExitCode.USAGE, "--output must name a .parquet, .csv, .json or .jsonl file");
+        };
+    if (format != null && format != named) {
+      throw new CommandFailure(ExitCode.USAGE, "--format %s does not fit the name of --output".formatted(format));
+    }
+    return named;
   }
 
   private void validateOptions() {
     if (memoryBytes < MEMORY_BYTES_MIN) {
       throw new CommandFailure(ExitCode.USAGE, "--memory must be at least 64MiB");
     }
-    if (isForSpark && (output == null || isExact)) {
-      throw new CommandFailure(
-          ExitCode.USAGE, "--spark needs --output, and cannot be used with --exact");
-    }
-    if (output != null && format != null) {
-      throw new CommandFailure(ExitCode.USAGE, "--format cannot be used with --output");
-    }
-    if (output != null && (!output.toString().endsWith(".parquet") || Files.isDirectory(output))) {
-      throw new CommandFailure(
-          ExitCode.USAGE,
-          "--output must name a .parquet file; for other formats, redirect standard output");
+    if ((resultFormat() != null || isExact) && isForSpark) {
+      throw new CommandFailure(ExitCode.USAGE, "--spark needs a .parquet file as --output, and cannot be used with --exact");
     }
   }
 
@@ -208,30 +192,36 @@ public final class SqlCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     if (isForSpark) {
       if (run.hasNanos() && columns.stream().anyMatch(ResultColumn::hasNanos)) {
-        err.println("warning: --spark writes times with microseconds, not nanoseconds");
+        err.println("note: --spark writes times with microseconds, not nanoseconds");
       }
     } else if (!isExact && !columns.stream().allMatch(ResultColumn::isReadableBySpark)) {
       err.println("note: the file has types that Spark may reject; --spark converts them");
     }
   }
 
-  private void deliver(QueryRun run, ResultFile result, QueryMonitor monitor)
-      throws SQLException, IOException {
-    ResultFormat printed = format == null ? ResultFormat.TABLE : format;
-    run.execute(
-        output == null
-            ? table -> result.writeRows(table, printed)
-            : table -> result.writeParquet(table, isForSpark));
-    monitor.endProgress();
-    if (output != null) {
-      result.moveTo(output);
-      warnAboutTypes(run, result.columns());
-      return;
+  private void deliver(QueryRun run, ResultFile result, QueryMonitor monitor) throws SQLException, IOException {
+    ResultFormat printed = resultFormat();
+    run.execute(printed == null ? table -> result.writeParquet(table, isForSpark) : table -> result.writeRows(table, printed));
+    if (!isLenient) {
+      run.requireRight();
     }
+    monitor.endProgress();
+    if (printed == null) {
+      result.moveTo(requireNonNull(output));
+      warnAboutTypes(run, result.columns());
+    } else if (output != null) {
+      result.printTo(output, out -> new ResultPrinter(result, out, isExact, /* isTerminal= */ false).print(printed));
+    } else {
+      print(result, printed);
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    run.warn(err);
+    ranges.filter().reportOnce(run.filterCounts(), run.recordsRead(), err);
+  }
+
+  private void print(ResultFile result, ResultFormat printed) throws IOException {
     try {
-      new ResultPrinter(
-              result, new BufferedWriter(new OutputStreamWriter(streams.out(), UTF_8)), isExact)
-          .print(printed);
+      new ResultPrinter(result, new BufferedWriter(new OutputStreamWriter(streams.out(), UTF_8)), isExact, Terminal.onStandardOutput()).print(printed);
     } catch (IOException e) {
       if (!CheckedOutput.isClosedPipe(e)) {
         throw e;

@@ -1,5 +1,6 @@
 package dev.funes.cli.sql;
 
+import dev.funes.client.FilterCounts;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ConsumedRecord;
@@ -22,6 +23,7 @@ final class TopicScan implements AutoCloseable {
   private final TopicSource source;
   private final QueryMonitor monitor;
   private final Replay replay;
+ private long records;
   private final QueryMonitor.Registration cancellation;
   private final List<ConsumedRecord> chunk = new ArrayList<>();
   private final Map<SchemaHeader, PartChunk> parts = new EnumMap<>(SchemaHeader.class);
@@ -46,7 +48,8 @@ final class TopicScan implements AutoCloseable {
       chunk.add(replay.next());
       bytes += size(chunk.getLast().record());
     }
-    monitor.throwIfCancelled(); // A stopped replay looks like a complete one.
+    records += chunk.size();
+ monitor.throwIfCancelled(); // A stopped replay looks like a complete one.
     monitor.count(
         source.topic() + " " + source.percentAt(replay.position()) + "%", chunk.size(), bytes);
     return chunk;
@@ -88,15 +91,15 @@ final class TopicScan implements AutoCloseable {
   /** Call it once the columns of a chunk are read. */
   void countProblems() {
     parts.forEach((which, part) -> {
-      var first = part.problems().firstEntry();
+      var found = part.problems();
+ var first = found.firstEntry();
       if (first != null) {
         ConsumedRecord record = chunk.get(first.getKey());
         String example =
-            "offset %d of partition %d: %s"
-                .formatted(record.offset(), record.partition(), first.getValue());
+            place(record) + ": " + first.getValue();
         problems.merge(
             which,
-            new Problems(part.problems().size(), example),
+            new Problems(found.size(), example),
             (earlier, later) -> new Problems(earlier.count() + later.count(), earlier.first()));
       }
     });
@@ -114,6 +117,18 @@ final class TopicScan implements AutoCloseable {
 
   Optional<Problems> problems(SchemaHeader which) {
     return Optional.ofNullable(problems.get(which));
+  }
+
+  static String place(ConsumedRecord record) {
+    return "offset %d of partition %d".formatted(record.offset(), record.partition());
+  }
+
+  long records() {
+    return records;
+  }
+
+  FilterCounts filterCounts() {
+    return replay.filterCounts();
   }
 
   @Override

@@ -78,7 +78,7 @@ record TopicSource(
       throw new CommandFailure(
           ExitCode.USAGE, "--from and --to include no partition of topic '" + topic + "'");
     }
-    return new Cut(offsets);
+    return cut.withOffsets(offsets);
   }
 
   /** How much of the range lies before a position. */
@@ -87,7 +87,7 @@ record TopicSource(
   }
 
   long offsetCount() {
-    return offsetsBefore(range.to());
+    return offsetsBefore(range.end());
   }
 
   private long offsetsBefore(Cut cut) {

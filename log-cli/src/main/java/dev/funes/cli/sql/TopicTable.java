@@ -1,5 +1,7 @@
 package dev.funes.cli.sql;
 
+import java.util.TreeMap;
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cli.format.SizeFormat;
@@ -265,30 +267,55 @@ final class TopicTable
     }
   }
 
-  /**
-   * Reports each problem of the values once, even if the query has read the topic several times.
-   */
-  List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
+  /** Returns each problem of the values once, even if the query has read the topic several times. */
+  List<Doubt> doubts() {
+    List<Doubt> doubts = new ArrayList<>();
     for (PartSource part : List.of(source.values(), source.keys())) {
-      String form =
-          part.which() == SchemaHeader.KEY
-              ? "key is unchanged for %s record%s of %s whose key cannot be decoded, such as %s"
-              : "json is NULL for %s value%s of %s that cannot be decoded, such as %s";
+      boolean isKey = part.which() == SchemaHeader.KEY;
       scans.stream()
           .flatMap(scan -> scan.problems(part.which()).stream())
           .max(Comparator.comparingLong(TopicScan.Problems::count))
           .ifPresent(found ->
-              warnings.add(
-                  form.formatted(
-                      SizeFormat.count(found.count()),
-                      found.count() == 1 ? "" : "s",
-                      source.topic(),
-                      found.first())));
-      warnings.addAll(part.schemas().warnings());
+              doubts.add(
+                  new Doubt(
+                      "%s %s%s of %s cannot be decoded, such as %s"
+                          .formatted(SizeFormat.count(found.count()), isKey ? "key" : "value", found.count() == 1 ? "" : "s", source.topic(), found.first()),
+                      isKey ? "" : "leave them out with 'where json is not null'")));
+      part.schemas().problems().forEach(problem -> doubts.add(new Doubt(problem, "")));
     }
-    layouts().forEach(layout -> warnings.addAll(layout.warnings()));
-    return warnings;
+    layouts().forEach(layout -> doubts.addAll(layout.doubts()));
+    return doubts;
+  }
+
+  /** Reads the topic again for the first record with which a layout has this doubt. Empty if none has. */
+  String example(Doubt doubt) {
+    for (PartSource part : source.typedParts()) {
+      if (!part.column().layout().doubts().contains(doubt)) {
+        continue;
+      }
+      // A layout is expensive, so one column goes ahead by a whole chunk.
+      JsonColumn ahead = part.column().emptyCopy();
+      JsonColumn behind = part.column().emptyCopy();
+      try (TopicScan scan = new TopicScan(source, monitor)) {
+        for (var chunk = scan.next(CHUNK_ROWS); !chunk.isEmpty(); chunk = scan.next(CHUNK_ROWS)) {
+          Map<Integer, Object> trees = new TreeMap<>(scan.part(part).learn());
+          trees.values().forEach(ahead::add);
+          boolean isInChunk = ahead.layout().doubts().contains(doubt);
+          for (var row : trees.entrySet()) {
+            behind.add(row.getValue());
+            if (isInChunk && behind.layout().doubts().contains(doubt)) {
+              return TopicScan.place(chunk.get(row.getKey()));
+            }
+          }
+        }
+      }
+    }
+    return "";
+  }
+
+  /** The scan of the last attempt whose filter has examined the most. */
+  Optional<TopicScan> longestScan() {
+    return scans.stream().max(Comparator.comparingLong(scan -> scan.filterCounts().records()));
   }
 
   @Override

@@ -201,7 +201,7 @@ final class TopicAlterCommand implements Callable<Integer> {
       }
       if (hasConfigs()) {
         return allows(admin, ProposedChange.alterTopicConfigs(name, configs, deletedConfigs))
-            ? admin.alterTopicConfigs(name, configs, deletedConfigs)
+            ? admin.alterTopicConfigs(name, configs, deletedConfigs, dataLoss.isAllowed())
             : null;
       }
       if (noCompact) {
@@ -222,7 +222,7 @@ final class TopicAlterCommand implements Callable<Integer> {
       Admin admin, TopicSettings changes, CleanupSettings cleanup) {
     LocalRetention local = localRetention.given();
     return allows(admin, ProposedChange.alterTopic(name, changes, cleanup, local))
-        ? admin.alterTopic(name, changes, cleanup, schema(), local, deduplication.given())
+        ? admin.alterTopic(name, changes, cleanup, schema(), local, deduplication.given(), dataLoss.isAllowed())
         : null;
   }
 

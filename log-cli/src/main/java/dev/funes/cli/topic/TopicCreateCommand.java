@@ -1,5 +1,6 @@
 package dev.funes.cli.topic;
 
+import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeduplicationOptions;
 import dev.funes.cli.common.ExitCode;
@@ -104,31 +105,20 @@ final class TopicCreateCommand implements Callable<Integer> {
         topic = admin.topic(name);
         done = "found existing";
       }
-      print(protect ? admin.protectTopic(name) : topic, done);
       if (schema.subject() != null && !schema.subject().equals(topic.schema().subject())) {
-        spec.commandLine()
-            .getErr()
-            .println(
-                "note: the existing topic does not have this schema; set it with 'funes topic alter %s --schema SUBJECT'"
-                    .formatted(name));
-        spec.commandLine().getErr().flush();
+        throw differs("this schema", "--schema SUBJECT");
+      } else if (once.millis() != null && !Objects.equals(once.millis(), topic.deduplication().millis())) {
+        throw differs("this deduplication window", "--deduplicate DURATION");
+      } else if (compaction.compact() && !TopicSummary.isCompacted(topic)) {
+        throw differs("compaction", "--compact");
       }
-      if (once.millis() != null && !Objects.equals(once.millis(), topic.deduplication().millis())) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(
-            "note: the existing topic does not have this window; set it with 'funes topic alter %s --deduplicate DURATION'"
-                .formatted(name));
-        err.flush();
-      }
-      if (compaction.compact() && !TopicSummary.isCompacted(topic)) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(
-            "note: the existing topic is not compacted; run 'funes topic alter %s --compact'"
-                .formatted(name));
-        err.flush();
-      }
+      print(protect ? admin.protectTopic(name) : topic, done);
     }
     return ExitCode.OK;
+  }
+
+  private CommandFailure differs(String setting, String option) {
+    return new CommandFailure(ExitCode.CONFLICT, "topic %s exists without %s; run 'funes topic alter %s %s'".formatted(name, setting, name, option));
   }
 
   private void print(TopicInfo topic, String done) {

@@ -1,5 +1,6 @@
 package dev.funes.cli.sql;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,9 +82,9 @@ class QueryRunTest {
       var ends = List.of(committed.cutBefore(whole, 1), whole).iterator();
 
       assertThat(
-              QueryCut.find(() -> ReplayRange.between(start, ends.next()), committed, uncommitted))
+              QueryCut.find(() -> Map.of("t", ReplayRange.between(start, ends.next())), List.of("t"), committed, uncommitted))
           .isEqualTo(
-              new QueryCut(ReplayRange.between(start, whole), /* mayDivideTransaction= */ false));
+              Map.of("t", ReplayRange.between(start, whole)));
     }
   }
 }

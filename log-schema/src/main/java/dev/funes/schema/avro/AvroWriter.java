@@ -1,5 +1,8 @@
 package dev.funes.schema.avro;
 
+import dev.funes.schema.TimeText;
+import java.time.DateTimeException;
+import com.fasterxml.jackson.databind.node.LongNode;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -49,7 +52,7 @@ final class AvroWriter {
 
   /** Takes the result of {@link UnionBranches}, which may be empty or outdated. */
   static byte[] encode(
-      Schema type, byte[] json, Map<String, String> chosen, Consumer<String> warnings) {
+      Schema type, byte[] json, Map<String, String> chosen, Consumer<String> ambiguities) {
     JsonNode value = JsonInput.value(ByteBuffer.wrap(json));
     var writer = new AvroWriter(WorkBudget.forValue(json.length), chosen);
     writer.write(type, value, 0);
@@ -59,9 +62,9 @@ final class AvroWriter {
       search.seeksAmbiguity = true;
       try {
         search.write(type, value, 0);
-        Optional.ofNullable(search.ambiguity).ifPresent(warnings);
+        Optional.ofNullable(search.ambiguity).ifPresent(ambiguities);
       } catch (LimitException _) {
-        warnings.accept("each union gets the first type that fits, but others may fit too");
+        ambiguities.accept("it has too many unions to check that each fits only one type; name the types, as in {\"string\": ...}");
       }
     }
     return writer.out.toByteArray();
@@ -87,8 +90,8 @@ final class AvroWriter {
     switch (type.getType()) {
       case NULL -> require(value.isNull(), "null", value);
       case BOOLEAN -> out.write(JsonInput.bool(value) ? 1 : 0);
-      case INT -> out.zigzag(JsonInput.integer(value, Integer.SIZE, true));
-      case LONG -> out.zigzag(JsonInput.integer(value, Long.SIZE, true));
+      case INT -> out.zigzag(JsonInput.integer(units(type, value), Integer.SIZE, true));
+      case LONG -> out.zigzag(JsonInput.integer(units(type, value), Long.SIZE, true));
       case FLOAT ->
           out.littleEndian(
               Float.floatToIntBits((float) JsonInput.floating(value, true)), Float.BYTES);
@@ -112,6 +115,22 @@ final class AvroWriter {
       case RECORD -> record(type, value, depth);
       case UNION -> union(type.getTypes(), value, depth);
     }
+  }
+
+  /** A date or a time may be text instead of a number. */
+  private JsonNode units(Schema type, JsonNode value) {
+    if (inDefault || !value.isTextual() || !isTime(type)) {
+      return value;
+    }
+    try {
+      return LongNode.valueOf(TimeText.units(AvroTypes.ofScalar(type), value.asText()));
+    } catch (DateTimeException | ArithmeticException _) {
+      throw JsonInput.expected("an integer or ISO 8601 text that fits " + type.getLogicalType().getName(), value);
+    }
+  }
+
+  private static boolean isTime(Schema type) {
+    return type.getLogicalType() != null && AvroTypes.ofScalar(type).unitNanos() > 0;
   }
 
   private void writeMember(Object name, Schema type, JsonNode value, int depth) {
@@ -215,7 +234,7 @@ final class AvroWriter {
 
     boolean hasDouble =
         branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.DOUBLE);
-    // Many words are valid base64, so text prefers a string to bytes.
+    // Many words are valid base64, so text prefers a string to bytes, and also to a time.
     boolean skipsBytes =
         !inDefault && branches.stream().anyMatch(branch -> branch.getType() == Schema.Type.STRING);
     List<InvalidValueException> failures = new ArrayList<>();
@@ -231,7 +250,7 @@ final class AvroWriter {
         if (content == null
             || (branch.getType() == Schema.Type.NULL && !content.isNull())
             || (branch.getType() == Schema.Type.FLOAT && hasDouble && !wrapped)
-            || (isBase64(branch) && skipsBytes && !wrapped)) {
+            || ((isBase64(branch) || (isTime(branch) && value.isTextual())) && skipsBytes && !wrapped)) {
           continue;
         }
         InvalidValueException failure = tryBranch(i, branch, content, depth);
@@ -293,7 +312,7 @@ final class AvroWriter {
     for (Schema other : later) {
       if (seeksAmbiguity && ambiguity == null && tryBranch(0, other, value, depth) == null) {
         ambiguity =
-            "%s fits both %s and %s, and is written as the first; to choose, write {\"%3$s\": ...}"
+            "%s fits both %s and %s; to choose, write {\"%3$s\": ...}"
                 .formatted(
                     path.isEmpty() ? "it" : SafeText.brief(path),
                     SafeText.brief(taken.getFullName()),

@@ -20,7 +20,7 @@ final class UnionBranches {
     this.in = new AvroReader(value, /* build= */ false);
   }
 
-  /** Beyond the limit, unions are left out. Encoding then warns about the ambiguous ones. */
+  /** Beyond the limit, unions are left out. Encoding then reports the ambiguous ones. */
   static Map<String, String> of(Schema type, ByteBuffer value) {
     var branches = new UnionBranches(value);
     branches.visit(type, 0);

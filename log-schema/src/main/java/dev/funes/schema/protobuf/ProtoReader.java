@@ -1,5 +1,6 @@
 package dev.funes.schema.protobuf;
 
+import org.jspecify.annotations.Nullable;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -55,6 +56,18 @@ final class ProtoReader {
     var fields = new Fields(type);
     new ProtoReader(value, false).message(fields, 0);
     return fields;
+  }
+
+  /** Returns null if the value is malformed or has unknown fields. */
+  static @Nullable Fields readIfExact(Descriptor type, ByteBuffer value) {
+    var fields = new Fields(type);
+    var reader = new ProtoReader(value, false);
+    try {
+      reader.message(fields, 0);
+    } catch (InvalidValueException _) {
+      return null;
+    }
+    return reader.hasUnknownFields ? null : fields;
   }
 
   static boolean hasUnknownFields(Descriptor type, ByteBuffer value) {

@@ -28,10 +28,10 @@ final class ProtoResolver {
   private final Resolution resolution;
   private final ProtoTree plain;
 
-  ProtoResolver(WorkBudget budget, Resolution resolution) {
-    this.budget = budget;
+  ProtoResolver(WorkBudget budget, Resolution resolution, PackedTypes types) {
+ this.budget = budget;
     this.resolution = resolution;
-    this.plain = new ProtoTree(budget);
+    this.plain = new ProtoTree(budget, types, /* keepsPacked= */ true);
   }
 
   @Nullable Object message(Descriptor reader, Fields message, int depth) {
@@ -41,7 +41,7 @@ final class ProtoResolver {
         FieldDescriptor only = message.type.getFields().getFirst();
         yield field(only, only, message, depth);
       }
-      case VALUE -> plain.render(message, depth);
+      case VALUE, ANY -> plain.render(message, depth);
       case TIMESTAMP -> resolution.node(Scalar.TIMESTAMP_TEXT, plain.render(message, depth));
       case DURATION -> resolution.node(Scalar.DURATION_TEXT, plain.render(message, depth));
     };

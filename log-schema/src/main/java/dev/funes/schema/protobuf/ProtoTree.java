@@ -1,5 +1,7 @@
 package dev.funes.schema.protobuf;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -20,9 +22,18 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts one Protobuf message to its JSON tree, with the defaults of absent fields. */
 final class ProtoTree {
-  private final WorkBudget budget;
+  /** Each enclosing Any reads the bytes again. */
+ private static final int ANY_BYTES_PER_STEP = 16;
 
-  ProtoTree(WorkBudget budget) {
+ private final WorkBudget budget;
+
+  private final PackedTypes types;
+  private final boolean keepsPacked;
+
+  /** With {@code keepsPacked}, an Any also has its own two fields, on which stored filters rely. */
+  ProtoTree(WorkBudget budget, PackedTypes types, boolean keepsPacked) {
+    this.types = types;
+    this.keepsPacked = keepsPacked;
     this.budget = budget;
   }
 
@@ -50,11 +61,34 @@ final class ProtoTree {
                 .build();
         yield Durations.isValid(time) ? Durations.toString(time) : object(message, depth);
       }
+      case ANY -> any(message, depth);
       case ORDINARY -> object(message, depth);
     };
   }
 
-  private Object object(Fields message, int depth) {
+  /** Content that JSON cannot give back stays as type_url and value. */
+  private Object any(Fields message, int depth) {
+    String url = (String) single(message, message.type.getFields().get(0));
+    ByteBuffer bytes = ((ByteString) single(message, message.type.getFields().get(1))).asReadOnlyByteBuffer();
+    Descriptor type = types.find(url);
+    budget.spend(bytes.remaining() / ANY_BYTES_PER_STEP);
+    Fields content = type == null ? null : ProtoReader.readIfExact(type, bytes);
+    if (content == null) {
+      return object(message, depth);
+    }
+    Map<String, @Nullable Object> object = new LinkedHashMap<>(Map.of(PackedTypes.TYPE_FIELD, url));
+    if (ProtoWellKnown.hasOwnForm(content.type)) {
+      object.put("value", render(content, depth + 1));
+    } else {
+      object.putAll(object(content, depth + 1));
+    }
+    if (keepsPacked) {
+      object(message, depth).forEach(object::putIfAbsent);
+    }
+    return object;
+  }
+
+  private Map<String, @Nullable Object> object(Fields message, int depth) {
     Map<String, @Nullable Object> object = new LinkedHashMap<>();
     for (FieldDescriptor field : message.type.getFields()) {
       budget.spend(1);

@@ -24,7 +24,7 @@ final class ProtoTypes {
     ValueType type =
         switch (ProtoWellKnown.form(message)) {
           case ONLY_FIELD -> field(message.getFields().getFirst());
-          case VALUE -> Scalar.ANY;
+          case VALUE, ANY -> Scalar.ANY;
           case TIMESTAMP -> Scalar.TIMESTAMP_TEXT;
           case DURATION -> Scalar.DURATION_TEXT;
           case ORDINARY -> {

@@ -1,5 +1,6 @@
 package dev.funes.schema.protobuf;
 
+import java.util.Collection;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -45,8 +46,9 @@ final class ProtoWellKnown {
     DURATION,
     /** A wrapper, a Struct or a ListValue, which is written as its only field. */
     ONLY_FIELD,
-    VALUE
-  }
+ VALUE,
+ ANY
+ }
 
   static final String META = "confluent/meta.proto";
 
@@ -115,12 +117,22 @@ final class ProtoWellKnown {
     }
     return switch (name) {
       case "google/protobuf/timestamp.proto" -> Form.TIMESTAMP;
-      case "google/protobuf/duration.proto" -> Form.DURATION;
+      case "google/protobuf/any.proto" -> Form.ANY;
+ case "google/protobuf/duration.proto" -> Form.DURATION;
       case "google/protobuf/wrappers.proto" -> Form.ONLY_FIELD;
       case "google/protobuf/struct.proto" ->
           type.getName().equals("Value") ? Form.VALUE : Form.ONLY_FIELD;
       default -> Form.ORDINARY;
     };
+  }
+
+  /** In an Any, such a message is the field "value" instead of further fields. */
+  static boolean hasOwnForm(Descriptor type) {
+    return form(type) != Form.ORDINARY;
+  }
+
+  static Collection<FileDescriptor> files() {
+    return FILES.values();
   }
 
   static boolean isDecimal(Descriptor type) {

@@ -1,5 +1,15 @@
 package dev.funes.schema.protobuf;
 
+import dev.funes.schema.SafeText;
+import java.util.stream.Stream;
+import dev.funes.schema.TimeText;
+import java.time.Instant;
+import java.util.Base64;
+import java.time.DateTimeException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.google.protobuf.util.FieldMaskUtil;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.FieldMask;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -27,10 +37,14 @@ final class ProtoWriter {
   /** The library has no index of JSON names, and a search for each key would be quadratic. */
   private final Map<Descriptor, Map<String, FieldDescriptor>> fieldsByName = new HashMap<>();
 
-  private ProtoWriter() {}
+  private final PackedTypes packed;
 
-  static byte[] encode(Descriptor type, JsonNode json) {
-    return new ProtoWriter().message(type, json);
+ private ProtoWriter(PackedTypes packed) {
+ this.packed = packed;
+ }
+
+  static byte[] encode(Descriptor type, PackedTypes packed, JsonNode json) {
+ return new ProtoWriter(packed).message(type, json);
   }
 
   private byte[] message(Descriptor type, JsonNode json) {
@@ -65,8 +79,12 @@ final class ProtoWriter {
 
   private static boolean holdsNull(FieldDescriptor field) {
     return !field.isRepeated()
-        && field.getType() == FieldDescriptor.Type.MESSAGE
-        && ProtoWellKnown.form(field.getMessageType()) == ProtoWellKnown.Form.VALUE;
+        && (isNullValue(field)
+            || (field.getType() == FieldDescriptor.Type.MESSAGE && ProtoWellKnown.form(field.getMessageType()) == ProtoWellKnown.Form.VALUE));
+  }
+
+  private static boolean isNullValue(FieldDescriptor field) {
+    return field.getType() == FieldDescriptor.Type.ENUM && field.getEnumType().getFullName().equals("google.protobuf.NullValue");
   }
 
   private FieldDescriptor find(Descriptor type, String name) {
@@ -85,15 +103,20 @@ final class ProtoWriter {
   }
 
   /** Converts the JSON form of a well-known type to an object with its fields. */
-  private static JsonNode ordinary(Descriptor type, JsonNode json) {
+  private JsonNode ordinary(Descriptor type, JsonNode json) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     try {
       return switch (ProtoWellKnown.form(type)) {
-        case ORDINARY -> json;
+        case ORDINARY ->
+            json.isTextual() && type.equals(FieldMask.getDescriptor())
+                ? object.set("paths", paths(json.asText()))
+                : json;
+        case ANY -> json.has(PackedTypes.TYPE_FIELD) ? pack((ObjectNode) json) : json;
         case ONLY_FIELD -> object.set(type.getFields().getFirst().getName(), json);
         case TIMESTAMP -> {
-          var time = Timestamps.parse(json.asText());
-          yield object.put("seconds", time.getSeconds()).put("nanos", time.getNanos());
+          Instant time = TimeText.instant(json.asText());
+ var _ = Timestamps.checkValid(Timestamp.newBuilder().setSeconds(time.getEpochSecond()));
+ yield object.put("seconds", time.getEpochSecond()).put("nanos", time.getNano());
         }
         case DURATION -> {
           var time = Durations.parse(json.asText());
@@ -109,13 +132,37 @@ final class ProtoWriter {
               default -> object.put("null_value", 0);
             };
       };
-    } catch (ParseException | IllegalArgumentException | IndexOutOfBoundsException e) {
+    } catch (ParseException | DateTimeException | IllegalArgumentException | IndexOutOfBoundsException e) {
       throw JsonInput.expected(
           type.getName().equals("Duration")
               ? "a duration such as \"1.5s\""
               : "a time such as \"2026-01-31T12:00:00Z\"",
           json);
     }
+  }
+
+  private static JsonNode paths(String mask) {
+    ArrayNode paths = JsonNodeFactory.instance.arrayNode();
+    FieldMaskUtil.fromJsonString(mask).getPathsList().forEach(paths::add);
+    return paths;
+  }
+
+  private JsonNode pack(ObjectNode json) {
+    String url = json.path(PackedTypes.TYPE_FIELD).asText();
+    Descriptor type = packed.find(url);
+    if (type == null) {
+      throw new InvalidValueException("the schema has no message type " + SafeText.brief(url)).in(PackedTypes.TYPE_FIELD);
+    }
+    ObjectNode fields = json.objectNode().<ObjectNode>setAll(json).without(PackedTypes.TYPE_FIELD);
+    if (json.path("type_url").asText().equals(url)) { // A tree of ProtoTree may have both forms.
+      Stream.of("type_url", "value").filter(name -> type.findFieldByName(name) == null).forEach(fields::remove);
+    }
+    boolean isValue = ProtoWellKnown.hasOwnForm(type) || (type.equals(FieldMask.getDescriptor()) && json.path("value").isTextual() && !json.has("paths"));
+    if (isValue && !json.has("value")) {
+      throw new InvalidValueException("the field is missing").in("value");
+    }
+    byte[] content = message(type, isValue ? json.get("value") : fields);
+    return json.objectNode().put("type_url", url).put("value", Base64.getEncoder().encodeToString(content));
   }
 
   private byte[] field(FieldDescriptor field, JsonNode json) {
@@ -200,7 +247,7 @@ final class ProtoWriter {
       case BYTES -> sized(out, JsonInput.base64(json));
       case MESSAGE, GROUP -> sized(out, message(field.getMessageType(), json));
       case ENUM -> {
-        EnumValueDescriptor known = field.getEnumType().findValueByName(json.asText());
+        EnumValueDescriptor known = field.getEnumType().findValueByName(json.isNull() && isNullValue(field) ? "NULL_VALUE" : json.asText());
         if (known == null && !json.isNumber()) {
           throw JsonInput.expected("a value of the enum " + field.getEnumType().getName(), json);
         }

@@ -1,5 +1,6 @@
 package dev.funes.schema.protobuf;
 
+import dev.funes.schema.common.JsonOutput;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProtobufSchema extends ParsedSchema {
   private final String outline;
   private final FileDescriptor file;
+ private final PackedTypes packed;
   private final @Nullable Descriptor message;
   private final MessageIndexing indexing;
 
@@ -38,12 +40,12 @@ public final class ProtobufSchema extends ParsedSchema {
       String canonical,
       String outline,
       Map<String, Schema> references,
-      FileDescriptor file,
-      @Nullable Descriptor message,
+      FileDescriptor file, PackedTypes packed, @Nullable Descriptor message,
       MessageIndexing indexing) {
     super(SchemaType.PROTOBUF, text, canonical, references);
     this.outline = outline;
     this.file = file;
+ this.packed = packed;
     this.message = message;
     this.indexing = indexing;
   }
@@ -59,9 +61,7 @@ public final class ProtobufSchema extends ParsedSchema {
         text,
         ProtoPrinter.print(file),
         ProtoPrinter.outline(file),
-        references,
-        file,
-        types.isEmpty() ? null : types.getFirst(),
+        references, file, new PackedTypes(file), types.isEmpty() ? null : types.getFirst(),
         MessageIndexing.WITHOUT_MAP_ENTRIES);
   }
 
@@ -160,7 +160,7 @@ public final class ProtobufSchema extends ParsedSchema {
   @Override
   public Schema countingMapEntries() {
     return new ProtobufSchema(
-        text(), canonical(), outline, references(), file, message, MessageIndexing.AS_DECLARED);
+        text(), canonical(), outline, references(), file, packed, message, MessageIndexing.AS_DECLARED);
   }
 
   @Override
@@ -180,13 +180,21 @@ public final class ProtobufSchema extends ParsedSchema {
 
   @Override
   public @Nullable Object decode(ByteBuffer value) {
-    return new ProtoTree(WorkBudget.forValue(value.remaining()))
-        .render(ProtoReader.read(message(), value), 0);
+    return tree(value, /* keepsPacked= */ true);
+  }
+
+  @Override
+  public String toJson(ByteBuffer value) {
+    return JsonOutput.write(tree(value, /* keepsPacked= */ false));
+  }
+
+  private @Nullable Object tree(ByteBuffer value, boolean keepsPacked) {
+    return new ProtoTree(WorkBudget.forValue(value.remaining()), packed, keepsPacked).render(ProtoReader.read(message(), value), 0);
   }
 
   @Override
   public @Nullable Object resolve(Schema writer, ByteBuffer value, Resolution resolution) {
-    return new ProtoResolver(WorkBudget.forValue(value.remaining()), resolution)
+    return new ProtoResolver(WorkBudget.forValue(value.remaining()), resolution, ((ProtobufSchema) writer).packed)
         .message(message(), ProtoReader.read(((ProtobufSchema) writer).message(), value), 0);
   }
 
@@ -220,7 +228,7 @@ public final class ProtobufSchema extends ParsedSchema {
 
   @Override
   public byte[] fromJson(byte[] json) {
-    byte[] value = ProtoWriter.encode(message(), JsonInput.value(ByteBuffer.wrap(json)));
+    byte[] value = ProtoWriter.encode(message(), packed, JsonInput.value(ByteBuffer.wrap(json)));
     validate(ByteBuffer.wrap(value));
     return value;
   }
@@ -228,7 +236,7 @@ public final class ProtobufSchema extends ParsedSchema {
   private Schema with(Descriptor type) {
     return type.equals(message)
         ? this
-        : new ProtobufSchema(text(), canonical(), outline, references(), file, type, indexing);
+        : new ProtobufSchema(text(), canonical(), outline, references(), file, packed, type, indexing);
   }
 
   private Descriptor message() {

@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.record.TimeWindow;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.funes.fuzz.FuzzTarget;
@@ -22,7 +23,7 @@ public final class HttpTarget implements FuzzTarget {
                 "2030-01-02 03:04:05+01:00",
                 "-5m",
                 "{\"records\":[{\"key_base64\":\"AA==\",\"value\":\"v\",\"partition\":0,\"headers\":[{\"name\":\"n\"}]}]}"));
-    seeds.add(new ReadCursor(1, false, false, List.of(new OffsetSpan(1, 2, 3))).encode());
+    seeds.add(new ReadCursor(1, false, false, List.of(new OffsetSpan(1, 2, 3)), TimeWindow.of(4L, 5L)).encode());
     return seeds;
   }
 

@@ -1,5 +1,6 @@
 package dev.funes.http.admin;
 
+import dev.funes.broker.CleanupPolicyCheck;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
@@ -59,8 +60,8 @@ record TopicChangeRoutes(Broker broker) {
   }
 
   private WebResponse alter(WebRequest request) {
-    request.allowQuery();
-    TopicChange body = request.json(TopicChange.class);
+    request.allowQuery("allowDataLoss");
+ TopicChange body = request.json(TopicChange.class);
     TopicReader reader = new TopicReader(broker, request);
     String name = request.path("topic");
     Topic topic = null;
@@ -101,8 +102,8 @@ record TopicChangeRoutes(Broker broker) {
   }
 
   private Topic alterConfigs(WebRequest request, Map<String, JsonNode> configs) {
-    AlterTopicConfigsRequest alter = configChanges(request.path("topic"), configs);
-    return request.call(() -> broker.topics().alterConfigs(request.context(), alter)).getTopic();
+    AlterTopicConfigsRequest alter = configChanges(request.path("topic"), configs).toBuilder().setAllowDataLoss(request.queryFlag("allowDataLoss")).build();
+ return request.call(() -> new CleanupPolicyCheck(broker).alterConfigs(request.context(), alter)).getTopic();
   }
 
   static AlterTopicConfigsRequest configChanges(String topic, Map<String, JsonNode> configs) {

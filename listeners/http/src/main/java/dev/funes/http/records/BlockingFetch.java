@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.record.TimeWindow;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -31,7 +32,7 @@ final class BlockingFetch implements AutoCloseable {
   private final FetchSession session;
 
   /** Validates the filter, but does not start. */
-  private BlockingFetch(TopicAccess topic, List<OffsetSpan> spans, String filter) {
+  private BlockingFetch(TopicAccess topic, List<OffsetSpan> spans, String filter, TimeWindow times) {
     List<FetchRange> ranges =
         spans.stream()
             .map(span ->
@@ -44,11 +45,11 @@ final class BlockingFetch implements AutoCloseable {
             .toList();
     // The spans end where the caller wants, so there is no need to look up the end offsets.
     FetchSpec spec = new FetchSpec(ranges, true, RESULT_BYTES_MAX, true, filter, topic.isolation());
-    session = topic.broker().log().openFetch(topic.request().context(), spec, new Sink());
+    session = topic.broker().log().openFetch(topic.request().context(), spec.withTimes(times), new Sink());
   }
 
-  static BlockingFetch start(TopicAccess topic, List<OffsetSpan> spans, String filter) {
-    BlockingFetch fetch = new BlockingFetch(topic, spans, filter);
+  static BlockingFetch start(TopicAccess topic, List<OffsetSpan> spans, String filter, TimeWindow times) {
+ BlockingFetch fetch = new BlockingFetch(topic, spans, filter, times);
     fetch.session.start();
     return fetch;
   }
@@ -57,7 +58,7 @@ final class BlockingFetch implements AutoCloseable {
   static String filter(TopicAccess topic) {
     String filter = topic.request().query("filter").orElse("").strip();
     if (!filter.isEmpty()) {
-      new BlockingFetch(topic, List.of(new OffsetSpan(0, 0, 0)), filter).close();
+      new BlockingFetch(topic, List.of(new OffsetSpan(0, 0, 0)), filter, TimeWindow.ALL).close();
     }
     return filter;
   }

@@ -28,7 +28,7 @@ final class CursorFollower implements AutoCloseable {
     this.filter = filter;
     this.start = start;
     start.spans().forEach(span -> positions.put(span.partition(), span));
-    this.fetch = BlockingFetch.start(topic, start.spans(), filter);
+    this.fetch = BlockingFetch.start(topic, start.spans(), filter, start.times());
   }
 
   /**
@@ -45,9 +45,8 @@ final class CursorFollower implements AutoCloseable {
     if (result == null) {
       return null;
     }
-    if (result.content() instanceof FetchResult.OutOfRange(long offset)) {
-      // Retention has overtaken the reader.
-      advance(result.partition(), Math.max(offset, result.source().logStartOffset()));
+    if (result.content() instanceof FetchResult.OutOfRange(long offset) && offset < result.source().logStartOffset()) {
+      throw PartitionEnds.deleted(topic, result.partition(), offset, result.source().logStartOffset());
     }
     try {
       return FetchedChunk.of(topic, result);
@@ -83,7 +82,7 @@ final class CursorFollower implements AutoCloseable {
       List<OffsetSpan> spans = cursor().withPartitionCount(count).spans();
       spans.forEach(span -> positions.put(span.partition(), span));
       fetch.close();
-      fetch = BlockingFetch.start(topic, spans, filter);
+      fetch = BlockingFetch.start(topic, spans, filter, start.times());
       incomplete = false;
     }
   }

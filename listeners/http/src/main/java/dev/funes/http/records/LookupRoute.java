@@ -41,6 +41,9 @@ record LookupRoute(ListenerContext node) implements HttpRoute.Handler {
                   .thenApply(request.responseMemory()::admit));
       lookup.setCursor(found.getCursor());
     } while (found.hasCursor() && System.nanoTime() - started < SEARCH_MAX.toNanos());
+    if (!found.getOpenTransaction().isEmpty()) {
+      throw PartitionEnds.stillOpen(found.getOpenTransaction());
+    }
     return switch (found.getOutcomeCase()) {
       case RECORD -> {
         List<LogRecord> records = List.of(RecordJson.plain(found.getRecord()));
@@ -79,7 +82,8 @@ record LookupRoute(ListenerContext node) implements HttpRoute.Handler {
     }
     return switch (QueryPosition.parse(
         "at", request.query("at").orElse("end"), node.clock().millis())) {
-      case QueryPosition.Offset(long offset) -> lookup.setOffset(offset);
+      case QueryPosition.Start() -> lookup.setOffset(0);
+ case QueryPosition.Offset(long offset) -> lookup.setOffset(offset);
       case QueryPosition.Time(long millis) -> lookup.setTimestampMillis(millis);
       case QueryPosition.BeforeEnd(long records) ->
           records == 0 ? lookup : lookup.setRecordsBeforeEnd(records);

@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.record.TimeWindow;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.http.web.HttpProblem;
@@ -18,12 +19,11 @@ import org.jspecify.annotations.Nullable;
  * The records that a read or a tail asks for, as offsets.
  *
  * @param cursor no span begins or ends outside the log, except that it may be open
- * @param ends the stable offset, or when reading uncommitted the end offset, of the partition of
- *     each span
+ * @param ends has one entry for each span
  * @param committed the offsets of the request's group, by partition; null without a group
  */
 record OffsetSelection(
-    TopicAccess topic, ReadCursor cursor, List<Long> ends, @Nullable Map<Integer, Long> committed) {
+    TopicAccess topic, ReadCursor cursor, PartitionEnds ends, @Nullable Map<Integer, Long> committed) {
   private static final Pattern PARTITIONS = Pattern.compile("([0-9]{1,9})(?:-([0-9]{1,9}))?");
 
   private record PartitionRange(int first, int last) {}
@@ -45,10 +45,20 @@ record OffsetSelection(
 
     // Before the end offsets, so that none of the committed offsets is newer than they are.
     Map<Integer, Long> committed = committed(topic, newestFirst);
-    List<OffsetSpan> logs = logs(topic, partitions.stream().boxed().toList());
-    List<Long> lows = from.offsets(topic, logs);
-    List<Long> highs = until.orElse(QueryPosition.end()).offsets(topic, logs);
     boolean open = until.isEmpty() && !newestFirst;
+    PartitionEnds ends = PartitionEnds.of(topic, partitions.stream().boxed().toList());
+    if (!open && !isPartial(request)) {
+      ends = ends.settled(until.orElse(null) instanceof QueryPosition.Offset(long offset) ? offset : Long.MAX_VALUE);
+    }
+    List<OffsetSpan> logs = ends.logs();
+    List<Long> lows = from.offsets(topic, logs);
+    // A late record can be anywhere, so a time does not limit the offsets. A group has only a position.
+    List<Long> highs = until.filter(each -> each.timeMillis() == null).orElse(QueryPosition.end()).offsets(topic, logs);
+    TimeWindow times = TimeWindow.of(committed == null ? from.timeMillis() : null, until.map(QueryPosition::timeMillis).orElse(null));
+    if (committed != null && until.isPresent()) {
+      highs = until.get().offsets(topic, logs);
+      times = TimeWindow.ALL;
+    }
     List<OffsetSpan> spans = new ArrayList<>();
     for (int i = 0; i < logs.size(); i++) {
       int partition = logs.get(i).partition();
@@ -56,8 +66,9 @@ record OffsetSelection(
       spans.add(new OffsetSpan(partition, low, open ? OffsetSpan.OPEN : highs.get(i)));
     }
     ReadCursor cursor =
-        new ReadCursor(topic.topic().topicId(), newestFirst, open && ranges.isEmpty(), spans);
-    return within(logs, topic, cursor, committed);
+        new ReadCursor(topic.topic().topicId(), newestFirst, open && ranges.isEmpty(), spans, times);
+ requireRetained(ends, cursor);
+ return within(ends, cursor, committed);
   }
 
   /**
@@ -72,63 +83,41 @@ record OffsetSelection(
     TopicAccess topic = known.withPartition(given.spans().getLast().partition());
     ReadCursor cursor = given.withPartitionCount(topic.topic().partitionCount());
     Map<Integer, Long> committed = committed(topic, cursor.newestFirst());
-    List<OffsetSpan> logs =
-        logs(topic, cursor.spans().stream().map(OffsetSpan::partition).toList());
-    return within(logs, topic, cursor, committed);
+    PartitionEnds ends = PartitionEnds.of(topic, cursor.spans().stream().map(OffsetSpan::partition).toList());
+    if (!cursor.newestFirst()) { // Backwards, the read ends wherever the log then starts.
+      requireRetained(ends, cursor);
+    }
+    return within(ends, cursor, committed);
   }
 
-  /**
-   * Returns the log start offset and the end offset of each partition, or its stable offset when
-   * reading committed.
-   */
-  static List<OffsetSpan> logs(TopicAccess topic, List<Integer> partitions) {
-    // The start is looked up first, so that it cannot be above the end.
-    List<OffsetResult.Found> starts =
-        topic.offsets(
-            partitions.stream().map(each -> OffsetQuery.earliest(topic.name(), each)).toList());
-    List<OffsetResult.Found> ends =
-        topic.offsets(
-            partitions.stream()
-                .map(each -> OffsetQuery.end(topic.name(), each, topic.isolation()))
-                .toList());
-    topic.current(); // The offsets must not be those of a new topic with the same name.
-    return IntStream.range(0, partitions.size())
-        .mapToObj(
-            i -> new OffsetSpan(partitions.get(i), starts.get(i).offset(), ends.get(i).offset()))
-        .toList();
+  /** True if the request accepts a result that ends at an open transaction. */
+  static boolean isPartial(WebRequest request) {
+    return request.queryFlag("partial");
   }
 
-  private static OffsetSelection within(
-      List<OffsetSpan> logs,
-      TopicAccess topic,
-      ReadCursor cursor,
-      @Nullable Map<Integer, Long> committed) {
-    // An offset beyond the stable offset is valid: it is in an open transaction.
-    boolean beyond =
-        IntStream.range(0, logs.size())
-            .anyMatch(i -> cursor.spans().get(i).low() > logs.get(i).high());
-    List<Long> ends = logs.stream().map(OffsetSpan::high).toList();
-    List<Long> lowsMax = beyond ? endOffsets(topic, logs) : ends;
+  private static void requireRetained(PartitionEnds ends, ReadCursor cursor) {
+    for (int i = 0; i < ends.logs().size(); i++) {
+      OffsetSpan span = cursor.spans().get(i);
+      long logStart = ends.logs().get(i).low();
+      if (span.low() < Math.min(logStart, span.high())) {
+        throw PartitionEnds.deleted(ends.topic(), span.partition(), span.low(), logStart);
+      }
+    }
+  }
+
+  private static OffsetSelection within(PartitionEnds ends, ReadCursor cursor, @Nullable Map<Integer, Long> committed) {
+    List<OffsetSpan> logs = ends.logs();
     List<OffsetSpan> spans = new ArrayList<>();
     for (int i = 0; i < logs.size(); i++) {
       OffsetSpan log = logs.get(i);
       OffsetSpan span = cursor.spans().get(i);
-      long low = Math.clamp(span.low(), log.low(), lowsMax.get(i));
+      // An offset beyond the stable offset is valid: it is in an open transaction.
+ long low = Math.clamp(span.low(), log.low(), Math.max(log.high(), ends.written().get(i)));
       long high =
           cursor.isOpen() ? OffsetSpan.OPEN : Math.max(low, Math.min(span.high(), log.high()));
       spans.add(new OffsetSpan(span.partition(), low, high));
     }
-    return new OffsetSelection(topic, cursor.with(spans), ends, committed);
-  }
-
-  /** Returns the end offsets, whatever the isolation. */
-  static List<Long> endOffsets(TopicAccess topic, List<OffsetSpan> logs) {
-    return topic
-        .offsets(
-            logs.stream().map(log -> OffsetQuery.latest(topic.name(), log.partition())).toList())
-        .stream()
-        .map(OffsetResult.Found::offset)
-        .toList();
+    return new OffsetSelection(ends.topic(), cursor.with(spans), ends, committed);
   }
 
   private static @Nullable Map<Integer, Long> committed(TopicAccess topic, boolean newestFirst) {

@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.broker.OffsetResult;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,6 +32,11 @@ final class PageScan {
   private final RecordQueryOptions options;
   private final int limit;
   private final boolean newestFirst;
+
+  /** A read by time skips most offsets without reading them, so only the clock limits it. */
+ private final boolean isByTime;
+
+ private final FilterTally.Builder tally = FilterTally.newBuilder();
   private final List<PartitionScan> lanes = new ArrayList<>();
   private final Comparator<PartitionScan> order;
 
@@ -49,6 +55,7 @@ final class PageScan {
     this.topic = selection.topic();
     this.options = options;
     this.limit = limit;
+ this.isByTime = !selection.cursor().times().isAll();
     this.newestFirst = selection.cursor().newestFirst();
     Comparator<PartitionScan> oldestFirst =
         Comparator.comparingLong(PartitionScan::nextMillis)
@@ -60,7 +67,7 @@ final class PageScan {
     int window = Math.max(4, Math.min(2 * limit, FIRST_LOAD_RECORDS_MAX) / spans.size());
     for (int i = 0; i < spans.size(); i++) {
       OffsetSpan span = spans.get(i);
-      long high = Math.max(span.low(), Math.min(span.high(), selection.ends().get(i)));
+      long high = Math.max(span.low(), Math.min(span.high(), selection.ends().logs().get(i).high()));
       lanes.add(
           new PartitionScan(
               new OffsetSpan(span.partition(), span.low(), high), newestFirst, window));
@@ -81,7 +88,7 @@ final class PageScan {
       merge();
       if (isFull()
           || loadedBytes >= LOADED_BYTES_MAX
-          || scannedRecords >= SCANNED_RECORDS_MAX
+          || (scannedRecords >= SCANNED_RECORDS_MAX && !isByTime)
           || System.nanoTime() - deadlineNanos > 0) {
         break;
       }
@@ -96,7 +103,7 @@ final class PageScan {
                     : span)
             .toList();
     boolean more = lanes.stream().anyMatch(lane -> lane.hasLoaded() || lane.hasUnloaded());
-    return RecordPage.of(selection, page, start.with(rest), more);
+    return RecordPage.of(selection, page, start.with(rest), more, tally.build());
   }
 
   /** Moves records to the page until the next one may be in a lane that is not loaded. */
@@ -150,12 +157,10 @@ final class PageScan {
         unloaded.stream()
             .limit(filtered ? LOAD_LANES_MAX : Math.min(LOAD_LANES_MAX, missing))
             .toList();
-    int sparseOffsetsMax = LOAD_RECORDS_MAX / next.size();
+    long sparseOffsetsMax = isByTime && !filtered ? Long.MAX_VALUE : LOAD_RECORDS_MAX / next.size();
     long startNanos = System.nanoTime();
     Map<Integer, SpanCollector> windows =
-        WindowLoad.load(
-            topic,
-            options,
+        WindowLoad.load(selection, options, tally,
             next.stream()
                 .map(lane -> lane.window(filtered || lane.isSparse() ? sparseOffsetsMax : missing))
                 .map(span -> new SpanCollector(span, newestFirst, missing))

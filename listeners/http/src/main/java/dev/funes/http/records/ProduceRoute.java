@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ProduceRoute implements HttpRoute.Handler {
   private record Produced(
       String topic,
-      List<Written> records,
-      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {}
+      List<Written> records) {}
 
   private record Written(
       int partition,
@@ -57,12 +56,12 @@ final class ProduceRoute implements HttpRoute.Handler {
   public WebResponse handle(WebRequest request) {
     NewRecord defaults = NewRecord.ofQuery(request, node.clock().millis());
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.WRITE);
-    List<String> warnings = new ArrayList<>();
+    
     DeduplicationWindow window = IdempotencyKeys.window(topic);
     List<NewRecord> records =
         IdempotencyKeys.apply(
             request,
-            new RecordValueEncoder(topic, defaults, warnings)
+            new RecordValueEncoder(topic, defaults)
                 .apply(RecordBodies.records(request, defaults)));
     topic =
         topic.withPartition(
@@ -83,7 +82,7 @@ final class ProduceRoute implements HttpRoute.Handler {
     SortedMap<Integer, AppendResult> results =
         SchemaErrors.locate(
             request, batches.partitions(), RequestAppends.write(topic, batches.batches()));
-    return response(warnings, topic.name(), records, batches.partitions(), results);
+    return response(topic.name(), records, batches.partitions(), results);
   }
 
   /**
@@ -92,7 +91,6 @@ final class ProduceRoute implements HttpRoute.Handler {
    * @param partitions the partition of each record
    */
   static WebResponse.Full response(
-      List<String> warnings,
       String topic,
       List<NewRecord> records,
       List<Integer> partitions,
@@ -126,7 +124,7 @@ final class ProduceRoute implements HttpRoute.Handler {
       }
     }
     if (errors.isEmpty()) {
-      return WebResponse.json(new Produced(topic, written, warnings));
+      return WebResponse.json(new Produced(topic, written));
     }
     // An unknown outcome comes first, because every other error says that nothing was written.
     BrokerError first = errors.getFirst();

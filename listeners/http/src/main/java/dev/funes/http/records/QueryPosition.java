@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import org.jspecify.annotations.Nullable;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.http.web.HttpProblem;
@@ -12,12 +13,14 @@ import java.util.stream.IntStream;
 /** A place in each partition of a topic, as {@code from} and {@code until} name it. */
 sealed interface QueryPosition {
   static QueryPosition start() {
-    return new Offset(0);
+    return new Start();
   }
 
   static QueryPosition end() {
     return new BeforeEnd(0);
   }
+
+  record Start() implements QueryPosition {}
 
   record Offset(long offset) implements QueryPosition {}
 
@@ -46,6 +49,10 @@ sealed interface QueryPosition {
     return new Time(millis.getAsLong());
   }
 
+  default @Nullable Long timeMillis() {
+    return this instanceof Time(long millis) ? millis : null;
+  }
+
   /**
    * Returns the offset of this position in each partition.
    *
@@ -54,7 +61,8 @@ sealed interface QueryPosition {
   default List<Long> offsets(TopicAccess topic, List<OffsetSpan> logs) {
     IntFunction<Long> offset =
         switch (this) {
-          case Offset(long given) -> _ -> given;
+          case Start() -> i -> logs.get(i).low();
+ case Offset(long given) -> _ -> given;
           case BeforeEnd(long records) when records == 0 -> i -> logs.get(i).high();
           case BeforeEnd(long records) ->
               lookUp(

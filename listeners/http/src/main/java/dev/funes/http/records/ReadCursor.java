@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.record.TimeWindow;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import java.io.IOException;
@@ -19,10 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param allPartitions true if partitions that are added to the topic later belong to the read. The
  *     spans are then those of partition 0, 1 and so on
  * @param spans in the order of their partitions
+ * @param times the timestamps of the records that belong to the read
  */
 record ReadCursor(
-    long topicId, boolean newestFirst, boolean allPartitions, List<OffsetSpan> spans) {
-  private static final int FORMAT = 1;
+    long topicId, boolean newestFirst, boolean allPartitions, List<OffsetSpan> spans, TimeWindow times) {
+ private static final int FORMAT = 1;
+ private static final int FORMAT_WITH_TIMES = 2;
 
   /** True if the read includes future records. */
   boolean isOpen() {
@@ -30,7 +33,7 @@ record ReadCursor(
   }
 
   ReadCursor with(List<OffsetSpan> others) {
-    return new ReadCursor(topicId, newestFirst, allPartitions, others);
+    return new ReadCursor(topicId, newestFirst, allPartitions, others, times);
   }
 
   /** Adds the partitions that are new, from their beginning. */
@@ -46,10 +49,14 @@ record ReadCursor(
 
   /** The bytes begin with a checksum, so that a cursor that was cut short is not misread. */
   byte[] encode() {
-    ByteBuffer bytes = ByteBuffer.allocate(32 + 25 * spans.size()).position(Integer.BYTES);
+    ByteBuffer bytes = ByteBuffer.allocate(48 + 25 * spans.size()).position(Integer.BYTES);
     try {
       CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-      out.writeUInt32NoTag(FORMAT);
+      out.writeUInt32NoTag(times.isAll() ? FORMAT : FORMAT_WITH_TIMES);
+      if (!times.isAll()) {
+        out.writeFixed64NoTag(times.fromMillis());
+        out.writeFixed64NoTag(times.untilMillis());
+      }
       out.writeUInt64NoTag(topicId);
       out.writeBoolNoTag(newestFirst);
       out.writeBoolNoTag(allPartitions);
@@ -82,10 +89,12 @@ record ReadCursor(
     try {
       CodedInputStream in =
           CodedInputStream.newInstance(bytes, Integer.BYTES, bytes.length - Integer.BYTES);
-      if (in.readUInt32() != FORMAT) {
+      int format = in.readUInt32();
+      if (format != FORMAT && format != FORMAT_WITH_TIMES) {
         return null;
       }
-      ReadCursor cursor = new ReadCursor(in.readUInt64(), in.readBool(), in.readBool(), List.of());
+      TimeWindow times = format == FORMAT ? TimeWindow.ALL : new TimeWindow(in.readFixed64(), in.readFixed64());
+      ReadCursor cursor = new ReadCursor(in.readUInt64(), in.readBool(), in.readBool(), List.of(), times);
       boolean open = in.readBool();
       List<OffsetSpan> spans = new ArrayList<>();
       int next = 0;

@@ -1,5 +1,7 @@
 package dev.funes.http.records;
 
+import dev.funes.record.TimeWindow;
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
@@ -26,6 +28,8 @@ final class ReadRoute {
   private static final Duration SCAN_WAIT_MAX = Duration.ofSeconds(10);
   private static final Duration DECODING_MAX = Duration.ofSeconds(10);
 
+  private record Filtered(long records, long missing, long failed) {}
+
   private record NextOffset(String topic, int partition, long offset) {}
 
   private final ListenerContext node;
@@ -51,8 +55,7 @@ final class ReadRoute {
         "decode",
         "cursor",
         "limit",
-        "waitMillis",
-        "isolation");
+        "waitMillis", "isolation", "partial");
     int limit = (int) request.queryLong("limit", 1, RecordPage.RECORDS_MAX, LIMIT_DEFAULT);
     long waitMillis = request.queryLong("waitMillis", 0, WAIT_MILLIS_MAX, 0);
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
@@ -65,11 +68,22 @@ final class ReadRoute {
         throw HttpProblem.invalid("waitMillis", "waitMillis requires order=oldest and no until");
       }
       RecordPage page = scan(selection, options, limit);
-      if (page.records().isEmpty() && !page.more() && waitMillis > 0) {
+      if (!page.more() && waitMillis == 0 && mustPassTransactions(selection)) {
+        var _ = selection.ends().settled(Long.MAX_VALUE);
+        selection = select(topic);
+        page = scan(selection, options, limit);
+      } else if (page.records().isEmpty() && !page.more() && waitMillis > 0) {
         page = await(selection, page.cursor(), options, limit, waitMillis);
       }
       return CompletableFuture.completedFuture(response(selection, page));
     });
+  }
+
+  /** True if the last page of an open read would look complete, although it ends at a transaction. */
+  private static boolean mustPassTransactions(OffsetSelection selection) {
+    WebRequest request = selection.topic().request();
+    boolean isConsumer = selection.committed() != null || request.query("from").orElse("").equals("end");
+    return selection.cursor().isOpen() && selection.ends().hiddenOffsets() > 0 && !isConsumer && !OffsetSelection.isPartial(request);
   }
 
   /** The headers make a browser save the value, whatever it contains. */
@@ -94,20 +108,15 @@ final class ReadRoute {
   }
 
   private static LogRecord record(TopicAccess topic, int partition, long offset) {
-    OffsetSpan log = OffsetSelection.logs(topic, List.of(partition)).getFirst();
+    PartitionEnds ends = PartitionEnds.of(topic, List.of(partition));
+    OffsetSpan log = ends.settled(offset < ends.written().getFirst() ? offset + 1 : 0).logs().getFirst();
     if (offset < log.low() || offset >= log.high()) {
       String detail =
-          "partition %d has no record at offset %d; its log start offset is %d and its %s offset is %d"
-              .formatted(
-                  partition,
-                  offset,
-                  log.low(),
-                  isOpenTransaction(topic, log) ? "stable" : "end",
-                  log.high());
+          "partition %d has no record at offset %d; its log start offset is %d and its end offset is %d".formatted(partition, offset, log.low(), ends.written().getFirst());
       throw new HttpProblem(404, "OFFSET_OUT_OF_RANGE", detail, "offset", 0);
     }
     try (BlockingFetch fetch =
-        BlockingFetch.start(topic, List.of(new OffsetSpan(partition, offset, offset + 1)), "")) {
+        BlockingFetch.start(topic, List.of(new OffsetSpan(partition, offset, offset + 1)), "", TimeWindow.ALL)) {
       long deadlineNanos =
           System.nanoTime() + TimeUnit.SECONDS.toNanos(WebRequest.WAIT_SECONDS_MAX);
       List<LogRecord> records =
@@ -120,10 +129,6 @@ final class ReadRoute {
       }
       return records.getFirst();
     }
-  }
-
-  private static boolean isOpenTransaction(TopicAccess topic, OffsetSpan log) {
-    return log.high() < OffsetSelection.endOffsets(topic, List.of(log)).getFirst();
   }
 
   private OffsetSelection select(TopicAccess topic) {
@@ -178,7 +183,7 @@ final class ReadRoute {
           more = next < chunk.endOffset();
         }
       }
-      return RecordPage.of(selection, records, follower.cursor(), more);
+      return RecordPage.of(selection, records, follower.cursor(), more, FilterTally.getDefaultInstance());
     } finally {
       release.run();
     }
@@ -190,6 +195,13 @@ final class ReadRoute {
     json.put("more", page.more());
     json.put("cursor", cursors.format(page.cursor()));
     json.put("scanned", page.scanned());
+    FilterTally tally = page.tally();
+    if (tally.getRecords() > 0) {
+      json.put("filtered", new Filtered(tally.getRecords(), tally.getMissing(), tally.getFailed()));
+    }
+    if (OffsetSelection.isPartial(selection.topic().request())) {
+      json.put("hidden", selection.ends().hiddenOffsets());
+    }
     Map<Integer, Long> committed = selection.committed();
     if (committed != null) {
       json.put(

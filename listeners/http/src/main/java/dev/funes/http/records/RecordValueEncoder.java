@@ -20,10 +20,8 @@ import org.jspecify.annotations.Nullable;
  * for that.
  *
  * @param defaults the record that the query describes
- * @param warnings receives those of the first ambiguous keys and values
  */
-record RecordValueEncoder(TopicAccess topic, NewRecord defaults, List<String> warnings) {
-  private static final int WARNINGS_MAX = 10;
+record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
   private static final int VALUES_PER_CALL = 1_000;
 
   List<NewRecord> apply(List<NewRecord> given) {
@@ -77,12 +75,7 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults, List<String> wa
                 .withSchemaHeader(
                     SchemaHeader.of(keys),
                     new EncodedPart(part, result.getSchemaHeader().toByteArray())));
-        if (!result.getWarning().isEmpty() && warnings.size() < WARNINGS_MAX) {
-          warnings.add(
-              "the %s of record %d: %s"
-                  .formatted(keys ? "key" : "value", index + 1, result.getWarning()));
         }
-      }
       requireSize(bytes);
     }
     return encoded;

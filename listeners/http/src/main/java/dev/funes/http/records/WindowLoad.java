@@ -1,5 +1,6 @@
 package dev.funes.http.records;
 
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.FetchResult;
@@ -17,9 +18,12 @@ final class WindowLoad {
   /**
    * Returns complete windows by partition. The first is always among them; the others are left out
    * if they would exceed the size.
+   *
+   * @param tally gets the results of the filter
    */
   static Map<Integer, SpanCollector> load(
-      TopicAccess topic, RecordQueryOptions options, List<SpanCollector> windows, long bytesMax) {
+      OffsetSelection selection, RecordQueryOptions options, FilterTally.Builder tally, List<SpanCollector> windows, long bytesMax) {
+ TopicAccess topic = selection.topic();
     Map<Integer, SpanCollector> filling = new HashMap<>();
     windows.forEach(window -> filling.put(window.covered().partition(), window));
     Map<Integer, SpanCollector> complete = new HashMap<>();
@@ -27,7 +31,7 @@ final class WindowLoad {
     long sizeBytes = 0;
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WebRequest.WAIT_SECONDS_MAX);
     List<OffsetSpan> spans = windows.stream().map(SpanCollector::covered).toList();
-    try (BlockingFetch fetch = BlockingFetch.start(topic, spans, options.filter())) {
+    try (BlockingFetch fetch = BlockingFetch.start(topic, spans, options.filter(), selection.cursor().times())) {
       while (!filling.isEmpty()) {
         FetchResult result = next(fetch, deadlineNanos);
         int partition = result.partition();
@@ -35,6 +39,8 @@ final class WindowLoad {
         if (window == null) {
           continue;
         }
+        FilterTally more = result.source().tally();
+        tally.setRecords(tally.getRecords() + more.getRecords()).setMissing(tally.getMissing() + more.getMissing()).setFailed(tally.getFailed() + more.getFailed());
         sizeBytes -= window.sizeBytes();
         FetchedChunk chunk = FetchedChunk.of(topic, result);
         Iterator<RecordJson> records = options.json(topic, partition, chunk.records());

@@ -15,20 +15,21 @@ final class SsoEvents {
   private final Counter rejected;
   private final Counter unavailable;
 
-  private SsoEvents(AuditLog audit, String mechanism, MeterRegistry registry, String metric) {
+  private SsoEvents(AuditLog audit, String mechanism, MeterRegistry registry, String metric, String help) {
+ Counter.Builder counter = Counter.builder(metric).description(help);
     this.audit = audit;
     this.mechanism = mechanism;
-    this.ok = registry.counter(metric, "result", "ok");
-    this.rejected = registry.counter(metric, "result", "rejected");
-    this.unavailable = registry.counter(metric, "result", "unavailable");
+    this.ok = counter.tag("result", "ok").register(registry);
+    this.rejected = counter.tag("result", "rejected").register(registry);
+    this.unavailable = counter.tag("result", "unavailable").register(registry);
   }
 
   static SsoEvents ofLogins(AuditLog audit, MeterRegistry registry) {
-    return new SsoEvents(audit, "sso", registry, "sso.logins");
+    return new SsoEvents(audit, "sso", registry, "sso.logins", "Logins with single sign-on that ended on this node");
   }
 
   static SsoEvents ofRenewals(AuditLog audit, MeterRegistry registry) {
-    return new SsoEvents(audit, "sso-renewal", registry, "sso.renewals");
+    return new SsoEvents(audit, "sso-renewal", registry, "sso.renewals", "Renewals of single sign-on sessions by this node");
   }
 
   void succeeded(BrokerConnection connection, Principal principal) {

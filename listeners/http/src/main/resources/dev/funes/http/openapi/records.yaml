@@ -107,6 +107,10 @@ paths:
         - name: limit
           in: query
           schema: {type: integer, minimum: 1, maximum: 10000, default: 100}
+        - name: partial
+          in: query
+          description: Ends the read at an open transaction, instead of waiting for it and failing with 503 OPEN_TRANSACTION.
+          schema: {type: boolean, default: false}
         - name: waitMillis
           in: query
           description: How long to wait if there is no record yet. Requires the order `oldest` and no `until`.
@@ -226,9 +230,9 @@ components:
       type: string
       description: |
         A position in each partition: `start`, `end`, an offset (`120`), a number of records before the
-        end (`-100`), or the first record at or after a time (`@1767225600000`, `@2026-01-01T06:00:00Z`,
-        `@2026-01-01`, `@-15m`). A time without a zone is UTC. An offset outside the partition means its
-        start or end.
+        end (`-100`), or a time (`@1767225600000`, `@2026-01-01T06:00:00Z`,
+        `@2026-01-01`, `@-15m`). A time without a zone is UTC. A time selects records by their timestamps. An offset beyond
+        the end means the end, and a read from a deleted one fails with 410.
       examples: [start, '120', '-100', '@2026-01-01T06:00:00Z']
     RecordHeader:
       type: object
@@ -274,6 +278,15 @@ components:
         more: {type: boolean, description: True if a part of the range has not been read yet.}
         cursor: {type: string, description: Continues after this page.}
         scanned: {type: integer, format: int64, description: 'How many offsets this page has passed, including those without a record or a match of the filter.'}
+        hidden: {type: integer, format: int64, description: Only with `partial`. The offsets in or behind open transactions.}
+        filtered:
+          type: object
+          description: Only with `filter`. The records that it has examined for this page, which may include some of the next.
+          required: [records, missing, failed]
+          properties:
+            records: {type: integer, format: int64}
+            missing: {type: integer, format: int64, description: Those that lack a field or header that the filter needs.}
+            failed: {type: integer, format: int64, description: 'Those for which it failed, as for a value that is not JSON.'}
         offsets:
           type: array
           description: Only with `group`. The next offset of each partition where that differs from the committed offset. Commit them after processing the records.
@@ -322,7 +335,6 @@ components:
       type: object
       required: [topic, records]
       properties:
-        warnings: {type: array, items: {type: string}, description: The first ten keys and values whose encoding was ambiguous.}
         topic: {type: string}
         records:
           type: array

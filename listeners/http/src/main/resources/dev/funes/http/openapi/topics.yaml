@@ -53,6 +53,11 @@ paths:
       description: >-
         Both parts are validated before either is applied. If only the configs could be changed, the error is 409
         PARTIALLY_WRITTEN, and the request may be repeated. Adding partitions changes the partition of most keys.
+      parameters:
+        - name: allowDataLoss
+          in: query
+          description: Without it, a change of `cleanup.policy` fails if it would delete records.
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:

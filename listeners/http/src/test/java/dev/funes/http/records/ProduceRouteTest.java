@@ -61,7 +61,6 @@ class ProduceRouteTest {
 
   private static WebResponse.Full response(AppendResult... results) {
     return ProduceRoute.response(
-        List.of(),
         "orders",
         Collections.nCopies(4, new NewRecord(null, 0, null, null, List.of())),
         List.of(0, 1, 2, 0),

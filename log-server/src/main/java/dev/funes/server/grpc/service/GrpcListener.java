@@ -118,13 +118,12 @@ public final class GrpcListener implements Listener {
     AddressRewriter rewriter = new AddressRewriter(advertised);
     for (BindableService service :
         List.of(
-            new LogService(
-                broker.log(), new RecordMessages(broker.limits(), context.clock()), unary),
+            new LogService(broker, new RecordMessages(broker.limits(), context.clock()), unary),
             new DeduplicationService(broker.deduplication(), unary),
             new DeduplicationPeerService(broker.deduplication(), unary),
             new SharedAppendPeerService(broker.log(), unary),
             new MirrorService(broker.mirrors(), unary),
-            new TopicService(broker.topics(), unary),
+            new TopicService(broker, unary),
             new SecurityService(broker.security(), unary),
             new RoleService(broker.roles(), unary),
             new OffsetService(broker.offsets(), unary),

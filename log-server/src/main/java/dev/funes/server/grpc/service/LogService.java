@@ -1,5 +1,11 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.Broker;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionApi;
+import dev.funes.broker.BrokerException;
+import dev.funes.broker.OpenTransactionNames;
+import java.util.concurrent.CompletableFuture;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
@@ -41,11 +47,15 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
               "position", "position must be earliest, latest, timestamp_millis or offset"));
 
   private final LogApi log;
+  private final TransactionApi transactions;
+ private final KeyRouting keys;
   private final RecordMessages records;
   private final UnaryResponder unary;
 
-  LogService(LogApi log, RecordMessages records, UnaryResponder unary) {
-    this.log = log;
+  LogService(Broker broker, RecordMessages records, UnaryResponder unary) {
+ this.transactions = broker.transactions();
+ this.keys = new KeyRouting(broker);
+    this.log = broker.log();
     this.records = records;
     this.unary = unary;
   }
@@ -78,8 +88,7 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
       ServerCall<ProduceRequest, ProduceResponse> call, Metadata headers) {
     boolean notices = ThrottleNotices.areRequested(headers);
     return ServerCalls.<ProduceRequest, ProduceResponse>asyncBidiStreamingCall(responses ->
-            ProduceCall.open(
-                log, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
+            ProduceCall.open(log, keys, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
         .startCall(call, headers);
   }
 
@@ -96,7 +105,16 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
         request.getForwarded(),
         context ->
             log.listOffsets(context, queries(request))
-                .thenApply(results -> listed(request, results)));
+                .thenApply(results -> listed(request, results))
+                .thenCompose(listed -> request.getNamesOpenTransaction() ? named(context, listed) : CompletableFuture.completedFuture(listed)));
+  }
+
+  private CompletableFuture<ListOffsetsResponse> named(RequestContext context, ListOffsetsResponse listed) {
+    if (listed.getOffsetsCount() != 1) {
+      throw new BrokerException(BrokerErrors.invalid("partitions", "names_open_transaction requires exactly one partition"));
+    }
+    return OpenTransactionNames.of(transactions, context, listed.getOffsets(0).getTopic(), listed.getOffsets(0).getPartition())
+        .thenApply(name -> listed.toBuilder().setOpenTransaction(name).build());
   }
 
   private static List<OffsetQuery> queries(ListOffsetsRequest request) {

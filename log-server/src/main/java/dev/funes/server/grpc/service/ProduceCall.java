@@ -43,7 +43,8 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
 
   private final GrpcCaller caller;
   private final Appender appender;
-  private final RecordMessages records;
+  private final KeyRouting keys;
+ private final RecordMessages records;
   private final ServerCallStreamObserver<ProduceResponse> responses;
   private final SerialResponder<ProduceResponse> responder;
   private final ConnectionThrottle throttle;
@@ -59,13 +60,13 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private volatile @Nullable AnnouncedBatch announced;
 
   private ProduceCall(
-      LogApi log,
-      RecordMessages records,
+      LogApi log, KeyRouting keys, RecordMessages records,
       ServerCallStreamObserver<ProduceResponse> responses,
       boolean notices) {
     this.caller = GrpcCaller.current();
     this.appender = log.openAppender(caller.context(false));
-    this.records = records;
+    this.keys = keys;
+ this.records = records;
     this.responses = responses;
     // Sending only queues for the event loop.
     this.responder = new SerialResponder<>(responses, Runnable::run, this::onError);
@@ -75,11 +76,10 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   }
 
   static StreamObserver<ProduceRequest> open(
-      LogApi log,
-      RecordMessages records,
+      LogApi log, KeyRouting keys, RecordMessages records,
       ServerCallStreamObserver<ProduceResponse> responses,
       boolean notices) {
-    ProduceCall call = new ProduceCall(log, records, responses, notices);
+    ProduceCall call = new ProduceCall(log, keys, records, responses, notices);
     responses.disableAutoRequest();
     responses.setOnReadyHandler(call::requestMore);
     responses.setOnCancelHandler(call::close);
@@ -171,12 +171,34 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
       throttle.charge(request.getSerializedSize());
       withinQuota = throttle.whenAllowed(onThrottled);
     }
-    CompletableFuture<AppendResult> appended =
-        appender.append(context, ProduceMessages.decode(request, records), this::wantMore);
-    var _ = appended.thenAcceptBoth(withinQuota, (result, _) -> respond(id, result));
+    if (KeyRouting.applies(request)) {
+      appendByKey(context, request);
+      return;
+    }
+    CompletableFuture<AppendResult> appended = appender.append(context, ProduceMessages.decode(request, records), this::wantMore);
+    var _ = appended.thenAcceptBoth(withinQuota, (result, _) -> respond(ProduceMessages.encode(id, result)));
     if (request.getBatch().size() >= LargeRequests.BYTES_MIN) {
       sendNoticesUntil(appended);
     }
+  }
+
+  /** The next request is read only once this one is queued, so they keep their order. */
+  private void appendByKey(RequestContext context, ProduceRequest request) {
+    long id = request.getCorrelationId();
+    var _ = keys.route(context, request)
+        .thenCompose(routed ->
+            appender.append(context, ProduceMessages.decode(routed, records), this::wantMore).thenApply(result -> {
+              ProduceResponse.Builder response = ProduceMessages.encode(id, result).toBuilder();
+              if (response.hasAppended()) {
+                response.getAppendedBuilder().setPartition(routed.getPartition());
+              }
+              return response.build();
+            }))
+        .exceptionally(failure -> {
+          wantMore();
+          return ProduceMessages.encode(id, new AppendResult.Failed(BrokerErrors.from(failure)));
+        })
+        .thenAcceptBoth(withinQuota, (response, _) -> respond(response));
   }
 
   /** A large batch gives way to small ones, so it can take longer than the client's timeout. */
@@ -207,9 +229,9 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
     onCompleted();
   }
 
-  private void respond(long correlationId, AppendResult result) {
-    try {
-      responder.send(ProduceMessages.encode(correlationId, result));
+  private void respond(ProduceResponse response) {
+ try {
+ responder.send(response);
     } finally {
       countDown();
     }

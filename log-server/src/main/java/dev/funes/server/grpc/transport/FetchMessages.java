@@ -1,5 +1,6 @@
 package dev.funes.server.grpc.transport;
 
+import dev.funes.record.TimeWindow;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
@@ -44,7 +45,10 @@ public final class FetchMessages {
         IsolationMessages.decode(request.getIsolation()),
         /* prefersLeader= */ false,
         request.getForwardedHost(),
-        request.getSelector());
+        request.getSelector(),
+        TimeWindow.of(
+            request.getTimes().hasFromMillis() ? request.getTimes().getFromMillis() : null,
+            request.getTimes().hasUntilMillis() ? request.getTimes().getUntilMillis() : null));
   }
 
   public static FetchResult decode(FetchResponse response) {
@@ -57,7 +61,7 @@ public final class FetchMessages {
             response.hasStableOffset() ? response.getStableOffset() : response.getEndOffset(),
             response.getEndOffset(),
             response.getFromFollower(),
-            response.getExaminedBytes()),
+            response.getExaminedBytes(), response.getFilterTally()),
         content(response),
         List.of(),
         response.hasAppendMillis() ? response.getAppendMillis() : MirroredBatches.UNKNOWN_TIME);
@@ -77,6 +81,7 @@ public final class FetchMessages {
             .setFilter(spec.filter())
             .setSelector(spec.selector())
             .setIsolation(IsolationMessages.encode(spec.isolation()));
+    request.getTimesBuilder().setFromMillis(spec.times().fromMillis()).setUntilMillis(spec.times().untilMillis());
     for (FetchRange range : spec.ranges()) {
       FetchPartition.Builder partition =
           request
@@ -104,6 +109,9 @@ public final class FetchMessages {
             .setFromFollower(result.source().follower());
     if (result.source().stableOffset() != result.source().endOffset()) {
       response.setStableOffset(result.source().stableOffset());
+    }
+    if (result.source().tally().getRecords() > 0) {
+      response.setFilterTally(result.source().tally());
     }
     if (result.appendMillis() >= 0) {
       response.setAppendMillis(result.appendMillis());

@@ -23,6 +23,7 @@ class Scan {
   /** @type {Api.Record[]} */
   records = [];
   scanned = 0;
+  hidden = 0;
   more = true;
   /** @type {Query} */
   #position;
@@ -43,6 +44,7 @@ class Scan {
     signal.throwIfAborted();
     this.records.push(...page.records);
     this.scanned += page.scanned;
+    this.hidden = page.hidden ?? 0;
     this.more = page.more;
     this.#position = { cursor: page.cursor };
   }
@@ -69,7 +71,7 @@ export class RecordPages {
    */
   constructor(topic, { partition, from, filter, search, decode, truncate = PREVIEW_BYTES }, closed) {
     this.#topic = topic;
-    this.#query = { filter: filterOf({ filter, search }), decode, truncate };
+    this.#query = { filter: filterOf({ filter, search }), decode, truncate, partial: true };
     this.#closed = closed;
     this.newestFirst = from === "";
     this.#ahead = new Scan({ partition, from, order: this.newestFirst ? "newest" : "oldest" });
@@ -86,6 +88,11 @@ export class RecordPages {
   /** How many records the node has examined in the direction of this page. */
   get scanned() {
     return this.#scanOf(this.index).scanned;
+  }
+
+  /** How many offsets lie in or behind open transactions. */
+  get hidden() {
+    return this.#ahead.hidden;
   }
 
   /** Whether this page is not full, and records remain to be scanned. */

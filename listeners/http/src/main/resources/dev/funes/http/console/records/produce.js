@@ -71,8 +71,12 @@ export async function openProduceDialog(topic, original) {
       });
     },
   });
-  produced?.warnings?.forEach((warning) => toast(`Produced, but check ${warning}`, { tone: "problem" }));
-  return produced?.records[0];
+  const record = produced?.records[0];
+  if (!record?.duplicate) return record;
+  toast(`Not stored: the record is a duplicate of offset ${record.offset} in partition ${record.partition}.`, {
+    tone: "problem",
+  });
+  return undefined;
 }
 
 /**

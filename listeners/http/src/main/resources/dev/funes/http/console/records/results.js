@@ -52,9 +52,10 @@ function pagesSummary(pages, selection) {
   const filter = filterOf(selection);
   const { records, scanned, newestFirst, loading, error } = pages;
   if (error && records.length === 0) return "";
-  if (!filter && records.length === 0) return loading ? "Reading…" : "No records";
+  const hidden = pages.hidden === 0 ? "" : ` · an open transaction hides ${count(pages.hidden)} more`;
+  if (!filter && records.length === 0) return loading ? "Reading…" : `No records${hidden}`;
   const shown = `${plural(records.length, filter ? "matching record" : "record")}, ${newestFirst ? "newest" : "oldest"} first`;
-  return filter ? `${shown} · ${count(scanned)} scanned${loading ? "…" : ""}` : shown;
+  return filter ? `${shown} · ${count(scanned)} scanned${loading ? "…" : ""}${hidden}` : shown + hidden;
 }
 
 /** @param {RecordPages} pages */

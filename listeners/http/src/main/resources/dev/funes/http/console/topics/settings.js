@@ -117,7 +117,7 @@ function edit(page, config) {
     onSubmit: async (form) => {
       const configs = { [name]: chosen(form) };
       if (!(await dataLoss.allows({ action: "alter-topic", name: page.name, configs }))) return false;
-      await request("PATCH", path`/topics/${page.name}`, { json: { configs } });
+      await request("PATCH", path`/topics/${page.name}`, { json: { configs }, query: { allowDataLoss: true } });
       await page.refresh();
       toast(`${configLabel(name)} is now ${configText(name, chosen(form) ?? defaultValue)}.`);
       return true;

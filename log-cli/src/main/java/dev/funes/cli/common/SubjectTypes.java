@@ -1,4 +1,4 @@
-package dev.funes.cli.sql;
+package dev.funes.cli.common;
 
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param versions the type of each version, newest first
  * @param isJson whether all versions are known to be JSON Schemas
  */
-record SubjectTypes(List<ValueType> versions, boolean isJson) {
+public record SubjectTypes(List<ValueType> versions, boolean isJson) {
   private static final SubjectTypes UNKNOWN = new SubjectTypes(List.of(), false);
 
-  static SubjectTypes read(SchemaAdmin registry, @Nullable String subject) {
+  public static SubjectTypes read(SchemaAdmin registry, @Nullable String subject) {
     if (subject == null) {
       return UNKNOWN;
     }
@@ -57,7 +57,7 @@ record SubjectTypes(List<ValueType> versions, boolean isJson) {
     return new SubjectTypes(types.reversed(), isJson);
   }
 
-  static Schema parse(
+  public static Schema parse(
       SchemaAdmin registry, dev.funes.client.Schema source, Map<SchemaReference, Schema> parsed) {
     Map<String, Schema> references = new HashMap<>();
     for (SchemaReference each : source.references()) {

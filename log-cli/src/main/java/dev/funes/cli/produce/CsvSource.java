@@ -1,0 +1,131 @@
+package dev.funes.cli.produce;
+
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.io.CharConversionException;
+import java.util.ArrayList;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import java.util.LinkedHashSet;
+import dev.funes.cli.format.JsonItems;
+import dev.funes.cli.format.InputRecord;
+import java.util.List;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import dev.funes.cli.format.RecordSource;
+import dev.funes.cli.common.Terminal;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.ByteArrayOutputStream;
+import dev.funes.cli.format.BadInputException;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.function.Supplier;
+import dev.funes.schema.ValueType;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+/** Reads each row of CSV as a JSON object, whose field names are those of the first row. */
+final class CsvSource implements RecordSource {
+  private static final int COLUMNS_MAX = 10_000;
+  private static final Pattern OTHER_DELIMITER = Pattern.compile("[,;\t|]");
+
+  private final InputStream in;
+  private final char delimiter;
+  private final Supplier<List<ValueType>> types;
+
+  /** Opening it reads from the input, where a password may come first. */
+  @SuppressWarnings("NullAway.Init") // the first call of next() sets it
+  private CsvParser csv;
+
+  private List<CsvColumn> columns = List.of();
+  private long line = 1;
+
+  /** Takes the types of the topic's values, newest first; none if it has no schema. */
+  CsvSource(InputStream in, char delimiter, Supplier<List<ValueType>> types) {
+    this.in = in;
+    this.delimiter = delimiter;
+    this.types = types;
+  }
+
+  @Override
+  public @Nullable InputRecord next() throws IOException {
+    try {
+      if (csv == null) {
+        csv = new CsvFactory().createParser(in);
+        csv.setSchema(CsvSchema.emptySchema().withColumnSeparator(delimiter));
+        columns = columns(row());
+      }
+      List<String> cells = row();
+      return cells.isEmpty() ? null : InputRecord.ofValue(line, object(cells));
+    } catch (StreamConstraintsException _) {
+      throw bad("a cell is too long; a closing quote may be missing");
+    } catch (JsonProcessingException _) {
+      throw bad("invalid CSV: a quoted cell must end with its quote, and a quote inside it must be doubled");
+    } catch (CharConversionException _) {
+      throw bad("the input from here on is not UTF-8 text; save it as CSV in UTF-8");
+    }
+  }
+
+  /** Returns the cells of the next row that is not an empty line; none at the end. */
+  private List<String> row() throws IOException {
+    List<String> cells = new ArrayList<>();
+    while (cells.isEmpty() && csv.nextToken() != null) {
+      line = csv.currentLocation().getLineNr();
+      while (csv.nextToken() == JsonToken.VALUE_STRING) {
+        cells.add(csv.getText());
+        if (cells.size() > COLUMNS_MAX) {
+          throw bad("a row may have at most " + COLUMNS_MAX + " columns");
+        }
+      }
+      if (cells.size() == 1 && (columns.size() == 1 ? cells.getFirst().isEmpty() : cells.getFirst().isBlank())) {
+        cells.clear();
+      }
+    }
+    return cells;
+  }
+
+  private List<CsvColumn> columns(List<String> header) throws BadInputException {
+    if (header.stream().anyMatch(name -> name.indexOf(0) >= 0)) {
+      throw bad("the input is not text; save it as CSV in UTF-8");
+    } else if (header.size() == 1 && delimiter != '|' && OTHER_DELIMITER.matcher(header.getFirst()).find()) {
+      throw bad("the header has only one column; name the character between the columns with -f csv --delimiter CHAR, or use -f tsv");
+    } else if (header.size() > 1 && header.getFirst().startsWith("sep=")) {
+      throw bad("the first line must be the header; remove the line with sep=");
+    }
+    Map<String, ValueType> declared =
+        types.get().stream().findFirst().orElse(null) instanceof ValueType.Struct(var fields) ? fields : Map.of();
+    Set<String> names = new LinkedHashSet<>();
+    for (String cell : header) {
+      String name = cell.strip();
+      if (name.isEmpty() || !names.add(name)) {
+        throw bad(name.isEmpty() ? "column %d of the header has no name".formatted(names.size() + 1) : "the header has '%s' twice".formatted(Terminal.printable(name)));
+      }
+    }
+    return names.stream().map(name -> new CsvColumn(name, declared.getOrDefault(name, ValueType.Scalar.STRING))).toList();
+  }
+
+  private byte[] object(List<String> cells) throws IOException {
+    if (cells.size() != columns.size()) {
+      throw bad("the row has %d columns, but the header has %d".formatted(cells.size(), columns.size()));
+    }
+    var bytes = new ByteArrayOutputStream();
+    try (JsonGenerator json = JsonItems.writer(bytes)) {
+      json.writeStartObject();
+      for (int i = 0; i < cells.size(); i++) {
+        columns.get(i).write(cells.get(i), json);
+      }
+      json.writeEndObject();
+    }
+    return bytes.toByteArray();
+  }
+
+  private BadInputException bad(String message) {
+    return new BadInputException(line, message);
+  }
+
+  @Override
+  public void close() throws IOException {
+    in.close();
+  }
+}
