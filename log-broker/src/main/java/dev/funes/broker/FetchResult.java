@@ -45,7 +45,9 @@ public record FetchResult(
       long logStartOffset,
       long stableOffset,
       long endOffset,
-      boolean follower, long examinedBytes, FilterTally tally) {
+      boolean follower,
+      long examinedBytes,
+      FilterTally tally) {
     public static final Source UNKNOWN = new Source(0, 0, 0, false);
 
     public Source(long logStartOffset, long stableOffset, long endOffset, boolean follower) {

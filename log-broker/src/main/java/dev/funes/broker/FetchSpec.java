@@ -1,7 +1,7 @@
 package dev.funes.broker;
 
-import dev.funes.record.TimeWindow;
 import dev.funes.proto.v1.RecordSelector;
+import dev.funes.record.TimeWindow;
 import java.util.List;
 
 /**
@@ -29,7 +29,8 @@ public record FetchSpec(
     Isolation isolation,
     boolean prefersLeader,
     String forwardedHost,
-    RecordSelector selector, TimeWindow times) {
+    RecordSelector selector,
+    TimeWindow times) {
   public FetchSpec {
     ranges = List.copyOf(ranges);
   }
@@ -52,7 +53,8 @@ public record FetchSpec(
         isolation,
         prefersLeader,
         "",
-        RecordSelector.getDefaultInstance(), TimeWindow.ALL);
+        RecordSelector.getDefaultInstance(),
+        TimeWindow.ALL);
   }
 
   /** A fetch that reads this node's replicas, where it has them. */
@@ -75,10 +77,22 @@ public record FetchSpec(
         filter,
         isolation,
         prefersLeader,
-        forwardedHost, other, times);
+        forwardedHost,
+        other,
+        times);
   }
 
   public FetchSpec withTimes(TimeWindow other) {
-    return new FetchSpec(ranges, follow, responseBytesMax, decoded, filter, isolation, prefersLeader, forwardedHost, selector, other);
+    return new FetchSpec(
+        ranges,
+        follow,
+        responseBytesMax,
+        decoded,
+        filter,
+        isolation,
+        prefersLeader,
+        forwardedHost,
+        selector,
+        other);
   }
 }

@@ -1,16 +1,17 @@
 package dev.funes.broker;
 
-import java.util.Optional;
 import dev.funes.proto.v1.DescribeTransactionRequest;
 import dev.funes.proto.v1.ListTransactionsRequest;
-import java.util.concurrent.CompletableFuture;
-import java.util.Comparator;
-import java.util.concurrent.TimeUnit;
-import java.util.Iterator;
-import java.util.function.Predicate;
+import dev.funes.proto.v1.TransactionState;
 import dev.funes.proto.v1.TransactionSummary;
 import dev.funes.proto.v1.TransactionTopic;
-import dev.funes.proto.v1.TransactionState;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
 /** Tells a reader which transaction it is waiting for. */
 public final class OpenTransactionNames {
   private static final int DESCRIBED_MAX = 100;
@@ -41,10 +42,13 @@ public final class OpenTransactionNames {
                     .sorted(Comparator.comparingLong(TransactionSummary::getOpenMillis).reversed())
                     .limit(DESCRIBED_MAX)
                     .iterator(),
-                each -> each.getTopic().equals(topic) && each.getPartitionsList().contains(partition)))
+                each ->
+                    each.getTopic().equals(topic) && each.getPartitionsList().contains(partition)))
         .exceptionally(_ -> Optional.empty())
         .completeOnTimeout(Optional.empty(), MILLIS_MAX, TimeUnit.MILLISECONDS)
-        .thenApply(id -> id.map("the open transaction of '%s'"::formatted).orElse("an open transaction") + place);
+        .thenApply(id ->
+            id.map("the open transaction of '%s'"::formatted).orElse("an open transaction")
+                + place);
   }
 
   private static CompletableFuture<Optional<String>> first(

@@ -1,15 +1,19 @@
 package dev.funes.cli;
 
-import java.util.List;
 import dev.funes.cli.common.ConnectionOptions;
-import java.util.Set;
 import java.util.Comparator;
-import picocli.CommandLine.Model.UsageMessageSpec;
-import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Help;
+import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
-/** Lays out the help of a command. What all commands share takes a line each, and is in that of {@code funes}. */
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/**
+ * Lays out the help of a command. What all commands share takes a line each, and is in that of
+ * {@code funes}.
+ */
 final class CommandHelp {
   private CommandHelp() {}
 
@@ -19,7 +23,11 @@ final class CommandHelp {
       UsageMessageSpec usage = command.getCommandSpec().usageMessage();
       usage.abbreviateSynopsis(true).sortOptions(false);
       usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, CommandHelp::options);
-      usage.sectionMap().put(UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST, _ -> "Exit codes: see 'funes --help'.%n".formatted());
+      usage
+          .sectionMap()
+          .put(
+              UsageMessageSpec.SECTION_KEY_EXIT_CODE_LIST,
+              _ -> "Exit codes: see 'funes --help'.%n".formatted());
       shorten(command);
     }
   }
@@ -37,12 +45,17 @@ final class CommandHelp {
     List<OptionSpec> own =
         shown.stream()
             .filter(option -> !connects || !shared.contains(option.longestName()))
-            .sorted(Comparator.comparing(option -> option.usageHelp() || option.longestName().equals("--verbose")))
+            .sorted(
+                Comparator.comparing(
+                    option -> option.usageHelp() || option.longestName().equals("--verbose")))
             .toList();
     Help.Layout layout = help.createDefaultLayout();
     layout.addOptions(own, help.createDefaultParamLabelRenderer());
     return layout
         + "%n".formatted()
-        + (connects ? "Connection: --server, --profile, --timeout and others; see 'funes --help'.%n".formatted() : "");
+        + (connects
+            ? "Connection: --server, --profile, --timeout and others; see 'funes --help'.%n"
+                .formatted()
+            : "");
   }
 }

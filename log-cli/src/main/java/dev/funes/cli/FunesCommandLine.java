@@ -98,7 +98,7 @@ public final class FunesCommandLine {
     ArgumentRules.configure(commandLine);
     streams.checkOutputOf(commandLine);
     documentExitCodes(commandLine);
- CommandHelp.shorten(commandLine);
+    CommandHelp.shorten(commandLine);
     return commandLine;
   }
 
@@ -224,7 +224,10 @@ public final class FunesCommandLine {
     codes.put(Integer.toString(ExitCode.UNHEALTHY), "the cluster is not healthy");
     codes.put(Integer.toString(ExitCode.NOT_ALLOWED), "acl test: the rules deny the operation");
     codes.put("130", "interrupted by Ctrl-C");
-    commandLine.getCommandSpec().usageMessage().exitCodeListHeading("%nExit codes:%n").exitCodeList(codes);
- }
-
+    commandLine
+        .getCommandSpec()
+        .usageMessage()
+        .exitCodeListHeading("%nExit codes:%n")
+        .exitCodeList(codes);
+  }
 }

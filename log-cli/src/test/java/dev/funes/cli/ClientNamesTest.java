@@ -55,7 +55,7 @@ class ClientNamesTest {
             "queue purge A:b --yes",
             "topic describe A:b",
             "offsets commit g A:b/0=1",
-            "offsets reset g --to start --topic A:b:0",
+            "offsets reset g --yes --to start --topic A:b:0",
             "topic fork A:b forked",
             "topic trim A:b --to end --yes",
             "queue delete A:b --yes")) {
@@ -119,7 +119,8 @@ class ClientNamesTest {
 
   @Test
   void aVirtualHostIsNeverIgnored() {
-    run("offsets reset g --to start --vhost us").failedWith(ExitCode.USAGE, "--vhost requires");
+    run("offsets reset g --yes --to start --vhost us")
+        .failedWith(ExitCode.USAGE, "--vhost requires");
     run("queue peek q --vhost " + "v".repeat(256)).failedWith(ExitCode.USAGE, "1 to 255 bytes");
     run("queue create a:b").failedWith(ExitCode.USAGE, "name must consist");
   }

@@ -109,7 +109,7 @@ class CommandsTest {
     create(1);
     byte[] input = "one\n\ntwo\r\n\0\u00ff\nlast".getBytes(UTF_8);
 
-    cli.runWithInput(input, "produce", topic).succeeded();
+    cli.runWithInput(input, "produce", topic, "--raw").succeeded();
 
     assertThat(cli.run("consume", topic, "-e").succeeded().text())
         .isEqualTo(new String(input, UTF_8) + "\n");
@@ -198,12 +198,14 @@ class CommandsTest {
         .anyMatch(line -> line.matches(topic + "/0 +3 +1 +2 +0"));
     assertThat(consume("-g", group)).as("a dry run moves nothing").isEmpty();
 
-    cli.run("offsets", "reset", group, "--shift-by", "-1", "--topic", topic + ":1").succeeded();
+    cli.run("offsets", "reset", "--yes", group, "--shift-by", "-1", "--topic", topic + ":1")
+        .succeeded();
     assertThat(consume("-g", group, "-f", "%p%v\\n")).containsExactly("1c");
     cli.run("offsets", "commit", group, topic + "/0=1").succeeded();
     assertThat(consume("-g", group, "-f", "%p%v\\n")).containsExactly("0b", "0c");
     cli.run("offsets", "show", group + "s").failedWith(ExitCode.NOT_FOUND, "did you mean");
-    cli.run("offsets", "reset", "nobody", "--to", "start").failedWith(ExitCode.NOT_FOUND, "nobody");
+    cli.run("offsets", "reset", "--yes", "nobody", "--to", "start")
+        .failedWith(ExitCode.NOT_FOUND, "nobody");
   }
 
   @Test

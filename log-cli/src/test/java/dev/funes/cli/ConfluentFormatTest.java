@@ -88,16 +88,18 @@ class ConfluentFormatTest {
   }
 
   @Test
-  void bytesAreWrittenUnchangedWithTheirKeys() {
+  void whatIsNotEncodedIsRejectedUnlessAskedFor() {
     create("avro", "'string'", AVRO);
-    String input = "k=\0\0\0\0\1\r\nk=[INFO] text\nk={\1\nk=\n";
 
-    assertThat(run("produce NAME -K =", input).succeeded().err())
-        .containsOnlyOnce("subject " + topic + "-value")
-        .containsOnlyOnce("subject " + topic + "-key");
+    for (String line : List.of("k=[INFO] text\n", "k={\1\n", "k=\n")) {
+      run("produce NAME -K =", line)
+          .failedWith(ExitCode.USAGE, "--no-encode); 0 records were written");
+    }
     run("produce NAME -K = --raw", "k={}\n").succeeded();
     run("produce NAME -K = --no-encode", "k={}\n").succeeded();
-    assertThat(run("replay NAME -f %k=%v\\n").text()).isEqualTo(input + "k={}\nk={}\n");
+    assertThat(run("replay NAME -f %k=%v\\n").text()).isEqualTo("k={}\nk={}\n");
+    run("replay NAME --decode").failedWith(ExitCode.FAILED, "--lenient");
+
     run("produce NAME -k k --no-encode-key {'id':1}").succeeded();
     assertThat(run("consume NAME -e --tail 1 -f %k=%v").text()).startsWith("k=\0");
   }
@@ -107,15 +109,19 @@ class ConfluentFormatTest {
     create("avro", "'string'", AVRO);
     run("queue create NAME --topic NAME").succeeded();
     run("produce NAME -K = -Z", "a={'id':1}\na=\n").succeeded();
-    run("produce NAME -K = -Z --no-encode-key", "b={'id':1}\nb=\n").succeeded();
-    run("produce NAME -K = --no-encode", "c={'id':1}\nc={'other':1}\n").succeeded();
-
-    assertCopies("consume NAME -e", 6);
+    assertCopies("consume NAME -e", 2);
     for (String command :
         List.of(
             "consume -n 2", "replay --filter offset<2", "queue peek -n 2", "queue consume -n 2")) {
       assertCopies(command + " NAME --decode", 2);
     }
+
+    run("produce NAME -K = --no-encode", "c={'id':1}\n").succeeded();
+    String unencoded = run("consume NAME -e --tail 1 -f json").text();
+    run("produce NAME -f json", unencoded)
+        .failedWith(ExitCode.USAGE, "is a copy that is not encoded");
+    run("produce NAME -f json --no-encode", unencoded).succeeded();
+    assertThat(run("consume NAME -e --tail 2 -f %k").text()).isEqualTo("cc");
   }
 
   private void assertCopies(String command, int count) {
@@ -135,7 +141,10 @@ class ConfluentFormatTest {
             "{'key_base64':'%s','value':null}".formatted(Base64.getEncoder().encodeToString(key)))
         .succeeded();
 
-    assertThat(run("replay NAME --from 1 --decode -f %k").out()).hasSize(Long.BYTES).isEqualTo(key);
+    run("replay NAME --from 1 --decode").failedWith(ExitCode.FAILED, "cannot decode offset 1");
+    assertThat(run("replay NAME --from 1 --decode --lenient -f %k").out())
+        .hasSize(Long.BYTES)
+        .isEqualTo(key);
   }
 
   @Test
@@ -147,7 +156,7 @@ class ConfluentFormatTest {
         AVRO);
     run("produce NAME -k [" + "{},".repeat(999) + "{}] {'id':1}").succeeded();
 
-    assertThat(run("replay NAME --decode -f %k --filter size(key)<9").out()).hasSize(8);
+    assertThat(run("replay NAME --decode --lenient -f %k --filter size(key)<9").out()).hasSize(8);
   }
 
   private void create(String type, String key, String value) {

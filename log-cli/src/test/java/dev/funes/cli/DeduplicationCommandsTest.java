@@ -73,10 +73,32 @@ class DeduplicationCommandsTest {
     run("topic create once -p 3 --deduplicate 1h");
     String first = run("produce once --idempotency-key k --report json a b");
 
-    assertThat(run("produce once --idempotency-key k --report json a b c")).startsWith(first);
+    assertThat(run("produce once --idempotency-key k --report json a b c"))
+        .startsWith(first.replace("}", ",\"duplicate\":true}"));
     run("produce once --idempotency-key k --transaction a b c d");
-    assertThat(error("produce once -p 0 --atomic --report json e")).contains("use --transaction");
+    for (String option : List.of("--transaction", "--atomic -p=0", "-p=0")) {
+      assertThat(
+              new Cli(CLUSTER.addresses())
+                  .run(("produce once --idempotency-key k a b " + option).split(" ", -1))
+                  .succeeded()
+                  .err())
+          .contains("2 records were duplicates");
+    }
     assertThat(run("consume once -e").lines()).containsExactlyInAnyOrder("a", "b", "c", "d");
+  }
+
+  @Test
+  void aCopyIsANewMessageEvenBesideItsOriginal() {
+    run("topic create repaired --deduplicate 1h");
+    run("topic create aside");
+    run("produce repaired --idempotency-key job a b");
+
+    run("replay repaired --into aside");
+    run("replay aside --into repaired");
+    run("replay aside --into repaired");
+
+    assertThat(run("consume repaired -e").lines()).containsExactly("a", "b", "a", "b");
+    assertThat(run("trace repaired --id job")).contains("0:0", "0:2");
   }
 
   @Test

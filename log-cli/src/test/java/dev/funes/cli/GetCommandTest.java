@@ -8,8 +8,11 @@ import dev.funes.client.Admin;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
 import dev.funes.client.ClientConfig;
+import dev.funes.client.Deduplication;
+import dev.funes.client.LocalRetention;
 import dev.funes.client.Producer;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
@@ -75,13 +78,16 @@ class GetCommandTest {
   }
 
   @Test
-  void openAndAbortedTransactionsAreInvisible() {
+  void onlyAnOpenTransactionThatHidesTheKeyIsWaitedFor() {
     text("topic create ledger");
     text("produce ledger -k k --transaction committed");
     try (var producer = TransactionalProducer.open(config, "writer")) {
       Transaction transaction = producer.begin();
       transaction.send(record("ledger", 0, "k", "aborted", 1)).join();
-      assertThat(text("get ledger k")).isEqualTo("committed\n");
+      run("get ledger k --timeout 3s")
+          .failedWith(ExitCode.UNREACHABLE, "the open transaction of 'writer'");
+      run("get ledger other").failedWith(ExitCode.NOT_FOUND, "no value");
+      assertThat(text("get ledger k --at 1")).isEqualTo("committed\n");
       transaction.abort();
     }
     assertThat(text("get ledger k")).isEqualTo("committed\n");
@@ -103,28 +109,46 @@ class GetCommandTest {
   @Test
   void aPastValueThatWasCompactedIsRefusedAlthoughAnotherPartitionHasAnOlderOne() {
     text("topic create state -p 2 --segment-age 1s --retention forever");
-    write(
-        record("state", 0, "k", "1", 10),
-        record("state", 0, "still", "kept", 10),
-        record("state", 1, "k", "2", 20),
-        record("state", 1, "k", "3", 30));
+    // The second partition moves this key.
+    write(record("state", 0, "d", "1", 10), record("state", 0, "still", "kept", 10));
+    write(record("state", 1, "d", "2", 20), record("state", 1, "d", "3", 30));
     String at = " --at @1970-01-01T00:00:25Z";
-    assertThat(text("get state k" + at)).isEqualTo("2\n");
+    assertThat(text("get state d" + at)).isEqualTo("2\n");
 
     try (Admin admin = Admin.open(config)) {
       admin.alterTopic(
           "state",
           TopicSettings.DEFAULTS,
-          CleanupSettings.of(CleanupPolicy.COMPACT).withMinDirtyRatio(0));
+          CleanupSettings.of(CleanupPolicy.COMPACT).withMinDirtyRatio(0),
+          TopicSchema.UNCHANGED,
+          LocalRetention.DEFAULTS,
+          Deduplication.DEFAULTS,
+          /* allowDataLoss= */ true);
       Awaitility.await()
           .atMost(TieredTopic.PATIENCE)
           .until(() -> !text("replay state").contains("2"));
       admin.alterTopic("state", TopicSettings.DEFAULTS, CleanupSettings.of(CleanupPolicy.DELETE));
     }
 
-    run("get state k" + at).failedWith(ExitCode.FAILED, "may have removed");
+    run("get state d" + at).failedWith(ExitCode.FAILED, "may have removed");
     assertThat(text("get state still" + at)).isEqualTo("kept\n");
-    assertThat(text("get state k")).isEqualTo("3\n");
+    assertThat(text("get state d")).isEqualTo("3\n");
+  }
+
+  @Test
+  void theOrderOfPartitionsDoesNotRestOnTimestampsAlone() {
+    text("topic create skewed -p 2");
+    write(record("skewed", 0, "k", "older", 2_000));
+    text("get skewed k");
+    write(record("skewed", 1, "k", "newer", 1_000));
+    assertThat(text("get skewed k")).isEqualTo("newer\n");
+
+    text("topic create blurred -p 2");
+    for (String key : List.of("before", "d", "after")) {
+      write(record("blurred", 0, key, "zero", 2_000), record("blurred", 1, key, "one", 1_000));
+    }
+    run("get blurred d").failedWith(ExitCode.USAGE, "unknown which was written last");
+    assertThat(text("get blurred d -p 1")).isEqualTo("one\n");
   }
 
   @Test

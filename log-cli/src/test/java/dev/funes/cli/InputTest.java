@@ -101,7 +101,7 @@ class InputTest {
 
     Cli.Result kept = cli.runWithInput(input, "request", topic).succeeded();
     assertThat(kept.text()).isEqualTo("ä\r\nb\r\n");
-    assertThat(kept.err()).containsOnlyOnce("--crlf");
+    assertThat(kept.err()).isEmpty();
     assertThat(cli.runWithInput(input, "request", topic, "--crlf").text()).isEqualTo("ä\nb\n");
     assertThat(cli.runWithInput(input, "request", topic, "--raw", "-f", "raw").out())
         .isEqualTo(input);
@@ -111,15 +111,13 @@ class InputTest {
   }
 
   @Test
-  void carriageReturnsStayWithOneWarningUnlessCrlfIsGiven() {
-    assertThat(produce("a\nb\r\nc\r\n").succeeded().err().lines())
-        .singleElement()
-        .asString()
-        .contains("line 2", "--crlf");
+  void windowsLineEndsGiveTheSameRecords() {
+    assertThat(produce("a\nb\r\nc\r\n").succeeded().err()).isEmpty();
     assertThat(produce("d\r\n\r\ne\rf\r\n", "--crlf").succeeded().err()).isEmpty();
-    assertThat(produce("g\rh\r").succeeded().err()).contains("no line feed, so it is one record");
+    produce("g\rh\r").failedWith(ExitCode.USAGE, "no line feed");
+    produce("i\r\n", "--raw").succeeded();
 
-    assertThat(stored("%v|").text()).isEqualTo("a|b\r|c\r|d||e\rf|g\rh\r|");
+    assertThat(stored("%v|").text()).isEqualTo("a|b|c|d||e\rf|i\r|");
   }
 
   @ParameterizedTest
@@ -155,13 +153,11 @@ class InputTest {
   }
 
   @Test
-  void linesInAnotherEncodingKeepTheirBytesWithOneWarning() {
-    byte[] input = "a\nKöln\nMüller\n".getBytes(ISO_8859_1);
+  void linesInAnotherEncodingNeedRaw() {
+    byte[] input = "Köln\nMüller\n".getBytes(ISO_8859_1);
 
-    assertThat(produce(input).succeeded().err().lines())
-        .singleElement()
-        .asString()
-        .contains("line 2 is not UTF-8 text", "--raw");
+    produce(input).failedWith(ExitCode.USAGE, "line 1: the input is not UTF-8 text");
+    produce(input, "--raw").succeeded();
 
     assertThat(stored("%v\\n").out()).isEqualTo(input);
   }
@@ -228,7 +224,8 @@ class InputTest {
   void limitsAndDirectoriesAreNamed() {
     produce("{\"topic\":" + "[".repeat(2_000), "-f", "json")
         .failedWith(ExitCode.USAGE, "line 1: the JSON exceeds a limit");
-    cli.runWithInput("{\"offset\":1,\"offset\":2}".getBytes(UTF_8), "offsets", "import", "g")
+    cli.runWithInput(
+            "{\"offset\":1,\"offset\":2}".getBytes(UTF_8), "offsets", "import", "--yes", "g")
         .failedWith(ExitCode.USAGE, "the field 'offset' appears twice");
     produce("", "--file", directory.toString()).failedWith(ExitCode.USAGE, "is a directory");
     produce("", "--raw", "--crlf").failedWith(ExitCode.USAGE, "mutually exclusive");

@@ -17,9 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * The topic has a and b committed, x aborted, c committed, y aborted, and o in an open transaction.
- */
+/** The topic has a and b committed, x aborted, c committed, and y and o aborted. */
 @Timeout(120)
 @Tag("cluster")
 class IsolationCommandsTest {
@@ -37,7 +35,7 @@ class IsolationCommandsTest {
     send("x").abort();
     send("c").commit();
     send("y").abort();
-    var _ = send("o");
+    send("o").abort();
   }
 
   @AfterAll
@@ -68,7 +66,7 @@ class IsolationCommandsTest {
   void aGroupCommitsPastTheMarkersAtTheEnd() {
     assertThat(run("consume t -e -g g").lines()).containsExactly("a", "b", "c");
 
-    assertThat(run("offsets show g").lines().get(1)).matches("t/0 +9 +10 +0 .*");
+    assertThat(run("offsets show g").lines().get(1)).matches("t/0 +11 +11 +0 .*");
   }
 
   @Test
@@ -77,6 +75,41 @@ class IsolationCommandsTest {
 
     assertThat(run("replay t --into copy").err()).contains("3 records copied into copy, 0 already");
     assertThat(run("replay t --into copy").err()).contains("0 records copied into copy, 3 already");
+  }
+
+  @Test
+  void aReadWithAnEndNamesTheTransactionThatItWaitsFor() {
+    run("topic create held -p 1");
+    Transaction open = producer.begin();
+    open.send(ProducerRecord.of("held", null, new byte[1])).join();
+    run("produce held acknowledged");
+
+    for (String command :
+        List.of(
+            "consume held -e",
+            "consume held -e -g h",
+            "replay held",
+            "replay held --to 2",
+            "replay held --to held/0=2",
+            "replay held --to @2100-01-01",
+            "topic fork held forked")) {
+      new Cli(CLUSTER.addresses())
+          .run((command + " --timeout 1s").split(" ", -1))
+          .failedWith(ExitCode.UNREACHABLE, "the open transaction of 'id'");
+    }
+    assertThat(run("replay held --to 0").lines()).isEmpty();
+    open.abort();
+    assertThat(run("replay held").lines()).containsExactly("acknowledged");
+  }
+
+  @Test
+  void aCopyResumesAlthoughItsRecordsWereDeleted() {
+    run("topic create emptied -p 2");
+    run("replay t --into emptied");
+    run("topic trim emptied --to end --yes");
+
+    assertThat(run("replay t --into emptied").err())
+        .contains("0 records copied into emptied, 3 already");
   }
 
   private static Transaction send(String... values) {

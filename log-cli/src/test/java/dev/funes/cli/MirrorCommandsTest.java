@@ -401,7 +401,7 @@ class MirrorCommandsTest {
   }
 
   @Test
-  void aForkNamesTheOffsetsBehindAnOpenTransaction() throws Exception {
+  void aForkIncludesTheRecordsBehindAnOpenTransaction() throws Exception {
     target.create("held", 1, Map.of());
     target.produce("held", 0, "a=before");
     try (var producer = target.producer(Map.of("transactional.id", "held"))) {
@@ -410,10 +410,12 @@ class MirrorCommandsTest {
       producer.send(new ProducerRecord<>("held", "a", "open")).get();
       target.produce("held", 0, "a=behind");
 
-      assertThat(cli.run("topic", "fork", "held", "held-trial").succeeded().err())
-          .contains("held-0: the fork ends at an open transaction", "the offsets 1 to 2");
+      cli.run("topic", "fork", "held", "held-trial", "--timeout=1s")
+          .failedWith(ExitCode.UNREACHABLE, "open transaction of 'held'");
+      producer.abortTransaction();
+      cli.run("topic", "fork", "held", "held-trial").succeeded();
     }
-    assertThat(target.read("held-trial", 0)).hasSize(2).endsWith("end 1");
+    assertThat(target.read("held-trial", 0)).hasSize(3).endsWith("end 4");
   }
 
   /** A slow machine only takes longer, so the lower bound cannot fail by chance. */

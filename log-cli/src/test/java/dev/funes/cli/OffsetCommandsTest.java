@@ -90,10 +90,10 @@ class OffsetCommandsTest {
                 .formatted(group));
     assertThat(shown()).isNotEqualTo(before);
 
-    assertThat(cli.run("offsets", "undo", group).succeeded().lines())
+    assertThat(cli.run("offsets", "undo", "--yes", group).succeeded().lines())
         .anyMatch(line -> line.matches("orders/1 +0 +7 +0 +7"));
     assertThat(shown()).isEqualTo(before);
-    cli.run("offsets", "undo", group).failedWith(ExitCode.CONFLICT, "no reset to undo");
+    cli.run("offsets", "undo", "--yes", group).failedWith(ExitCode.CONFLICT, "no reset to undo");
     assertThat(cli.run("offsets", "history", group).succeeded().lines())
         .hasSize(4)
         .anyMatch(
@@ -107,7 +107,7 @@ class OffsetCommandsTest {
   @Test
   void offsetsBeyondTheLogAreNamed() {
     assertThat(
-            cli.run("offsets", "reset", group, "--to", "99", "--topic", "orders:0")
+            cli.run("offsets", "reset", "--yes", group, "--to", "99", "--topic", "orders:0")
                 .succeeded()
                 .lines())
         .anyMatch(line -> line.matches("orders/0 +4 +10 +0 +6 +99 is beyond the end of the log"));
@@ -115,12 +115,21 @@ class OffsetCommandsTest {
 
   @Test
   void movesByRecordsAndByTimeOverAllTopics() {
-    cli.run("offsets", "reset", group, "--to", "@10").succeeded();
+    cli.run("offsets", "reset", "--yes", group, "--to", "@10").succeeded();
     assertThat(shown()).allMatch(line -> line.endsWith("\"offset\":5}"));
-    cli.run("offsets", "reset", group, "--shift-by", "-2", "--topic", "orders", "--topic=parcels:0")
+    cli.run(
+            "offsets",
+            "reset",
+            "--yes",
+            group,
+            "--shift-by",
+            "-2",
+            "--topic",
+            "orders",
+            "--topic=parcels:0")
         .succeeded();
     assertThat(shown()).allMatch(line -> line.endsWith("\"offset\":3}"));
-    cli.run("offsets", "reset", group, "--by-duration", "1h").succeeded();
+    cli.run("offsets", "reset", "--yes", group, "--by-duration", "1h").succeeded();
     assertThat(shown()).allMatch(line -> line.endsWith("\"offset\":10}"));
   }
 
@@ -133,9 +142,9 @@ class OffsetCommandsTest {
 
     cli.run("offsets", "import", group, file.toString(), "--dry-run").succeeded();
     assertThat(shown()).hasSize(4);
-    cli.run("offsets", "import", group, file.toString()).succeeded();
+    cli.run("offsets", "import", "--yes", group, file.toString()).succeeded();
     assertThat(shown()).hasSize(4).containsAll(Files.readAllLines(file));
-    cli.run("offsets", "import", group, file.toString(), "--exact").succeeded();
+    cli.run("offsets", "import", "--yes", group, file.toString(), "--exact").succeeded();
     assertThat(shown()).isEqualTo(Files.readAllLines(file));
     assertThat(cli.run("offsets", "history", group, "--resets").succeeded().lines())
         .hasSize(3)
@@ -143,7 +152,8 @@ class OffsetCommandsTest {
         .hasSize(2);
 
     byte[] show = cli.run("offsets", "show", group, "-f", "json").succeeded().out();
-    assertThat(cli.runWithInput(show, "offsets", "import", "copy-of-it").succeeded().lines())
+    assertThat(
+            cli.runWithInput(show, "offsets", "import", "--yes", "copy-of-it").succeeded().lines())
         .hasSize(5);
     byte[] now = cli.run("offsets", "export", group, "--at", "3").succeeded().out();
     assertThat(new String(now, UTF_8).lines()).hasSize(4);
@@ -173,7 +183,7 @@ class OffsetCommandsTest {
     List<String> before = shown();
     String input = "{\"topic\":\"orders\",\"partition\":0,\"offset\":1}\n" + line + "\n";
 
-    cli.runWithInput(input.getBytes(UTF_8), "offsets", "import", group)
+    cli.runWithInput(input.getBytes(UTF_8), "offsets", "import", "--yes", group)
         .failedWith(ExitCode.USAGE, message);
 
     assertThat(shown()).isEqualTo(before);
@@ -196,7 +206,7 @@ class OffsetCommandsTest {
     assertThat(cli.run("offsets", "diff", group, "@-0ms").succeeded().lines()).hasSize(1);
     assertThat(cli.run("offsets", "diff", group, "1", "--all").succeeded().lines()).hasSize(5);
 
-    cli.run("offsets", "reset", group, "--to", "bookmark:before").succeeded();
+    cli.run("offsets", "reset", "--yes", group, "--to", "bookmark:before").succeeded();
     assertThat(shown()).hasSize(4).anyMatch(line -> line.endsWith("\"offset\":4}"));
     cli.run("offsets", "bookmark", group, "before", "--replace").succeeded();
     assertThat(cli.run("offsets", "bookmarks", group, "-f", "json").succeeded().lines())
@@ -207,7 +217,7 @@ class OffsetCommandsTest {
         .failedWith(ExitCode.NOT_FOUND, "no bookmark 'befor'; did you mean 'before'?");
     cli.run("offsets", "bookmarks", group, "--delete", "before").succeeded();
     assertThat(cli.run("offsets", "bookmarks", group).succeeded().lines()).hasSize(1);
-    cli.run("offsets", "reset", group, "--to", "bookmark:before")
+    cli.run("offsets", "reset", "--yes", group, "--to", "bookmark:before")
         .failedWith(ExitCode.NOT_FOUND, "before");
   }
 
@@ -216,15 +226,16 @@ class OffsetCommandsTest {
     String copy = group + "-copy";
     cli.run("offsets", "commit", copy, "parcels/1=5").succeeded();
 
-    cli.run("offsets", "copy", group, copy).succeeded();
+    cli.run("offsets", "copy", "--yes", group, copy).succeeded();
     assertThat(cli.run("offsets", "export", copy).succeeded().lines()).hasSize(4);
-    cli.run("offsets", "copy", group, copy, "--exact").succeeded();
+    cli.run("offsets", "copy", "--yes", group, copy, "--exact").succeeded();
     assertThat(cli.run("offsets", "export", copy).succeeded().text().replace(copy, group))
         .isEqualTo(cli.run("offsets", "export", group).succeeded().text());
     assertThat(cli.run("offsets", "history", copy, "--resets").succeeded().lines())
         .hasSize(3)
         .anyMatch(line -> line.contains(" copy "));
-    cli.run("offsets", "copy", group + "s", copy).failedWith(ExitCode.NOT_FOUND, "did you mean");
+    cli.run("offsets", "copy", "--yes", group + "s", copy)
+        .failedWith(ExitCode.NOT_FOUND, "did you mean");
   }
 
   @Test
@@ -236,7 +247,7 @@ class OffsetCommandsTest {
         .anyMatch(line -> line.matches("parcels/1 +2 +1970-01-01T00:00:00.005Z"));
     byte[] cut = cli.run("offsets", "at", "@5", "orders", "-f", "json").succeeded().out();
 
-    cli.runWithInput(cut, "offsets", "import", group).succeeded();
+    cli.runWithInput(cut, "offsets", "import", "--yes", group).succeeded();
 
     assertThat(shown())
         .anyMatch(line -> line.contains("\"topic\":\"orders\",\"partition\":0,\"offset\":3"))
@@ -257,8 +268,9 @@ class OffsetCommandsTest {
   @Test
   void wrongNamesAndMomentsAreNotFound() {
     String nobody = "nobody";
-    for (String command : List.of("history", "bookmarks", "undo", "export")) {
-      cli.run("offsets", command, nobody).failedWith(ExitCode.NOT_FOUND, nobody);
+    for (String command : List.of("history", "bookmarks", "undo --yes", "export")) {
+      cli.run(("offsets " + command + " " + nobody).split(" ", -1))
+          .failedWith(ExitCode.NOT_FOUND, nobody);
     }
     cli.run("offsets", "export", group, "--at", "0")
         .failedWith(ExitCode.NOT_FOUND, "had no committed offsets at 0");
@@ -267,12 +279,12 @@ class OffsetCommandsTest {
     cli.run("offsets", "diff", group, "17").failedWith(ExitCode.NOT_FOUND, "history_id");
     cli.run("offsets", "diff", group, "bookmark:x").failedWith(ExitCode.NOT_FOUND, "bookmark 'x'");
     cli.run("offsets", "bookmark", group, "a/b").failedWith(ExitCode.USAGE, "name must consist");
-    cli.run("offsets", "reset", group, "--to", "start", "--topic", "order")
+    cli.run("offsets", "reset", "--yes", group, "--to", "start", "--topic", "order")
         .failedWith(ExitCode.NOT_FOUND, "did you mean 'orders'");
-    cli.run("offsets", "reset", group, "--to", "start", "--topic", "orders:9")
+    cli.run("offsets", "reset", "--yes", group, "--to", "start", "--topic", "orders:9")
         .failedWith(ExitCode.NOT_FOUND, "partition 9");
-    cli.run("offsets", "import", group, "/nowhere.json")
+    cli.run("offsets", "import", "--yes", group, "/nowhere.json")
         .failedWith(ExitCode.NOT_FOUND, "/nowhere.json");
-    cli.run("offsets", "import", group).failedWith(ExitCode.USAGE, "contains no offsets");
+    cli.run("offsets", "import", "--yes", group).failedWith(ExitCode.USAGE, "contains no offsets");
   }
 }

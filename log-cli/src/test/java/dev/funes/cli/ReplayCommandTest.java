@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
@@ -22,6 +23,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -312,5 +314,30 @@ class ReplayCommandTest {
     all[1] = "mistaken";
     System.arraycopy(arguments, 0, all, 2, arguments.length);
     cli().run(all).failedWith(exitCode, message);
+  }
+
+  @Test
+  void aRangeMayBeginAtABookmarkButNotAtADeletedOffset() {
+    Cli commands = new Cli(CLUSTER.addresses());
+    Function<String, Cli.Result> run = line -> commands.run(line.split(" ", -1));
+    for (String line :
+        List.of(
+            "topic create marked -p 1",
+            "produce marked a b c",
+            "offsets commit readers marked/0=1",
+            "offsets bookmark readers deployed")) {
+      run.apply(line).succeeded();
+    }
+
+    assertThat(run.apply("replay marked --from bookmark:deployed").succeeded().lines())
+        .containsExactly("b", "c");
+    assertThat(run.apply("replay marked --to bookmark:readers/deployed").succeeded().lines())
+        .containsExactly("a");
+    run.apply("replay marked --from bookmark:other").failedWith(ExitCode.NOT_FOUND, "no bookmark");
+
+    run.apply("topic trim marked --to 2 --yes").succeeded();
+    run.apply("replay marked --from 1").failedWith(ExitCode.NOT_FOUND, "out of range");
+    run.apply("replay marked --from 1 --group readers --yes")
+        .failedWith(ExitCode.NOT_FOUND, "was deleted");
   }
 }

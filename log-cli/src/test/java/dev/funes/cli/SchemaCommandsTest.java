@@ -193,7 +193,7 @@ class SchemaCommandsTest {
 
     Cli.Result read = run("consume NAME -e --decode").succeeded();
     assertThat(read.lines()).containsExactly("anything");
-    assertThat(read.err()).contains("warning: cannot decode offset 0 of " + name + "/0");
+    assertThat(read.err()).isEmpty();
   }
 
   @Test

@@ -56,13 +56,12 @@ class SchemaEvolutionTest extends SqlFixture {
   }
 
   @Test
-  void aVersionThatCannotReadOlderRecordsCausesAWarning() {
+  void aVersionThatCannotReadOlderRecordsFailsTheQuery() {
     avro("chain-value", "{'name':'a','type':'int'}");
     topic("chain", "k={'a':1}");
     avro("chain-value", "{'name':'b','aliases':['a'],'type':'int'}");
     avro("chain-value", "{'name':'c','aliases':['b'],'type':'int'}");
-    assertThat(cli.run("sql", "select sum(json.c) from chain").succeeded().err())
-        .contains("cannot read all");
+    cli.run("sql", "select sum(json.c) from chain").failedWith(ExitCode.FAILED, "cannot read all");
   }
 
   @Test
@@ -103,8 +102,9 @@ class SchemaEvolutionTest extends SqlFixture {
   void unionsKeepTheirBranch() {
     avro("doors-value", EVENT);
     topic("doors", "a={'e':{'Closed':{'id':1}}}");
-    assertThat(cli.run("produce", "doors", "{\"e\":{\"id\":2}}").succeeded().err())
-        .contains("/e fits both Opened and Closed");
+    cli.run("produce", "doors", "{\"e\":{\"id\":2}}")
+        .failedWith(ExitCode.USAGE, "/e fits both Opened and Closed");
+    run("produce doors", "{'e':{'Opened':{'id':2}}}");
     assertThat(rows("select json.e.id, json.e['#type'] from doors"))
         .containsExactly("1,Closed", "2,Opened");
     assertThat(rows("select key from doors", "--filter=json.e['#type'] == 'Closed'"))
@@ -182,19 +182,16 @@ class SchemaEvolutionTest extends SqlFixture {
   }
 
   @Test
-  void aJsonKeyThatLosesItsLayoutCausesAWarning() {
+  void aJsonKeyThatWouldLoseItsLayoutIsRejected() {
     run("schema register spaced-key - --type json", "{'type':'object'}");
     topic("spaced", "{'id': 1}=a", "{'id':2}=b");
-    assertThat(
-            cli.runWithInput(
-                    run("replay spaced --decode -f json", "").getBytes(UTF_8),
-                    "produce",
-                    "spaced",
-                    "-f=json")
-                .succeeded()
-                .err())
-        .contains("key of record 1")
-        .doesNotContain("record 2");
+    cli.runWithInput(
+            run("replay spaced --decode -f json", "").getBytes(UTF_8),
+            "produce",
+            "spaced",
+            "-f=json")
+        .failedWith(ExitCode.USAGE, "line 1: the key");
+    run("produce spaced -f json", run("replay spaced --from 1 --decode -f json", ""));
   }
 
   private void avro(String subject, String fields) {

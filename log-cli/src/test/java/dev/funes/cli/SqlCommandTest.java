@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +103,7 @@ class SqlCommandTest extends SqlFixture {
   }
 
   @Test
-  void undecodableValuesKeepTheirRowsAndAreCountedOnce() {
+  void undecodableValuesFailAQueryOfTheirFieldsUnlessItIsLenient() {
     topic(
         "mixed",
         "a=42",
@@ -116,8 +117,14 @@ class SqlCommandTest extends SqlFixture {
         cli.run(
                 "sql",
                 "select count(*), sum(a.json.n + b.json.n) from mixed a join mixed b using (key)",
-                "-f=csv")
+                "-f=csv",
+                "--lenient")
             .succeeded();
+
+    cli.run("sql", "select sum(json.n) from mixed")
+        .failedWith(ExitCode.FAILED, "offset 0 of partition 0");
+    assertThat(rows("select key from mixed where json is null order by 1"))
+        .containsExactly("a", "c", "e");
     assertThat(result.lines()).endsWith("6,6");
     assertThat(result.err())
         .hasLineCount(2)
@@ -128,14 +135,80 @@ class SqlCommandTest extends SqlFixture {
   void numbersWithoutANumericTypeAreReported() {
     topic("stray", "a={'n':9,'o':{'x':9},'s':'a'}", "b={'n':10,'o':{'x':10}}", "c={'n':'','o':[]}");
 
-    assertThat(
-            cli.run("sql", "select max(json.n), max(json.o.x), max(json.s) from stray")
-                .succeeded()
-                .err())
-        .hasLineCount(1)
-        .contains("json.n in stray have no common type");
+    for (String query :
+        List.of(
+            "select max(json.n) from stray",
+            "select json.n from stray order by 1",
+            "select json.n as m from stray order by m",
+            "select max(m) from (select json.n m from stray)",
+            "select max(case when true then json.n end) from stray")) {
+      cli.run("sql", query)
+          .failedWith(
+              ExitCode.FAILED, "as text, such as at offset 2 of partition 0; write cast(json.n");
+    }
+    assertThat(rows("select max(try_cast(json.n as int)), max(json.s) from stray"))
+        .containsExactly("10,a");
+    assertThat(rows("select json.n from stray where json.n = '9'")).containsExactly("9");
     assertThat(rows("select max(json.o.x) from stray")).containsExactly("10");
     assertThat(rows("select json.* from stray")).hasSize(3);
+  }
+
+  @Test
+  void aRangeBelongsToOneTable() {
+    topic("buyers", "anna={'city':'Oslo'}");
+    topic("purchases", "anna={'n':1}", "anna={'n':2}");
+    String query = "select p.json.n, b.json.city from purchases p left join buyers b using (key)";
+
+    cli.run("sql", query, "--from=1").failedWith(ExitCode.USAGE, "--table");
+    cli.run("sql", query, "--filter=json.n == 2").failedWith(ExitCode.USAGE, "--table");
+    assertThat(rows(query, "--from=1", "--table=purchases")).containsExactly("2,Oslo");
+    assertThat(cli.run("sql", "from purchases", "--filter=json.m == 2").succeeded().err())
+        .contains("read 2 records: 2 lacked a field");
+  }
+
+  @Test
+  void theNameOfTheOutputChoosesItsFormat() throws IOException {
+    for (var file : Map.of("r.csv", "n\n1\n", "r.json", "{\"n\":1}\n").entrySet()) {
+      cli.run("sql", "select 1 n", "--output=" + directory.resolve(file.getKey())).succeeded();
+      assertThat(Files.readString(directory.resolve(file.getKey()))).isEqualTo(file.getValue());
+    }
+  }
+
+  @Test
+  void whatIsPrintedAsJsonCanBeProducedAgain() {
+    run(
+        "schema register visits-value - --type avro",
+        """
+        {'type':'record','name':'V','fields':[
+          {'name':'at','type':{'type':'long','logicalType':'timestamp-millis'}},
+          {'name':'day','type':{'type':'int','logicalType':'date'}},
+          {'name':'time','type':{'type':'long','logicalType':'time-micros'}},
+          {'name':'parts','type':{'type':'map','values':{'type':'array','items':'bytes'}}}]}
+        """);
+    topic(
+        "visits",
+        "k={'at':'2026-01-01T02:00:00.25+02:00','day':'2026-01-02','time':'12:30:00.5','parts':{'a':['YWJjZA==','/w==']}}");
+    String value =
+        "{\"at\":1767225600250,\"day\":20455,\"time\":45000500000,\"parts\":{\"a\":[\"YWJjZA==\",\"/w==\"]}}";
+    run("produce visits -H h=v -k k", value);
+
+    run(
+        "produce visits -k k",
+        cli.run("sql", "select json.* from visits", "--to=1", "-f=json").succeeded().text());
+    run(
+        "produce visits -f json",
+        cli.run("sql", "from visits", "--from=1", "--to=2", "-f=json").succeeded().text());
+    run(
+        "produce visits -f csv -k k",
+        cli.run("sql", "select json.* from visits", "--to=1", "-f=csv").succeeded().text());
+
+    assertThat(run("replay visits --decode -f %k=%v\\n", "").lines())
+        .hasSize(5)
+        .containsOnly("k=" + value);
+    assertThat(run("replay visits --from 3 --to 4 -f %T%h", ""))
+        .isEqualTo(run("replay visits --from 1 --to 2 -f %T%h", ""));
+    cli.run("produce", "visits", value.replace("1767225600250", "\"2026-01-01T00:00:00.0001Z\""))
+        .failedWith(ExitCode.USAGE, "timestamp-millis");
   }
 
   @Test
@@ -221,7 +294,7 @@ class SqlCommandTest extends SqlFixture {
     assertThat(parquet(query)).containsExactly("TIME 12:30:00", "INTERVAL 2 days", "UUID " + id);
     assertThat(parquet(query, "--spark"))
         .containsExactly("VARCHAR 12:30:00", "VARCHAR 2 days", "VARCHAR " + id);
-    assertThat(cli.run("sql", query, "--spark").err()).contains("--spark needs --output");
+    assertThat(cli.run("sql", query, "--spark").err()).contains("--spark needs a .parquet file");
   }
 
   @Test
@@ -236,9 +309,8 @@ class SqlCommandTest extends SqlFixture {
       aborted.abort();
       var open = producer.begin();
       open.send(tombstone).join();
-      var result = cli.run("sql", "select key from ledger", "-f=csv").succeeded();
-      assertThat(result.lines()).containsExactly("key");
-      assertThat(result.err()).hasLineCount(1).contains("transactions are in progress");
+      cli.run("sql", "select key from ledger", "--timeout=2s")
+          .failedWith(ExitCode.UNREACHABLE, "the open transaction of 'writer'");
       open.commit();
     }
     Awaitility.await()

@@ -30,7 +30,7 @@ abstract class SqlFixture {
 
   /** Allows warnings. */
   List<String> lenientRows(String query) {
-    return cli.run("sql", query, "-f=csv").succeeded().text().lines().skip(1).toList();
+    return cli.run("sql", query, "-f=csv", "--lenient").succeeded().text().lines().skip(1).toList();
   }
 
   void topic(String nameAndOptions, String... lines) {
@@ -48,7 +48,7 @@ abstract class SqlFixture {
     var result =
         cli.run(Stream.concat(Stream.of("sql", "-f=csv"), Stream.of(args)).toArray(String[]::new))
             .succeeded();
-    assertThat(result.err()).isEmpty();
+    assertThat(result.err().lines()).allMatch(line -> line.startsWith("--filter read "));
     return result.text().lines().skip(1).toList();
   }
 

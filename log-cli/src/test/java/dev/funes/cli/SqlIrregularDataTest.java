@@ -96,7 +96,7 @@ class SqlIrregularDataTest extends SqlFixture {
         List.of(
             "summarize select json.at from times",
             "with x as (select json.at t from times) from x join x y using (t)")) {
-      assertThat(cli.run("sql", query).succeeded().err()).contains("as text");
+      cli.run("sql", query).failedWith(ExitCode.FAILED, "as text");
     }
     assertThat(rows("select distinct json.at from times order by all"))
         .startsWith("2026-05-01T09:00:00+02:00");

@@ -44,13 +44,13 @@ class SyntaxTest {
         "replay t --from @%d",
         "replay t --to @%d",
         "perf consume t --from @%d",
-        "offsets reset g --to @%d",
+        "offsets reset g --yes --to @%d",
         "offsets at @%d t",
         "offsets diff g @%d",
         "offsets export g --at @%d",
         "consume t -e -o %d",
         "replay t --from %d",
-        "offsets reset g --to %d",
+        "offsets reset g --yes --to %d",
       })
   void everyCommandRejectsBareEpochSeconds(String line) {
     run(line.replace("%d", Long.toString(nowSeconds)))
@@ -61,7 +61,7 @@ class SyntaxTest {
 
   @Test
   void anOrdinaryOffsetBeyondTheEndStillMeansTheEnd() {
-    run("offsets reset far --topic t:0 --to 999999999").succeeded();
+    run("offsets reset far --yes --topic t:0 --to 999999999").succeeded();
 
     assertThat(run("offsets export far").succeeded().text()).contains("\"offset\":1");
   }

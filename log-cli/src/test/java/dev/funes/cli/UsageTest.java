@@ -402,6 +402,29 @@ class UsageTest {
   }
 
   @Test
+  void everyCommandThatNeedsConfirmationHasADryRun() {
+    assertThat(commands())
+        .allSatisfy(words -> {
+          CommandLine command = HELP;
+          for (String word : words) {
+            command = command.getSubcommands().get(word);
+          }
+          var options = command.getCommandSpec().optionsMap();
+          assertThat(options.containsKey("--yes") && !options.containsKey("--dry-run"))
+              .as("%s", words)
+              .isFalse();
+        });
+  }
+
+  @Test
+  void helpHasACommandsOwnOptionsAndOneLineForTheConnection() {
+    assertThat(run("help", "get").text())
+        .containsSubsequence("--at=", "--help", "Connection: --server")
+        .doesNotContain("--tls-ca");
+    assertThat(run("--help").text()).contains("--tls-ca", "interrupted by Ctrl-C");
+  }
+
+  @Test
   void printsItsVersion() {
     assertThat(run("--version").succeeded().text()).startsWith("funes ");
     assertThat(run("version").succeeded().text())

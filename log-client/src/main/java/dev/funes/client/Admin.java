@@ -78,8 +78,9 @@ public final class Admin extends ClusterAdminMethods implements AutoCloseable {
    * topic may scan all of it, in many requests.
    *
    * @throws FunesException OFFSET_OUT_OF_RANGE if the value at the position may have been removed;
-   *     TIMEOUT if an open transaction hides a record of the key for too long; INVALID_ARGUMENT, also if the order of the key's records in several partitions is unknown;
-   *     UNKNOWN_TOPIC or UNKNOWN_PARTITION
+   *     TIMEOUT if an open transaction hides a record of the key for too long; INVALID_ARGUMENT,
+   *     also if the order of the key's records in several partitions is unknown; UNKNOWN_TOPIC or
+   *     UNKNOWN_PARTITION
    */
   public Optional<ConsumedRecord> get(KeyQuery query) {
     return query.run(parts.lookups, parts.openTransactions);

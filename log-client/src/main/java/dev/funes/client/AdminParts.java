@@ -29,7 +29,9 @@ final class AdminParts {
     UnaryCalls calls = new UnaryCalls(connections, config.requestTimeout());
     this.topics = new TopicCalls(calls);
     this.positions = new PositionCalls(calls, topics, config.isolation());
-    this.openTransactions = new OpenTransactionWait(calls, topics, config.isolation(), config.requestTimeout(), connections.waitListener());
+    this.openTransactions =
+        new OpenTransactionWait(
+            calls, topics, config.isolation(), config.requestTimeout(), connections.waitListener());
     this.groups = new GroupCalls(calls);
     this.cluster = new ClusterCalls(calls);
     this.partitionMoves = new PartitionMoveAdmin(calls);

@@ -1,12 +1,12 @@
 package dev.funes.client;
 
-import java.util.Arrays;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.proto.v1.Appended;
 import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +38,7 @@ final class AtomicAppend {
   volatile @Nullable CallFailure lastFailure;
 
   private AtomicAppend(
-      TopicPartition partition,
-      long expectedOffset,
-      long[] timestampsMillis,
-      ByteBuffer batch) {
+      TopicPartition partition, long expectedOffset, long[] timestampsMillis, ByteBuffer batch) {
     this.partition = partition;
     this.expectedOffset = expectedOffset;
     this.recordCount = timestampsMillis.length;
@@ -146,7 +143,10 @@ final class AtomicAppend {
   }
 
   void succeed(Appended result) {
-    future.complete(Arrays.stream(timestampsMillis).mapToObj(new BatchPositions(partition, result)::next).toList());
+    future.complete(
+        Arrays.stream(timestampsMillis)
+            .mapToObj(new BatchPositions(partition, result)::next)
+            .toList());
   }
 
   void fail(FunesException failure) {

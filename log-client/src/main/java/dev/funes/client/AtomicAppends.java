@@ -1,10 +1,10 @@
 package dev.funes.client;
 
-import java.util.List;
 import dev.funes.proto.v1.Appended;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

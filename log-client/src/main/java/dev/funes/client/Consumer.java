@@ -328,8 +328,8 @@ public final class Consumer implements AutoCloseable {
   }
 
   /**
-   * Limits reading to the records that are in the assigned partitions now, as {@link Admin#end} does. The next
-   * call to {@link #assign} removes the limit.
+   * Limits reading to the records that are in the assigned partitions now, as {@link Admin#end}
+   * does. The next call to {@link #assign} removes the limit.
    *
    * @return the end offsets
    * @throws FunesException TIMEOUT if an open transaction hides some of those records for too long

@@ -1,9 +1,9 @@
 package dev.funes.client;
 
-import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -42,14 +42,44 @@ final class CopyLane {
   private long skipped;
 
   /** Recovers the progress of an earlier copy with the same id. */
-  CopyLane(TopicPartition target, String id, Producer producer, CopyTail tail, CopyTopics topics) {
+  CopyLane(
+      TopicPartition target,
+      String id,
+      Producer producer,
+      CopyTail tail,
+      CopyTopics topics,
+      CopyCheckpoint checkpoint) {
     this.target = target;
     this.id = id;
     this.producer = producer;
     this.tail = tail;
     this.topics = topics;
     this.end = tail.offset(target, new LogPosition.Start());
-    readProgress();
+    long start = end;
+    long marked = readProgress();
+    checkpoint
+        .end(target.partition())
+        .ifPresent(saved -> recover(checkpoint, saved, start, marked));
+  }
+
+  /**
+   * Uses the stored progress if the record with the last header may have been removed.
+   *
+   * @param saved the end offset at the stored point
+   * @param marked the offset after the last record with a header that is left, or 0
+   */
+  private void recover(CopyCheckpoint checkpoint, long saved, long start, long marked) {
+    if (checkpoint.isIncomplete()
+        && tail.hasLostRecords(target, start, Math.max(saved, marked), end)) {
+      throw topics.lostProgress(target);
+    }
+    if (marked < saved && saved <= end && tail.hasLostRecords(target, start, marked, saved)) {
+      checkpoint.position().forEach((source, offset) -> progress.merge(source, offset, Math::max));
+    }
+  }
+
+  long end() {
+    return end;
   }
 
   /** Returns the offset at which to resume a source partition, or null if there is no progress. */
@@ -114,9 +144,9 @@ final class CopyLane {
     while (inFlight != null) {
       try {
         long stored = inFlight.join().stream().filter(each -> !each.isDuplicate()).count();
- end += stored;
- copied += stored;
- skipped += sent.size() - stored;
+        end += stored;
+        copied += stored;
+        skipped += sent.size() - stored;
         sentPosition.forEach((source, offset) -> progress.merge(source, offset, Math::max));
         inFlight = null;
       } catch (CompletionException e) {
@@ -127,7 +157,7 @@ final class CopyLane {
         if (++attempts > 1) {
           LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE_NANOS_MAX));
         }
-        readProgress();
+        var _ = readProgress();
         topics.checkTarget();
         appendRest();
       }
@@ -159,16 +189,18 @@ final class CopyLane {
     inFlight = producer.appendBatch(target, OptionalLong.of(end), records);
   }
 
-  private void readProgress() {
+  /** Returns the offset after the last record with a position among the new ones, or 0. */
+  private long readProgress() {
     long newEnd = tail.offset(target, new LogPosition.End());
-    SortedMap<TopicPartition, Long> mark = tail.last(target, end, newEnd);
+    CopyTail.Mark mark = tail.last(target, end, newEnd);
     if (mark != null) {
-      mark.forEach((source, offset) -> progress.merge(source, offset, Math::max));
+      mark.position().forEach((source, offset) -> progress.merge(source, offset, Math::max));
     }
     end = newEnd;
+    return mark == null ? 0 : mark.offset() + 1;
   }
 
-  private boolean isDone(ConsumedRecord record) {
+  boolean isDone(ConsumedRecord record) {
     Long next = progress.get(record.topicPartition());
     return next != null && record.offset() < next;
   }

@@ -11,6 +11,9 @@ final class CopyTail {
   private static final long WINDOW_RECORDS = 4_096;
   private static final int WINDOW_GROWTH = 4;
 
+  /** The position header of the record at an offset of the target. */
+  record Mark(long offset, SortedMap<TopicPartition, Long> position) {}
+
   private final ClientConfig config;
   private final WaitListener waits;
   private final Admin admin;
@@ -34,16 +37,27 @@ final class CopyTail {
     return listed.offset();
   }
 
+  /** True if retention, a trim or compaction may have removed records between two offsets. */
+  boolean hasLostRecords(TopicPartition partition, long logStart, long from, long to) {
+    // Transaction markers leave gaps too, so these count only where compaction could be the cause.
+    return from < to
+        && (from < logStart
+            || (topics.isTargetCompacted()
+                && admin.countRecords(
+                        Cut.of(Map.of(partition, from)), Cut.of(Map.of(partition, to)))
+                    < to - from));
+  }
+
   /**
    * Returns the last position header between two offsets, or null. It searches backwards in growing
    * windows, with a filter that the nodes evaluate.
    */
-  @Nullable SortedMap<TopicPartition, Long> last(TopicPartition partition, long from, long to) {
+  @Nullable Mark last(TopicPartition partition, long from, long to) {
     long end = to;
     long window = WINDOW_RECORDS;
     while (end > from) {
       long start = Math.max(from, end - window);
-      SortedMap<TopicPartition, Long> found = lastWithin(partition, start, end);
+      Mark found = lastWithin(partition, start, end);
       if (found != null) {
         return found;
       }
@@ -61,19 +75,18 @@ final class CopyTail {
         config, ReplayRange.between(start, end).withFilter(CopyMark.filter(id)), waits);
   }
 
-  private @Nullable SortedMap<TopicPartition, Long> lastWithin(
-      TopicPartition partition, long from, long to) {
+  private @Nullable Mark lastWithin(TopicPartition partition, long from, long to) {
     ReplayRange range =
         ReplayRange.between(Cut.of(Map.of(partition, from)), Cut.of(Map.of(partition, to)))
             .withFilter(CopyMark.positionFilter(id));
-    SortedMap<TopicPartition, Long> last = null;
+    Mark last = null;
     try (Replay replay = Replay.open(config, range, waits)) {
       while (replay.hasNext()) {
         LogRecord record = replay.next().record();
         topics.checkSources(CopyMark.topicIds(record));
         topics.checkPartitionCount(CopyMark.partitionCount(record));
         SortedMap<TopicPartition, Long> position = CopyMark.position(record);
-        last = position == null ? last : position;
+        last = position == null ? last : new Mark(record.offset(), position);
       }
     }
     return last;

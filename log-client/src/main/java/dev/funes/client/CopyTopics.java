@@ -91,6 +91,21 @@ final class CopyTopics {
         null);
   }
 
+  boolean isTargetCompacted() {
+    CleanupPolicy policy = target.cleanup().policy();
+    return policy != null && policy.compacts();
+  }
+
+  FunesException lostProgress(TopicPartition partition) {
+    return new FunesException(
+        ErrorCode.INVALID_ARGUMENT,
+        "copy %s cannot resume without risking duplicates: it was interrupted, and records that it may have written to %s have since been removed; use another copy id with a later start"
+            .formatted(copyId, partition),
+        "id",
+        0,
+        null);
+  }
+
   /** Throws FunesException when the records copied so far were deleted with the target. */
   void checkTarget() {
     if (admin.topic(target.name()).topicId() != target.topicId()) {

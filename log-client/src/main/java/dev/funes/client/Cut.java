@@ -1,10 +1,10 @@
 package dev.funes.client;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An offset in each of a set of partitions, such as the offsets at one point in time. The record at
@@ -84,7 +84,8 @@ public record Cut(SortedMap<TopicPartition, Long> offsets, @Nullable Time time) 
       return this;
     }
     SortedMap<TopicPartition, Long> limits = new TreeMap<>(offsets);
-    limits.replaceAll((partition, offset) -> Math.max(offset, time.ends.getOrDefault(partition, 0L)));
+    limits.replaceAll(
+        (partition, offset) -> Math.max(offset, time.ends.getOrDefault(partition, 0L)));
     return new Cut(limits);
   }
 }

@@ -1,7 +1,7 @@
 package dev.funes.client;
 
-import dev.funes.proto.v1.FilterTally;
 import dev.funes.proto.v1.FetchResponse;
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.record.InvalidBatchException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -252,7 +252,9 @@ final class Fetcher implements FetchStream.Events {
     position.identify(response.getTopicId());
     if (response.hasFilterTally()) {
       FilterTally tally = response.getFilterTally();
-      filterCounts = filterCounts.plus(new FilterCounts(tally.getRecords(), tally.getMissing(), tally.getFailed()));
+      filterCounts =
+          filterCounts.plus(
+              new FilterCounts(tally.getRecords(), tally.getMissing(), tally.getFailed()));
     }
     if (response.getFromFollower()) {
       routes.readFromFollower();

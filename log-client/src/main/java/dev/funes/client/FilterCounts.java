@@ -13,6 +13,7 @@ public record FilterCounts(long records, long missing, long failed) {
 
   /** Returns the sums of these counts and others. */
   public FilterCounts plus(FilterCounts other) {
-    return new FilterCounts(records + other.records, missing + other.missing, failed + other.failed);
+    return new FilterCounts(
+        records + other.records, missing + other.missing, failed + other.failed);
   }
 }

@@ -46,14 +46,14 @@ public final class KeyQuery {
   }
 
   Optional<ConsumedRecord> run(UnaryCalls calls, OpenTransactionWait transactions) {
- long progressNanos = System.nanoTime();
+    long progressNanos = System.nanoTime();
     LookUpKeyResponse response = LookUpKeyResponse.getDefaultInstance();
     do {
       response =
           calls.callSlow(
               TraceServiceGrpc.getLookUpKeyMethod(),
               request.toBuilder().setCursor(response.getCursor()).build());
-    if (response.getOpenTransaction().isEmpty()) {
+      if (response.getOpenTransaction().isEmpty()) {
         progressNanos = System.nanoTime();
       } else if (transactions.isOver(progressNanos)) {
         throw transactions.timedOut(response.getOpenTransaction());

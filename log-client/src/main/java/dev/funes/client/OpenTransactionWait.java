@@ -1,23 +1,30 @@
 package dev.funes.client;
 
-import java.util.Set;
-import dev.funes.proto.v1.LogServiceGrpc;
-import java.util.function.BooleanSupplier;
-import java.util.Map;
-import java.util.Collection;
-import java.util.TreeMap;
-import java.time.Duration;
-import java.util.SortedMap;
 import dev.funes.proto.v1.ListOffsetsRequest;
+import dev.funes.proto.v1.LogServiceGrpc;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+
 /**
  * Waits for the transactions that hide records from a read with an end. Thread-safe; calls block.
  *
  * @param isolation with READ_UNCOMMITTED, nothing is hidden
  */
-record OpenTransactionWait(UnaryCalls calls, TopicCalls topics, Isolation isolation, Duration timeout, WaitListener listener) {
+record OpenTransactionWait(
+    UnaryCalls calls,
+    TopicCalls topics,
+    Isolation isolation,
+    Duration timeout,
+    WaitListener listener) {
   /** The field of the failure. */
   private static final String FIELD = "transaction";
+
   private static final long PAUSE_MILLIS = 25;
 
   /** Resolves a position like {@link PositionCalls#list}, as if no transaction had been open. */
@@ -25,14 +32,17 @@ record OpenTransactionWait(UnaryCalls calls, TopicCalls topics, Isolation isolat
     if (position instanceof LogPosition.Start) {
       return new Cut(offsets(isolation, partitions, position));
     }
-    SortedMap<TopicPartition, Long> written = offsets(Isolation.READ_UNCOMMITTED, partitions, new LogPosition.End());
+    SortedMap<TopicPartition, Long> written =
+        offsets(Isolation.READ_UNCOMMITTED, partitions, new LogPosition.End());
     SortedMap<TopicPartition, ListedOffset> found = list(isolation, partitions, position);
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
     SortedMap<TopicPartition, Long> hidden = new TreeMap<>();
     found.forEach((partition, listed) -> {
       offsets.put(partition, listed.offset());
       long end = written.getOrDefault(partition, 0L);
-      if (listed.timestampMillis() == null && listed.offset() < end && !position.equals(new LogPosition.At(listed.offset()))) {
+      if (listed.timestampMillis() == null
+          && listed.offset() < end
+          && !position.equals(new LogPosition.At(listed.offset()))) {
         hidden.put(partition, end);
       }
     });
@@ -40,10 +50,17 @@ record OpenTransactionWait(UnaryCalls calls, TopicCalls topics, Isolation isolat
       await(hidden, () -> false);
       offsets.putAll(offsets(isolation, hidden.keySet(), position));
     }
-    return new Cut(offsets, position instanceof LogPosition.Timestamp(long millis) ? new Cut.Time(millis, written) : null);
+    return new Cut(
+        offsets,
+        position instanceof LogPosition.Timestamp(long millis)
+            ? new Cut.Time(millis, written)
+            : null);
   }
 
-  /** Waits for the transactions before a cut. Other failures are left to the read, which retries longer. */
+  /**
+   * Waits for the transactions before a cut. Other failures are left to the read, which retries
+   * longer.
+   */
   void awaitIfReachable(Cut end, BooleanSupplier stopped) {
     try {
       SortedMap<TopicPartition, Long> hidden = hidden(end.offsets());
@@ -66,7 +83,10 @@ record OpenTransactionWait(UnaryCalls calls, TopicCalls topics, Isolation isolat
     }
   }
 
-  /** Reports a wait that began at this time of {@link System#nanoTime}, and says whether it must end. */
+  /**
+   * Reports a wait that began at this time of {@link System#nanoTime}, and says whether it must
+   * end.
+   */
   boolean isOver(long startedNanos) {
     Duration waited = Duration.ofNanos(System.nanoTime() - startedNanos);
     listener.waiting("an open transaction to end", waited);
@@ -76,8 +96,11 @@ record OpenTransactionWait(UnaryCalls calls, TopicCalls topics, Isolation isolat
   FunesException timedOut(String transaction) {
     return new FunesException(
         ErrorCode.TIMEOUT,
-        "%s did not end within %d ms, and hides the records that follow it".formatted(transaction, timeout.toMillis()),
-        FIELD, 0, null);
+        "%s did not end within %d ms, and hides the records that follow it"
+            .formatted(transaction, timeout.toMillis()),
+        FIELD,
+        0,
+        null);
   }
 
   /** Returns the ends that the stable offsets have not reached. */
@@ -92,18 +115,26 @@ record OpenTransactionWait(UnaryCalls calls, TopicCalls topics, Isolation isolat
   }
 
   private String name(TopicPartition partition) {
-    ListOffsetsRequest request = ToProto.listOffsets(Map.of(partition, new LogPosition.End())).toBuilder().setNamesOpenTransaction(true).build();
-    String name = calls.callAskingPeers(LogServiceGrpc.getListOffsetsMethod(), request).getOpenTransaction();
+    ListOffsetsRequest request =
+        ToProto.listOffsets(Map.of(partition, new LogPosition.End())).toBuilder()
+            .setNamesOpenTransaction(true)
+            .build();
+    String name =
+        calls.callAskingPeers(LogServiceGrpc.getListOffsetsMethod(), request).getOpenTransaction();
     return name.isEmpty() ? "an open transaction in " + partition : name;
   }
 
-  private SortedMap<TopicPartition, Long> offsets(Isolation as, Collection<TopicPartition> partitions, LogPosition position) {
+  private SortedMap<TopicPartition, Long> offsets(
+      Isolation as, Collection<TopicPartition> partitions, LogPosition position) {
     SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
-    list(as, partitions, position).forEach((partition, listed) -> offsets.put(partition, listed.offset()));
+    list(as, partitions, position)
+        .forEach((partition, listed) -> offsets.put(partition, listed.offset()));
     return offsets;
   }
 
-  private SortedMap<TopicPartition, ListedOffset> list(Isolation as, Collection<TopicPartition> partitions, LogPosition position) {
-    return new PositionCalls(calls, topics, as).list(partitions.stream().collect(Collectors.toMap(each -> each, _ -> position)));
+  private SortedMap<TopicPartition, ListedOffset> list(
+      Isolation as, Collection<TopicPartition> partitions, LogPosition position) {
+    return new PositionCalls(calls, topics, as)
+        .list(partitions.stream().collect(Collectors.toMap(each -> each, _ -> position)));
   }
 }

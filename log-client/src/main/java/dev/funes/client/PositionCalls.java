@@ -1,7 +1,5 @@
 package dev.funes.client;
 
-import java.util.Set;
-import java.util.TreeSet;
 import dev.funes.proto.v1.ListOffsetsPartition;
 import dev.funes.proto.v1.ListOffsetsRequest;
 import dev.funes.proto.v1.ListedOffset.OutcomeCase;
@@ -9,8 +7,10 @@ import dev.funes.proto.v1.LogServiceGrpc;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Resolves log positions to offsets. Thread-safe; calls block. */
 final class PositionCalls {

@@ -1,6 +1,5 @@
 package dev.funes.client;
 
-import java.util.OptionalLong;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
 import dev.funes.proto.v1.AllocateProducerIdResponse;
 import dev.funes.proto.v1.LogServiceGrpc;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -202,19 +202,29 @@ public final class Producer implements AutoCloseable {
   }
 
   /**
-   * Like {@link #appendAt}, or without an offset like {@link #appendAtomically}, but returns the position of every record, which shows the {@linkplain RecordPosition#isDuplicate duplicates}.
+   * Like {@link #appendAt}, or without an offset like {@link #appendAtomically}, but returns the
+   * position of every record, which shows the {@linkplain RecordPosition#isDuplicate duplicates}.
    */
-  public CompletableFuture<List<RecordPosition>> appendBatch(TopicPartition partition, OptionalLong expectedOffset, List<ProducerRecord> records) {
+  public CompletableFuture<List<RecordPosition>> appendBatch(
+      TopicPartition partition, OptionalLong expectedOffset, List<ProducerRecord> records) {
     if (expectedOffset.orElse(0) < 0) {
-      return CompletableFuture.failedFuture(AtomicAppend.invalid("expectedOffset", "expectedOffset: " + expectedOffset.orElseThrow() + " is negative"));
+      return CompletableFuture.failedFuture(
+          AtomicAppend.invalid(
+              "expectedOffset",
+              "expectedOffset: " + expectedOffset.orElseThrow() + " is negative"));
     }
     return append(partition, expectedOffset.orElse(AtomicAppend.ANY_OFFSET), records);
   }
 
   /** Unlike {@code thenApply}, it passes a failure on without wrapping it. */
-  private static CompletableFuture<RecordPosition> first(CompletableFuture<List<RecordPosition>> all) {
+  private static CompletableFuture<RecordPosition> first(
+      CompletableFuture<List<RecordPosition>> all) {
     var first = new CompletableFuture<RecordPosition>();
-    var _ = all.handle((positions, failure) -> failure == null ? first.complete(positions.getFirst()) : first.completeExceptionally(failure));
+    var _ =
+        all.handle((positions, failure) ->
+            failure == null
+                ? first.complete(positions.getFirst())
+                : first.completeExceptionally(failure));
     return first;
   }
 

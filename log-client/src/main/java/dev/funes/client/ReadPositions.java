@@ -1,10 +1,10 @@
 package dev.funes.client;
 
-import dev.funes.record.TimeWindow;
 import dev.funes.proto.v1.FetchFormat;
 import dev.funes.proto.v1.FetchRequest;
 import dev.funes.proto.v1.FetchResponse;
 import dev.funes.proto.v1.StoredOffset;
+import dev.funes.record.TimeWindow;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -271,10 +271,13 @@ final class ReadPositions {
                     ? FetchFormat.FETCH_FORMAT_BATCHES
                     : FetchFormat.FETCH_FORMAT_RECORDS);
     if (!times.isAll()) {
-      request.getTimesBuilder().setFromMillis(times.fromMillis()).setUntilMillis(times.untilMillis());
+      request
+          .getTimesBuilder()
+          .setFromMillis(times.fromMillis())
+          .setUntilMillis(times.untilMillis());
     }
     for (TopicPartition each : partitions) {
- ReadPosition position = of(each);
+      ReadPosition position = of(each);
       var partition =
           request
               .addPartitionsBuilder()

@@ -73,8 +73,16 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
     int count = range.from().offsets().size();
     ClientConfig each = shareOf(config, range.order() == ReplayRange.Order.BY_TIME ? count : 1);
     Cut end = range.end();
- for (TopicPartition partition : range.from().offsets().keySet()) {
- readers.add( new ReplayReader(partition, range, end.offset(partition), each, connections, admin, count <= STREAMS_MAX));
+    for (TopicPartition partition : range.from().offsets().keySet()) {
+      readers.add(
+          new ReplayReader(
+              partition,
+              range,
+              end.offset(partition),
+              each,
+              connections,
+              admin,
+              count <= STREAMS_MAX));
     }
     waiting.addAll(readers);
   }
@@ -105,7 +113,8 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
    *
    * @throws OffsetOutOfRangeException if part of the range is outside the log, or a topic was
    *     deleted and re-created during the replay
-   * @throws FunesException INVALID_ARGUMENT for an invalid filter; TIMEOUT if a transaction in the range stays open for {@link ClientConfig#requestTimeout()}; another code if a fetch fails
+   * @throws FunesException INVALID_ARGUMENT for an invalid filter; TIMEOUT if a transaction in the
+   *     range stays open for {@link ClientConfig#requestTimeout()}; another code if a fetch fails
    *     permanently or for longer than {@link ClientConfig#deliveryTimeout()}
    */
   @Override
@@ -148,8 +157,8 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
   private @Nullable Head head() {
     if (!started) {
       identifyTopics();
- admin.parts.openTransactions.awaitIfReachable(range.end(), () -> stopped);
- started = true;
+      admin.parts.openTransactions.awaitIfReachable(range.end(), () -> stopped);
+      started = true;
     }
     switch (range.order()) {
       case BY_TIME -> fillAll();
@@ -202,7 +211,9 @@ public final class Replay implements Iterator<ConsumedRecord>, AutoCloseable {
 
   /** Returns the totals of the records that the range's filter has examined so far. */
   public FilterCounts filterCounts() {
-    return readers.stream().map(ReplayReader::filterCounts).reduce(FilterCounts.NONE, FilterCounts::plus);
+    return readers.stream()
+        .map(ReplayReader::filterCounts)
+        .reduce(FilterCounts.NONE, FilterCounts::plus);
   }
 
   /** Ends the replay early, so that {@link #hasNext()} returns false. Any thread may call it. */

@@ -45,6 +45,8 @@ public final class ReplayCopy implements AutoCloseable {
   private final Admin admin;
   private final CopyTopics topics;
   private final CopyRouting routing;
+  private final CopyCheckpoint checkpoint;
+  private boolean isFlushed;
   private final List<CopyLane> lanes = new ArrayList<>();
   private final SortedMap<TopicPartition, Long> position = new TreeMap<>();
 
@@ -65,9 +67,12 @@ public final class ReplayCopy implements AutoCloseable {
     try {
       TopicInfo target = admin.topic(topic);
       this.topics = new CopyTopics(admin, id, target);
+      this.checkpoint = new CopyCheckpoint(admin.parts.lookups, target, id, topics);
       CopyTail tail = new CopyTail(uncommitted, waits, admin, topics, id);
       for (int partition = 0; partition < target.partitionCount(); partition++) {
-        lanes.add(new CopyLane(new TopicPartition(topic, partition), id, producer, tail, topics));
+        lanes.add(
+            new CopyLane(
+                new TopicPartition(topic, partition), id, producer, tail, topics, checkpoint));
       }
       this.routing = new CopyRouting(topic, lanes, tail, topics);
       lanes.subList(topics.partitionCount(), lanes.size()).clear();
@@ -106,8 +111,8 @@ public final class ReplayCopy implements AutoCloseable {
    */
   public ReplayRange remaining(ReplayRange range) {
     Cut end = range.end();
- SortedMap<TopicPartition, Long> from = new TreeMap<>();
- for (TopicPartition source : range.from().offsets().keySet()) {
+    SortedMap<TopicPartition, Long> from = new TreeMap<>();
+    for (TopicPartition source : range.from().offsets().keySet()) {
       topics.checkSource(source.topic());
       long first = range.from().offset(source);
       long next = Long.MAX_VALUE;
@@ -117,7 +122,8 @@ public final class ReplayCopy implements AutoCloseable {
       }
       from.put(source, Math.max(first, Math.min(next, end.offset(source))));
     }
-    ReplayRange rest = new ReplayRange(range.from().withOffsets(from), range.to(), range.order(), range.filter());
+    ReplayRange rest =
+        new ReplayRange(range.from().withOffsets(from), range.to(), range.order(), range.filter());
     if (routing.isAmbiguous()
         && from.keySet().stream()
             .allMatch(source -> topics.sourceIds().containsKey(source.topic()))) {
@@ -142,8 +148,13 @@ public final class ReplayCopy implements AutoCloseable {
     topics.checkSource(record.topic());
     checkSize(record);
     routing.check(record);
+    CopyLane lane = lanes.get(routing.partition(record));
+    if (!lane.isDone(record)) {
+      checkpoint.begin(lanes);
+    }
+    isFlushed = false;
     position.put(record.topicPartition(), record.offset() + 1);
-    lanes.get(routing.partition(record)).add(record, position);
+    lane.add(record, position);
   }
 
   private void checkSize(ConsumedRecord record) {
@@ -174,6 +185,7 @@ public final class ReplayCopy implements AutoCloseable {
   public void flush() {
     lanes.forEach(lane -> lane.send(position));
     lanes.forEach(CopyLane::settle);
+    isFlushed = true;
   }
 
   /** Returns the number of records that this instance has written. */
@@ -186,10 +198,20 @@ public final class ReplayCopy implements AutoCloseable {
     return lanes.stream().mapToLong(CopyLane::skipped).sum();
   }
 
-  /** Closes the copy without flushing. Records that are still buffered are not copied. */
+  /**
+   * Closes the copy without flushing. Records that are still buffered are not copied. After a
+   * flush, it stores the progress in the cluster, where that outlasts the copied records.
+   */
   @Override
   public void close() {
-    producer.close();
-    admin.close();
+    try (admin;
+        producer) {
+      if (isFlushed) {
+        isFlushed = false;
+        checkpoint.finish(lanes, position);
+      }
+    } catch (FunesException _) {
+      // The records are copied, and the next run resumes from their headers, as after a crash.
+    }
   }
 }

@@ -1,11 +1,13 @@
 package dev.funes.client;
 
 import dev.funes.record.TimeWindow;
+
 /**
  * The range, order and filter of a {@link Replay}.
  *
  * @param from the first offset to read in each partition. With a time, earlier records are left out
- * @param to the exclusive end offset in each partition. With a time, the range instead has all records with an earlier timestamp, wherever they are
+ * @param to the exclusive end offset in each partition. With a time, the range instead has all
+ *     records with an earlier timestamp, wherever they are
  * @param order the order of records across partitions
  * @param filter an expression that records must match (see docs/guide/filters.md); empty matches
  *     all
@@ -33,8 +35,9 @@ public record ReplayRange(Cut from, Cut to, Order order, String filter) {
       throw new IllegalArgumentException("to: must contain the same partitions as from");
     }
     Cut limit = to.readLimit();
- from.offsets().forEach((partition, offset) -> {
- long end = limit.offset(partition);
+    from.offsets()
+        .forEach((partition, offset) -> {
+          long end = limit.offset(partition);
           if (end < offset) {
             throw new IllegalArgumentException(
                 "to: the range of %s ends at offset %d, before its start offset %d"
@@ -71,6 +74,7 @@ public record ReplayRange(Cut from, Cut to, Order order, String filter) {
   TimeWindow times() {
     Cut.Time first = from.time();
     Cut.Time last = to.time();
-    return TimeWindow.of(first == null ? null : first.millis(), last == null ? null : last.millis());
+    return TimeWindow.of(
+        first == null ? null : first.millis(), last == null ? null : last.millis());
   }
 }

@@ -26,7 +26,9 @@ final class ReplayReader {
    */
   ReplayReader(
       TopicPartition partition,
-      ReplayRange range, long end, ClientConfig config,
+      ReplayRange range,
+      long end,
+      ClientConfig config,
       NodeConnections connections,
       Admin admin,
       boolean keepsStream) {

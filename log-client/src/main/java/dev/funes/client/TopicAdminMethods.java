@@ -1,9 +1,9 @@
 package dev.funes.client;
 
-import java.util.Set;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** The methods of {@link Admin} for topics and their offsets. Thread-safe. */
@@ -157,11 +157,22 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
       TopicSchema schema,
       LocalRetention local,
       Deduplication deduplication) {
-    return alterTopic(name, settings, cleanup, schema, local, deduplication, /* allowDataLoss= */ false);
+    return alterTopic(
+        name, settings, cleanup, schema, local, deduplication, /* allowDataLoss= */ false);
   }
 
-  /** Like the other methods, which fail with INVALID_ARGUMENT if a new cleanup policy would delete records, but can allow that. */
-  public TopicInfo alterTopic(String name, TopicSettings settings, CleanupSettings cleanup, TopicSchema schema, LocalRetention local, Deduplication deduplication, boolean allowDataLoss) {
+  /**
+   * Like the other methods, which fail with INVALID_ARGUMENT if a new cleanup policy would delete
+   * records, but can allow that.
+   */
+  public TopicInfo alterTopic(
+      String name,
+      TopicSettings settings,
+      CleanupSettings cleanup,
+      TopicSchema schema,
+      LocalRetention local,
+      Deduplication deduplication,
+      boolean allowDataLoss) {
     return parts.topics.alter(name, settings, cleanup, schema, local, deduplication, allowDataLoss);
   }
 
@@ -176,8 +187,12 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
     return alterTopicConfigs(name, set, delete, /* allowDataLoss= */ false);
   }
 
-  /** Like the other method, which fails with INVALID_ARGUMENT if a new {@code cleanup.policy} would delete records, but can allow that. */
-  public TopicInfo alterTopicConfigs(String name, Map<String, String> set, Collection<String> delete, boolean allowDataLoss) {
+  /**
+   * Like the other method, which fails with INVALID_ARGUMENT if a new {@code cleanup.policy} would
+   * delete records, but can allow that.
+   */
+  public TopicInfo alterTopicConfigs(
+      String name, Map<String, String> set, Collection<String> delete, boolean allowDataLoss) {
     return parts.topics.alterConfigs(name, set, delete, allowDataLoss);
   }
 
@@ -267,17 +282,21 @@ public abstract sealed class TopicAdminMethods permits GroupAdminMethods {
   }
 
   /**
-   * Resolves one position, such as a timestamp, in every partition of the named topics. When reading committed,
-   * it waits for the transactions that are open now if they hide the position.
+   * Resolves one position, such as a timestamp, in every partition of the named topics. When
+   * reading committed, it waits for the transactions that are open now if they hide the position.
    *
-   * @throws FunesException UNKNOWN_TOPIC if any of the topics does not exist; TIMEOUT, with the field {@code transaction}, if such a
-   *     transaction stays open for {@link ClientConfig#requestTimeout()}
+   * @throws FunesException UNKNOWN_TOPIC if any of the topics does not exist; TIMEOUT, with the
+   *     field {@code transaction}, if such a transaction stays open for {@link
+   *     ClientConfig#requestTimeout()}
    */
   public Cut cut(Collection<String> names, LogPosition position) {
     return parts.openTransactions.cut(parts.positions.partitions(names), position);
   }
 
-  /** Returns a cut after all records that these partitions have now. It waits and fails as {@link #cut} does. */
+  /**
+   * Returns a cut after all records that these partitions have now. It waits and fails as {@link
+   * #cut} does.
+   */
   public Cut end(Set<TopicPartition> partitions) {
     return parts.openTransactions.cut(partitions, new LogPosition.End());
   }

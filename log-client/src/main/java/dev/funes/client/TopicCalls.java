@@ -99,8 +99,13 @@ final class TopicCalls {
       CleanupSettings cleanup,
       TopicSchema schema,
       LocalRetention local,
-      Deduplication deduplication, boolean allowDataLoss) {
- AlterTopicRequest.Builder request = AlterTopicRequest.newBuilder().setName(name).setAllowDataLoss(allowDataLoss).setSettings(ToProto.settings(settings));
+      Deduplication deduplication,
+      boolean allowDataLoss) {
+    AlterTopicRequest.Builder request =
+        AlterTopicRequest.newBuilder()
+            .setName(name)
+            .setAllowDataLoss(allowDataLoss)
+            .setSettings(ToProto.settings(settings));
     if (!cleanup.equals(CleanupSettings.DEFAULTS)) {
       request.setCleanup(CleanupMessages.toProto(cleanup));
     }
@@ -117,10 +122,15 @@ final class TopicCalls {
         calls.call(TopicServiceGrpc.getAlterTopicMethod(), request.build()).getTopic());
   }
 
-  TopicInfo alterConfigs(String name, Map<String, String> set, Collection<String> delete, boolean allowDataLoss) {
+  TopicInfo alterConfigs(
+      String name, Map<String, String> set, Collection<String> delete, boolean allowDataLoss) {
     return FromProto.topic(
         calls
-            .call(TopicServiceGrpc.getAlterTopicConfigsMethod(), configChanges(name, set, delete).toBuilder().setAllowDataLoss(allowDataLoss).build())
+            .call(
+                TopicServiceGrpc.getAlterTopicConfigsMethod(),
+                configChanges(name, set, delete).toBuilder()
+                    .setAllowDataLoss(allowDataLoss)
+                    .build())
             .getTopic());
   }
 

@@ -1,6 +1,5 @@
 package dev.funes.mirror;
 
-import dev.funes.record.TimeWindow;
 import dev.funes.client.FunesException;
 import dev.funes.record.Compression;
 import dev.funes.record.Filler;
@@ -8,6 +7,7 @@ import dev.funes.record.LogRecord;
 import dev.funes.record.MirroredBatches;
 import dev.funes.record.RecordBatch;
 import dev.funes.record.RecordBatchBuilder;
+import dev.funes.record.TimeWindow;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ final class BatchCopier {
 
   private @Nullable RecordBatchBuilder builder;
   private TimeWindow times = TimeWindow.ALL;
- private Compression builderCodec = Compression.NONE;
+  private Compression builderCodec = Compression.NONE;
   private long builderMillis;
 
   BatchCopier(Destination destination, long end) {
@@ -105,7 +105,8 @@ final class BatchCopier {
     RecordBatch stored = rebuildsAll ? null : batch.inCurrentFormat();
     if (stored == null
         || stored.baseOffset() < next
-        || stored.nextOffset() > limit || !times.contains(stored.maxTimestamp())
+        || stored.nextOffset() > limit
+        || !times.contains(stored.maxTimestamp())
         || stored.sizeBytes() > RecordBatch.BYTES_MAX) {
       rebuild(batch, limit, millis);
     } else {

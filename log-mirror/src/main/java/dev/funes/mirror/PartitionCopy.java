@@ -16,7 +16,7 @@ final class PartitionCopy {
   private final MirrorInfo mirror;
   private final TopicPartition partition;
   private final long untilMillis;
- private volatile long end;
+  private volatile long end;
   private volatile boolean ended;
   private volatile @Nullable String error;
 

@@ -153,7 +153,10 @@ final class TopicCopier {
     String topic = copy.name();
     while (!set.isEmpty() || !remove.isEmpty()) {
       try {
-        return target.admin().alterTopicConfigs(topic, set, remove, /* allowDataLoss= */ true).configs();
+        return target
+            .admin()
+            .alterTopicConfigs(topic, set, remove, /* allowDataLoss= */ true)
+            .configs();
       } catch (FunesException e) {
         String message = String.valueOf(e.getMessage());
         List<String> rejected =

@@ -33,7 +33,8 @@ public final class TopicFork {
   }
 
   /**
-   * Copies the committed records before a cut of all partitions. If the cut has a time, only older records are copied. It continues an interrupted fork.
+   * Copies the committed records before a cut of all partitions. If the cut has a time, only older
+   * records are copied. It continues an interrupted fork.
    *
    * @param protect runs once the copy exists, before it gets records
    * @return the complete copy, which is still a mirror
@@ -65,8 +66,8 @@ public final class TopicFork {
       admin.mirrors().addPartitions(mirror, before.offsets().size());
     }
     Cut ends = admin.cut(List.of(name), new LogPosition.End());
- Cut.Time time = before.time();
- long untilMillis = time == null ? Long.MAX_VALUE : time.millis();
+    Cut.Time time = before.time();
+    long untilMillis = time == null ? Long.MAX_VALUE : time.millis();
 
     before
         .offsets()

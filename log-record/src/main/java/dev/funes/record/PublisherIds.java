@@ -1,10 +1,10 @@
 package dev.funes.record;
 
-import java.util.Objects;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,9 @@ public final class PublisherIds {
 
   private static final String RABBITMQ = "x-deduplication-header";
   private static final String ARTEMIS = "_AMQ_DUPL_ID";
-  private static final List<String> COPY_HEADERS = List.of("funes-replay", "funes-source-topic", "funes-source-partition", "funes-source-offset");
+  private static final List<String> COPY_HEADERS =
+      List.of(
+          "funes-replay", "funes-source-topic", "funes-source-partition", "funes-source-offset");
   private static final String DEATHS = "x-death";
   private static final String SPRING_FAILURE = "x-exception-stacktrace";
   private static final String MASSTRANSIT_FAILURE = "MT-Reason";

@@ -73,12 +73,15 @@ final class RecordReader {
 
   static long minTimestamp(RecordBatch batch) {
     long[] min = {Long.MAX_VALUE};
-    visitWhile(batch, RecordBatch.UNCOMPRESSED_BYTES_MAX, reader -> {
-      reader.in.read();
-      min[0] = Math.min(min[0], reader.timestamp(reader.in.varlong()));
-      reader.skipTail();
-      return true;
-    });
+    visitWhile(
+        batch,
+        RecordBatch.UNCOMPRESSED_BYTES_MAX,
+        reader -> {
+          reader.in.read();
+          min[0] = Math.min(min[0], reader.timestamp(reader.in.varlong()));
+          reader.skipTail();
+          return true;
+        });
     return min[0];
   }
 

@@ -1,6 +1,7 @@
 package dev.funes.record;
 
 import org.jspecify.annotations.Nullable;
+
 /**
  * The timestamps from one time up to, but not including, another, in epoch milliseconds.
  *

@@ -44,7 +44,12 @@ public enum CatalogKind {
    * A removed binding that still applies to the records that wait in the topic of an exchange.
    * Requires {@link FeatureLevel#KEPT_MESSAGES}.
    */
-  FORMER_BINDING(61);
+  FORMER_BINDING(61),
+  /**
+   * The progress of a replay into its topic. It does not count as a use of the topic. Requires
+   * {@link FeatureLevel#COPY_PROGRESS}.
+   */
+  COPY_PROGRESS(62);
 
   private final byte code;
 

@@ -18,6 +18,9 @@ public final class FeatureLevel {
   /** Adds the commands and stored values with which confirmed messages are kept by default. */
   public static final int KEPT_MESSAGES = 19;
 
+  /** Adds the stored progress of replays into a topic. */
+  public static final int COPY_PROGRESS = 19;
+
   /** The highest level that this build supports. */
   public static final int SUPPORTED = 19;
 

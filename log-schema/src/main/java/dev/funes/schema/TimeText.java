@@ -1,19 +1,23 @@
 package dev.funes.schema;
 
-import java.time.format.DateTimeFormatter;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.util.Locale;
-import java.time.Instant;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.temporal.TemporalAccessor;
-import java.time.format.ResolverStyle;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-/** Parses the times of ISO 8601, also with a space in place of the T, as SQL prints them. Thread-safe. */
+import java.time.format.ResolverStyle;
+import java.time.temporal.TemporalAccessor;
+import java.util.Locale;
+
+/**
+ * Parses the times of ISO 8601, also with a space in place of the T, as SQL prints them.
+ * Thread-safe.
+ */
 public final class TimeText {
   private static final DateTimeFormatter FORMAT =
       new DateTimeFormatterBuilder()
@@ -29,8 +33,11 @@ public final class TimeText {
 
   /** A time without a zone is UTC. Throws {@link DateTimeException}. */
   public static Instant instant(String text) {
-    TemporalAccessor time = FORMAT.parseBest(text.replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
-    return time instanceof LocalDateTime local ? local.toInstant(ZoneOffset.UTC) : Instant.from(time);
+    TemporalAccessor time =
+        FORMAT.parseBest(text.replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
+    return time instanceof LocalDateTime local
+        ? local.toInstant(ZoneOffset.UTC)
+        : Instant.from(time);
   }
 
   /**
@@ -43,7 +50,8 @@ public final class TimeText {
     Instant time =
         switch (type instanceof ValueType.Scalar scalar ? scalar : ValueType.Scalar.ANY) {
           case DATE -> LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC);
-          case TIME_MILLIS, TIME_MICROS -> LocalTime.parse(text).atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC);
+          case TIME_MILLIS, TIME_MICROS ->
+              LocalTime.parse(text).atDate(LocalDate.EPOCH).toInstant(ZoneOffset.UTC);
           case LOCAL_TIMESTAMP_MILLIS, LOCAL_TIMESTAMP_MICROS, LOCAL_TIMESTAMP_NANOS ->
               LocalDateTime.parse(text.replace(' ', 'T')).toInstant(ZoneOffset.UTC);
           default -> instant(text);

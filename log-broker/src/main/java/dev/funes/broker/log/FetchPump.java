@@ -1,7 +1,5 @@
 package dev.funes.broker.log;
 
-import dev.funes.broker.select.TimeSkipper;
-import dev.funes.record.TimeWindow;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.FetchRange;
 import dev.funes.broker.FetchResult;
@@ -10,13 +8,13 @@ import dev.funes.broker.PeerClient.RemoteFetch;
 import dev.funes.broker.quota.ConnectionThrottle;
 import dev.funes.broker.quota.FetchBytes;
 import dev.funes.broker.quota.LargeRequests;
-import dev.funes.broker.select.BlockFilters;
-import dev.funes.broker.select.BlockSkipper;
 import dev.funes.broker.select.TermQuery;
+import dev.funes.broker.select.TimeSkipper;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
 import dev.funes.concurrent.CoalescingTask;
 import dev.funes.filter.Filter;
+import dev.funes.record.TimeWindow;
 import dev.funes.replication.node.Replica;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +47,11 @@ final class FetchPump implements Consumer<PartitionId> {
    * @param query rules records out before the filter does; null rules out none
    */
   record ResultFormat(
-      int responseBytesMax, boolean decoded, @Nullable Filter filter, @Nullable TermQuery query, TimeWindow times) {
+      int responseBytesMax,
+      boolean decoded,
+      @Nullable Filter filter,
+      @Nullable TermQuery query,
+      TimeWindow times) {
     boolean isSelective() {
       return filter != null || query != null || !times.isAll();
     }
@@ -128,7 +130,9 @@ final class FetchPump implements Consumer<PartitionId> {
     return new RecordSelection(
         format.filter,
         format.query == null ? null : context.blockFilters().skipper(partition, format.query),
-        format.times.isAll() ? null : new TimeSkipper(context.timeBounds(), partition, format.times));
+        format.times.isAll()
+            ? null
+            : new TimeSkipper(context.timeBounds(), partition, format.times));
   }
 
   int unsentBytesMax() {

@@ -49,7 +49,8 @@ final class FetchSpecs {
         query == null || spec.decoded(),
         "selector",
         "selector requires the format FETCH_FORMAT_RECORDS");
-    return new FetchPump.ResultFormat(responseBytesMax(spec), spec.decoded(), filter, query, spec.times());
+    return new FetchPump.ResultFormat(
+        responseBytesMax(spec), spec.decoded(), filter, query, spec.times());
   }
 
   private static RecordSelector selector(RequiredKeys required) {

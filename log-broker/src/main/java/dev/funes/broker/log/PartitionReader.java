@@ -12,7 +12,6 @@ import dev.funes.broker.routing.TopicResolver;
 import dev.funes.broker.select.BlockSkipper;
 import dev.funes.cluster.NodeId;
 import dev.funes.cluster.PartitionId;
-import dev.funes.filter.Filter;
 import dev.funes.filter.FilterCostException;
 import dev.funes.filter.SchemaUnavailableException;
 import dev.funes.log.BatchCorruption;
@@ -89,7 +88,7 @@ final class PartitionReader {
       Runnable wake,
       ReplicaFinder otherReplica,
       RecordSelection selection) {
- this.selection = selection;
+    this.selection = selection;
     this.isolation = isolation;
     this.replica = replica;
     this.range = range;
@@ -139,8 +138,7 @@ final class PartitionReader {
    * @param admits is asked with the stored size of the chunk, and with the decoded size of its last
    *     record. If it declines, the result is null
    */
-  @Nullable FetchResult next(
-      int bytesMax, boolean decoded, IntPredicate admits) {
+  @Nullable FetchResult next(int bytesMax, boolean decoded, IntPredicate admits) {
     if (offset < until && waitsForSlowDisk()) {
       return continueElsewhere(BrokerErrors.unavailable("the disk of this node is slow"));
     }
@@ -152,9 +150,7 @@ final class PartitionReader {
           if (hidden == null) {
             return null;
           }
-          return decoded
-              ? records(found, hidden, bytesMax, admits)
-              : batches(found, hidden);
+          return decoded ? records(found, hidden, bytesMax, admits) : batches(found, hidden);
         });
   }
 
@@ -305,9 +301,7 @@ final class PartitionReader {
    * decompression can expand it a thousandfold.
    */
   private @Nullable FetchResult records(
-      PartitionLog.Fetch.Batches found,
-      HiddenBatches hidden,
-      int bytesMax, IntPredicate admits) {
+      PartitionLog.Fetch.Batches found, HiddenBatches hidden, int bytesMax, IntPredicate admits) {
     RecordChunk chunk =
         new RecordChunk(
             new RecordChunk.Selection(
@@ -390,7 +384,8 @@ final class PartitionReader {
                 open.stableOffset(),
                 open.endOffset(),
                 isLedElsewhere(),
-                selection.examinedBytes(), selection.takeTally());
+                selection.examinedBytes(),
+                selection.takeTally());
     return new FetchResult(
         range.topic(), range.partition(), id.topicId(), source, content, aborted, appendMillis);
   }

@@ -79,7 +79,9 @@ final class PolledPartition {
     }
     group = found;
     partition = id;
-    reader = new PartitionReader(replica, range, id, poll.isolation(), wake, _ -> null, RecordSelection.all());
+    reader =
+        new PartitionReader(
+            replica, range, id, poll.isolation(), wake, _ -> null, RecordSelection.all());
     PartitionLog log = found.log(id); // Null until the first append.
     if (log == null
         ? range.offset() == 0

@@ -2,8 +2,6 @@ package dev.funes.broker.log;
 
 import dev.funes.broker.FetchResult;
 import dev.funes.broker.routing.HiddenBatches;
-import dev.funes.broker.select.BlockSkipper;
-import dev.funes.filter.Filter;
 import dev.funes.log.PartitionLog;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;

@@ -1,13 +1,17 @@
 package dev.funes.broker.log;
 
-import dev.funes.broker.select.BlockSkipper;
 import dev.funes.broker.routing.IsolatedLog;
-import org.jspecify.annotations.Nullable;
+import dev.funes.broker.select.BlockSkipper;
 import dev.funes.broker.select.TimeSkipper;
-import dev.funes.record.LogRecord;
 import dev.funes.filter.Filter;
 import dev.funes.proto.v1.FilterTally;
-/** Decides which records of one partition a fetch returns, and counts the filter's results. Not thread-safe. */
+import dev.funes.record.LogRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which records of one partition a fetch returns, and counts the filter's results. Not
+ * thread-safe.
+ */
 final class RecordSelection {
   private final @Nullable Filter filter;
   private final @Nullable BlockSkipper blocks;
@@ -15,7 +19,8 @@ final class RecordSelection {
   private final FilterTally.Builder tally = FilterTally.newBuilder();
 
   /** A null argument rules out no record. */
-  RecordSelection(@Nullable Filter filter, @Nullable BlockSkipper blocks, @Nullable TimeSkipper times) {
+  RecordSelection(
+      @Nullable Filter filter, @Nullable BlockSkipper blocks, @Nullable TimeSkipper times) {
     this.filter = filter;
     this.blocks = blocks;
     this.times = times;

@@ -131,7 +131,8 @@ final class RoutingFetch implements FetchSession {
                 spec.isolation(),
                 /* prefersLeader= */ false,
                 context.connection().host(),
-                spec.selector(), spec.times()),
+                spec.selector(),
+                spec.times()),
             new PeerClient.FetchEvents() {
               @Override
               public void changed() {

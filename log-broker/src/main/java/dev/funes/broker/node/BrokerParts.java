@@ -1,6 +1,5 @@
 package dev.funes.broker.node;
 
-import dev.funes.broker.select.TimeBounds;
 import dev.funes.broker.AuditLog;
 import dev.funes.broker.BrokerConnection;
 import dev.funes.broker.ConnectionApi;
@@ -71,6 +70,7 @@ import dev.funes.broker.schema.TopicValues;
 import dev.funes.broker.security.RoleOperations;
 import dev.funes.broker.security.SecurityOperations;
 import dev.funes.broker.select.BlockFilters;
+import dev.funes.broker.select.TimeBounds;
 import dev.funes.broker.topic.TopicAdmin;
 import dev.funes.broker.topology.NodeReports;
 import dev.funes.broker.trace.RemovalOperations;
@@ -271,7 +271,8 @@ public final class BrokerParts {
                     threads.fetches(),
                     threads.filters(),
                     threads.selections(),
-                    new BlockFilters(replica, blockFilterBytesMax, registry, threads.selections()), new TimeBounds(),
+                    new BlockFilters(replica, blockFilterBytesMax, registry, threads.selections()),
+                    new TimeBounds(),
                     decoders::ofFilters,
                     load.fetches()),
                 audit(),
@@ -329,7 +330,8 @@ public final class BrokerParts {
             unmeasuredLog,
             groups,
             offsets,
-            schemas, access.protect(transactions.operations()),
+            schemas,
+            access.protect(transactions.operations()),
             decoders,
             catalog,
             queueDefinitions.lookup(),

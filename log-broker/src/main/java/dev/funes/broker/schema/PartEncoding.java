@@ -1,6 +1,5 @@
 package dev.funes.broker.schema;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -15,6 +14,7 @@ import dev.funes.schema.KeyEncoding;
 import dev.funes.schema.Schema;
 import dev.funes.schema.SchemaType;
 import dev.funes.schema.common.ValueOrigin;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,13 @@
 package dev.funes.broker.select;
 
 import dev.funes.cluster.PartitionId;
-import org.jspecify.annotations.Nullable;
 import dev.funes.collect.LruCache;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Remembers the smallest and greatest timestamps of ranges of offsets. A segment knows only its
  * greatest one, so the first read by time finds the smallest. The record at an offset can only

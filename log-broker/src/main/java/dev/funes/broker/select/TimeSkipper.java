@@ -1,14 +1,15 @@
 package dev.funes.broker.select;
 
-import dev.funes.cluster.PartitionId;
-import dev.funes.record.RecordBatch;
-import dev.funes.log.RemoteSegment;
-import dev.funes.log.PartitionLog;
-import java.util.concurrent.TimeUnit;
 import dev.funes.broker.routing.IsolatedLog;
-import dev.funes.log.SegmentInfo;
+import dev.funes.cluster.PartitionId;
+import dev.funes.log.PartitionLog;
 import dev.funes.log.PartitionTier;
+import dev.funes.log.RemoteSegment;
+import dev.funes.log.SegmentInfo;
+import dev.funes.record.RecordBatch;
 import dev.funes.record.TimeWindow;
+import java.util.concurrent.TimeUnit;
+
 /** Tells a reader of a partition which offsets have no record of a time window. Thread-safe. */
 public record TimeSkipper(TimeBounds bounds, PartitionId partition, TimeWindow window) {
   private static final long SKIP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
@@ -22,7 +23,9 @@ public record TimeSkipper(TimeBounds bounds, PartitionId partition, TimeWindow w
     long end = Math.min(until, log.end());
     long started = System.nanoTime();
     long offset = from;
-    while (offset < end && offset >= log.log().logStartOffset() && System.nanoTime() - started < SKIP_NANOS_MAX) {
+    while (offset < end
+        && offset >= log.log().logStartOffset()
+        && System.nanoTime() - started < SKIP_NANOS_MAX) {
       long next = skipKnown(log.log(), offset);
       if (next == offset && offset == from) {
         next = skipRead(log, offset, end); // Only as the first step, because it may throw.
@@ -46,7 +49,9 @@ public record TimeSkipper(TimeBounds bounds, PartitionId partition, TimeWindow w
       return isBefore(remote.maxTimestampMillis()) ? remote.nextOffset() : offset;
     }
     SegmentInfo local = offset < log.localStartOffset() ? null : log.segments().endingAfter(offset);
-    return local != null && local.baseOffset() <= offset && isBefore(local.maxTimestampMillis()) ? local.nextOffset() : offset;
+    return local != null && local.baseOffset() <= offset && isBefore(local.maxTimestampMillis())
+        ? local.nextOffset()
+        : offset;
   }
 
   private boolean isBefore(long maxMillis) {
@@ -64,14 +69,17 @@ public record TimeSkipper(TimeBounds bounds, PartitionId partition, TimeWindow w
         continue;
       }
       // The greatest timestamp is in the header, so a batch of the window is rarely decoded.
-      long batchMin = window.contains(batch.maxTimestamp()) ? batch.maxTimestamp() : batch.minTimestamp();
+      long batchMin =
+          window.contains(batch.maxTimestamp()) ? batch.maxTimestamp() : batch.minTimestamp();
       if (window.overlaps(batchMin, batch.maxTimestamp())) {
         return offset;
       }
       min = Math.min(min, batchMin);
       max = Math.max(max, batch.maxTimestamp());
     }
-    bounds.add(partition, new TimeBounds.Block(offset, found.nextOffset(), min, max, found.bytes().remaining()));
+    bounds.add(
+        partition,
+        new TimeBounds.Block(offset, found.nextOffset(), min, max, found.bytes().remaining()));
     return found.nextOffset();
   }
 }

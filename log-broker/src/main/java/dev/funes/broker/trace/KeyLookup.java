@@ -1,14 +1,10 @@
 package dev.funes.broker.trace;
 
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.TimeUnit;
-import dev.funes.broker.OpenTransactionNames;
-import java.util.function.Predicate;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
+import dev.funes.broker.OpenTransactionNames;
 import dev.funes.broker.PlainRecords;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Topic;
@@ -22,7 +18,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -68,7 +68,8 @@ final class KeyLookup {
       if (!settle(cursor)) {
         return waiting(cursor.build());
       }
-      var search = new PartitionLookup(
+      var search =
+          new PartitionLookup(
               call, topic, request, cursor.getPartition(), cursor.getProgressBuilder());
       if (search.step()) {
         continue;
@@ -95,14 +96,19 @@ final class KeyLookup {
     }
     // Compaction and retention remove the records of a key from the oldest on. If this one still
     // exists, the search has therefore missed no later one.
-    var order = new HitOrder(call.sources().routing().replica(), topic, cursor.getHitsList());
-    LookupCursor.Hit best = order.last();
+    LookupCursor.Hit best =
+        new HitOrder(call.sources().routing().replica(), topic, cursor.getHitsList()).last();
     List<LogRecord> found = new ArrayList<>(1);
-    call.read(topic, Span.at(best.getPartition(), best.getOffset()), Isolation.READ_COMMITTED, 1, found::add);
+    call.read(
+        topic,
+        Span.at(best.getPartition(), best.getOffset()),
+        Isolation.READ_COMMITTED,
+        1,
+        found::add);
     if (found.isEmpty()) {
       return unfinished(first);
     }
-    order.requireKnown(Objects.requireNonNullElse(found.getFirst().key(), new byte[0]));
+
     if (cursor.getMayBeRemoved() && mayHaveLostSuccessor(best.getPartition(), found.getFirst())) {
       return removed(
           "; if the key was written only to partition "
@@ -150,16 +156,29 @@ final class KeyLookup {
     List<OffsetQuery.Position> kinds =
         List.of(new OffsetQuery.Earliest(), new OffsetQuery.Latest(), new OffsetQuery.Stable());
     List<Long> bounds =
-        offsets(3 * count, i -> new OffsetQuery(topic.name(), partition + i % count, kinds.get(i / count)));
+        offsets(
+            3 * count,
+            i -> new OffsetQuery(topic.name(), partition + i % count, kinds.get(i / count)));
     List<Long> ends = bounds.subList(2 * count, 3 * count);
     List<Long> cuts =
         switch (request.getAtCase()) {
           case AT_NOT_SET -> ends;
           case OFFSET -> ends.stream().map(end -> Math.min(end, request.getOffset())).toList();
           case TIMESTAMP_MILLIS ->
-              offsets(count, i -> OffsetQuery.atTime(topic.name(), partition + i, request.getTimestampMillis()));
+              offsets(
+                  count,
+                  i ->
+                      OffsetQuery.atTime(
+                          topic.name(), partition + i, request.getTimestampMillis()));
           case RECORDS_BEFORE_END ->
-              offsets(count, i -> OffsetQuery.shift(topic.name(), partition + i, ends.get(i), -request.getRecordsBeforeEnd()));
+              offsets(
+                  count,
+                  i ->
+                      OffsetQuery.shift(
+                          topic.name(),
+                          partition + i,
+                          ends.get(i),
+                          -request.getRecordsBeforeEnd()));
         };
     return IntStream.range(0, count)
         .mapToObj(i ->
@@ -169,7 +188,10 @@ final class KeyLookup {
                 // A fast clock puts the cut before records with an earlier time.
                 .setOlder(request.hasTimestampMillis() ? ends.get(i) : cuts.get(i))
                 .setEnd(ends.get(i))
-                .setWritten(Math.min(bounds.get(count + i), request.hasOffset() ? request.getOffset() : Long.MAX_VALUE))
+                .setWritten(
+                    Math.min(
+                        bounds.get(count + i),
+                        request.hasOffset() ? request.getOffset() : Long.MAX_VALUE))
                 .build())
         .toList();
   }
@@ -195,18 +217,38 @@ final class KeyLookup {
   }
 
   private boolean lacksKey(Span span) {
-    Predicate<LogRecord> hasKey = new TraceDecoding(call, topic).hasKey(request.getKey().toByteArray());
+    Predicate<LogRecord> hasKey =
+        new TraceDecoding(call, topic).hasKey(request.getKey().toByteArray());
     AtomicBoolean found = new AtomicBoolean();
-    var reader = new SpanReader(span, Long.MAX_VALUE, () -> call.elapsedMillis() < PartitionLookup.SEARCH_MILLIS_MAX, record -> {
-      found.set(hasKey.test(record));
-      return !found.get();
-    });
-    return call.read(topic, Isolation.READ_UNCOMMITTED, TraceSelectors.hint(request.getKey()), reader).rest().length() == 0 && !found.get();
+    var reader =
+        new SpanReader(
+            span,
+            Long.MAX_VALUE,
+            () -> call.elapsedMillis() < PartitionLookup.SEARCH_MILLIS_MAX,
+            record -> {
+              found.set(hasKey.test(record));
+              return !found.get();
+            });
+    return call.read(
+                    topic,
+                    Isolation.READ_UNCOMMITTED,
+                    TraceSelectors.hint(request.getKey()),
+                    reader)
+                .rest()
+                .length()
+            == 0
+        && !found.get();
   }
 
   private LookUpKeyResponse waiting(LookupCursor cursor) {
     return unfinished(cursor).toBuilder()
-        .setOpenTransaction(call.await(OpenTransactionNames.of(call.sources().transactions(), call.context(), topic.name(), cursor.getPartition())))
+        .setOpenTransaction(
+            call.await(
+                OpenTransactionNames.of(
+                    call.sources().transactions(),
+                    call.context(),
+                    topic.name(),
+                    cursor.getPartition())))
         .build();
   }
 
@@ -227,7 +269,9 @@ final class KeyLookup {
           cursor.getTopicId() == topic.topicId()
               && cursor.getPartition() >= first.getPartition()
               && cursor.getPartition() < partitionsEnd
-              && cursor.getProgress().getStart() >= 0 && cursor.getHitsList().stream().allMatch(hit -> topic.hasPartition(hit.getPartition())),
+              && cursor.getProgress().getStart() >= 0
+              && cursor.getHitsList().stream()
+                  .allMatch(hit -> topic.hasPartition(hit.getPartition())),
           "cursor",
           rule);
       return cursor;

@@ -46,7 +46,9 @@ record PartitionLookup(
                     .getHitBuilder()
                     .setPartition(partition)
                     .setOffset(record.offset())
-                    .setTimestampMillis(record.timestampMillis());
+                    .setTimestampMillis(record.timestampMillis())
+                    .setTombstone(record.value() == null)
+                    .setSelectingCount(HitOrder.selectingCount(topic, partition, record));
               }
               return !isRefuted();
             });

@@ -11,8 +11,6 @@ import dev.funes.proto.v1.RecordSelector;
 import dev.funes.proto.v1.RemoveMessagesRequest;
 import dev.funes.proto.v1.TraceMessagesRequest;
 import dev.funes.record.LogRecord;
-import dev.funes.record.PublisherIds;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,8 +1,7 @@
 package dev.funes.broker.trace;
 
-import java.util.Arrays;
-import dev.funes.record.PublisherIds;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.protobuf.ByteString;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -16,7 +15,9 @@ import dev.funes.proto.v1.TraceMessagesRequest;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MessageHeaders;
+import dev.funes.record.PublisherIds;
 import dev.funes.record.SchemaFrame;
+import java.util.Arrays;
 import java.util.function.Predicate;
 
 /** Validates a trace request, and decides which records it selects. */
@@ -107,7 +108,10 @@ final class TraceSelectors {
 
   private static Predicate<LogRecord> byId(String id, Topic topic, int partition) {
     byte[] bytes = id.getBytes(UTF_8);
- Predicate<LogRecord> stored = record -> MessageHeaders.messageId(record.headers()).equals(id) || Arrays.equals(bytes, PublisherIds.asSent(record.headers()));
+    Predicate<LogRecord> stored =
+        record ->
+            MessageHeaders.messageId(record.headers()).equals(id)
+                || Arrays.equals(bytes, PublisherIds.asSent(record.headers()));
     return DerivedMessageIds.mayBeDerived(id)
         ? stored.or(record ->
             DerivedMessageIds.inTopic(topic.topicId(), partition, record.offset()).equals(id))

@@ -15,7 +15,8 @@ class RecordChunkTest {
   private final AtomicLong nanos = new AtomicLong(5);
   private final RecordChunk piece =
       new RecordChunk(
-          new RecordChunk.Selection("t", 0, 10, 1_000, new RecordSelection(Filter.compile("offset == 999"), null, null)),
+          new RecordChunk.Selection(
+              "t", 0, 10, 1_000, new RecordSelection(Filter.compile("offset == 999"), null, null)),
           1 << 20,
           nanos::get);
 

@@ -1,12 +1,12 @@
 package dev.funes.cli.access;
 
-import dev.funes.client.Role;
-import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.client.Admin;
+import dev.funes.client.Role;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -29,7 +29,7 @@ final class RoleDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
- @Mixin private DryRunOption dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "ROLE", description = "The role's name.")
   private String name;
@@ -44,7 +44,10 @@ final class RoleDeleteCommand implements Callable<Integer> {
     if (dryRun.isSet()) {
       try (Admin admin = connection.admin()) {
         Role role = admin.roles().describe(name);
-        return dryRun.report(format.value(), "delete role %s (rules: %d, members: %d)".formatted(name, role.rules().size(), role.members().size()));
+        return dryRun.report(
+            format.value(),
+            "delete role %s (rules: %d, members: %d)"
+                .formatted(name, role.rules().size(), role.members().size()));
       }
     }
     if (!yes) {

@@ -1,14 +1,14 @@
 package dev.funes.cli.access;
 
 import dev.funes.cli.common.CommandFailure;
-import dev.funes.cli.common.Terminal;
-import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.JsonOut;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
@@ -38,7 +38,7 @@ final class UserDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
- @Mixin private DryRunOption dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "USER", description = "The user's name.")
   private String name;
@@ -53,10 +53,12 @@ final class UserDeleteCommand implements Callable<Integer> {
     if (dryRun.isSet()) {
       try (Admin admin = connection.admin()) {
         if (admin.security().listUsers().stream().noneMatch(user -> user.name().equals(name))) {
-          throw new CommandFailure(ExitCode.NOT_FOUND, "user '%s' does not exist".formatted(Terminal.printable(name)));
+          throw new CommandFailure(
+              ExitCode.NOT_FOUND, "user '%s' does not exist".formatted(Terminal.printable(name)));
         }
         int rules = admin.security().listRules(AccessRuleFilter.ALL.withPrincipal(name)).size();
-        return dryRun.report(format.value(), "delete user %s, who has %s".formatted(name, NotePrinter.rules(rules)));
+        return dryRun.report(
+            format.value(), "delete user %s, who has %s".formatted(name, NotePrinter.rules(rules)));
       }
     }
     if (!yes) {

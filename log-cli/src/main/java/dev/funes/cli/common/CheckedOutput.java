@@ -2,7 +2,6 @@ package dev.funes.cli.common;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.util.concurrent.atomic.AtomicLong;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +22,7 @@ public final class CheckedOutput extends OutputStream {
   private final String name;
   private final OutputStream out;
   private volatile @Nullable IOException failure;
- private final AtomicLong written = new AtomicLong();
+  private final AtomicLong written = new AtomicLong();
 
   CheckedOutput(String name, OutputStream out) {
     this.name = name;
@@ -57,20 +57,21 @@ public final class CheckedOutput extends OutputStream {
 
   /** Returns what tells how much of this output its reader has taken. */
   public OutputReader reader() throws IOException {
-    boolean isStandard = out instanceof FileOutputStream file && file.getFD().equals(FileDescriptor.out);
+    boolean isStandard =
+        out instanceof FileOutputStream file && file.getFD().equals(FileDescriptor.out);
     return new OutputReader(written::get, isStandard && StandardPipe.exists());
   }
 
   @Override
   public void write(int b) throws IOException {
     attempt(() -> out.write(b));
- written.incrementAndGet();
+    written.incrementAndGet();
   }
 
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
     attempt(() -> out.write(bytes, from, length));
- written.addAndGet(length);
+    written.addAndGet(length);
   }
 
   @Override

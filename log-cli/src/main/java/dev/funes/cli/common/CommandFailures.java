@@ -110,9 +110,15 @@ public final class CommandFailures {
               ExitCode.FAILED;
         };
     if (failure.code() == ErrorCode.TIMEOUT && failure.field().equals("transaction")) {
-      return new CommandFailure(exitCode, oneLine(failure) + "; wait longer with --timeout, or end it with 'funes transaction abort'", null, failure);
+      return new CommandFailure(
+          exitCode,
+          oneLine(failure)
+              + "; wait longer with --timeout, or end it with 'funes transaction abort'",
+          null,
+          failure);
     }
-    String hint = switch (failure.isOutcomeUnknown() ? ErrorCode.UNKNOWN_OUTCOME : failure.code()) {
+    String hint =
+        switch (failure.isOutcomeUnknown() ? ErrorCode.UNKNOWN_OUTCOME : failure.code()) {
           case UNREACHABLE -> CHECK_NODES;
           case UNKNOWN_OUTCOME -> "check whether the change was made before you repeat the command";
           case UNAUTHENTICATED ->

@@ -1,12 +1,11 @@
 package dev.funes.cli.common;
 
-import dev.funes.cli.format.Utf8Detector;
-import dev.funes.client.TopicInfo;
-import java.util.concurrent.ConcurrentHashMap;
 import dev.funes.cli.format.Decoding;
+import dev.funes.cli.format.Utf8Detector;
 import dev.funes.client.Admin;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.ConvertedValue;
+import dev.funes.client.TopicInfo;
 import dev.funes.record.EncodedPart;
 import dev.funes.record.LogRecord;
 import dev.funes.record.SchemaHeader;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -39,7 +39,9 @@ public final class DecodeOption implements Decoding {
           "Convert keys and values to JSON with their schemas. Fail at one that cannot be decoded.")
   private boolean decode;
 
-  @Option(names = "--lenient", description = "With --decode, pass on what cannot be decoded unchanged, with a warning.")
+  @Option(
+      names = "--lenient",
+      description = "With --decode, pass on what cannot be decoded unchanged, with a warning.")
   private boolean lenient;
 
   private int warnings;
@@ -75,7 +77,8 @@ public final class DecodeOption implements Decoding {
       key.map(ConvertedValue::problem)
           .filter(_ -> topic(admin, each).keySubject() != null)
           .ifPresent(problem -> reject(each, "in the key: " + problem));
-      value.map(ConvertedValue::problem)
+      value
+          .map(ConvertedValue::problem)
           .filter(_ -> !isPlainText(each) || topic(admin, each).valueSubject() != null)
           .ifPresent(problem -> reject(each, problem));
       decoded.add(
@@ -128,14 +131,21 @@ public final class DecodeOption implements Decoding {
   }
 
   private static boolean isPlainText(ConsumedRecord record) {
-    return part(record, SchemaHeader.VALUE).filter(part -> !part.mayNameSchema() && Utf8Detector.isValid(part.bytes())).isPresent();
+    return part(record, SchemaHeader.VALUE)
+        .filter(part -> !part.mayNameSchema() && Utf8Detector.isValid(part.bytes()))
+        .isPresent();
   }
 
   private synchronized void reject(ConsumedRecord record, String problem) {
     if (!lenient) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "cannot decode offset %d of %s/%d: %s; --lenient passes such records on unchanged".formatted(record.offset(), record.topic(), record.partition(), Terminal.printable(problem)));
+          "cannot decode offset %d of %s/%d: %s; --lenient passes such records on unchanged"
+              .formatted(
+                  record.offset(),
+                  record.topic(),
+                  record.partition(),
+                  Terminal.printable(problem)));
     }
     if (warnings < WARNINGS_MAX) {
       warnings++;

@@ -1,8 +1,8 @@
 package dev.funes.cli.common;
 
-import java.io.PrintWriter;
 import dev.funes.client.Admin;
 import dev.funes.client.ProposedChange;
+import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -14,9 +14,7 @@ public final class DryRunOption {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Option(
-      names = "--dry-run",
-      description = "Show what the command would do, and change nothing.")
+  @Option(names = "--dry-run", description = "Show what the command would do, and change nothing.")
   private boolean dryRun;
 
   /**
@@ -55,14 +53,20 @@ public final class DryRunOption {
     return dryRun;
   }
 
-  /** Prints the output of a dry run, for a change that the broker does not assess, and returns the exit code. */
+  /**
+   * Prints the output of a dry run, for a change that the broker does not assess, and returns the
+   * exit code.
+   */
   public int report(OutputFormat format, String change) {
     PrintWriter out = spec.commandLine().getOut();
     switch (format) {
-      case JSON -> JsonOut.print(out, json -> {
-        json.writeBooleanField("dryRun", true);
-        json.writeStringField("change", change);
-      });
+      case JSON ->
+          JsonOut.print(
+              out,
+              json -> {
+                json.writeBooleanField("dryRun", true);
+                json.writeStringField("change", change);
+              });
       case TABLE -> out.println("dry run: would " + Terminal.printable(change));
     }
     out.flush();

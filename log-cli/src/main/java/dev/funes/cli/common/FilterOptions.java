@@ -1,16 +1,16 @@
 package dev.funes.cli.common;
 
-import dev.funes.cli.format.SizeFormat;
-import dev.funes.client.FilterCounts;
-import java.io.PrintWriter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.funes.cli.format.SizeFormat;
 import dev.funes.cli.format.TypedBytes;
 import dev.funes.client.Admin;
 import dev.funes.client.ErrorCode;
+import dev.funes.client.FilterCounts;
 import dev.funes.client.FunesException;
 import dev.funes.filter.DecodedText;
 import dev.funes.filter.Filter;
+import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class FilterOptions {
 
   @Mixin private KeyFormatOption keyFormat = new KeyFormatOption();
 
- private boolean hasReported;
+  private boolean hasReported;
 
   @SuppressWarnings("UnusedVariable") // picocli sets the fields
   private static final class Choice {
@@ -73,14 +73,21 @@ public final class FilterOptions {
     return String.join(" || ", alternatives);
   }
 
-  /** Says what {@code --filter} has left out, if nothing matched or it could not decide on some records. */
+  /**
+   * Says what {@code --filter} has left out, if nothing matched or it could not decide on some
+   * records.
+   */
   public void reportOnce(FilterCounts counts, long matched, PrintWriter err) {
-    boolean isSuspect = counts.missing() + counts.failed() > 0 || (matched == 0 && counts.records() > 0);
+    boolean isSuspect =
+        counts.missing() + counts.failed() > 0 || (matched == 0 && counts.records() > 0);
     if (isSuspect && !hasReported && choice != null && choice.filter != null) {
       hasReported = true;
       err.println(
           "--filter read %s records: %s lacked a field or header that it needs, and %s could not be evaluated"
-              .formatted(SizeFormat.count(counts.records()), SizeFormat.count(counts.missing()), SizeFormat.count(counts.failed())));
+              .formatted(
+                  SizeFormat.count(counts.records()),
+                  SizeFormat.count(counts.missing()),
+                  SizeFormat.count(counts.failed())));
       err.flush();
     }
   }

@@ -1,8 +1,9 @@
 package dev.funes.cli.common;
 
-import java.util.function.LongSupplier;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
 /**
  * The reader of a command's output. Bytes in a pipe are lost if their reader exits, so they count
  * only once it has taken them. Any other output takes what is written. Not thread-safe.
@@ -26,7 +27,9 @@ public final class OutputReader {
   /** Returns true if the reader has taken the output up to this position. */
   public boolean hasTaken(long position) {
     if (position > takenBytes) {
-      takenBytes = Math.max(takenBytes, writtenBytes.getAsLong() - (isPipe ? StandardPipe.unreadBytes() : 0));
+      takenBytes =
+          Math.max(
+              takenBytes, writtenBytes.getAsLong() - (isPipe ? StandardPipe.unreadBytes() : 0));
     }
     return position <= takenBytes;
   }
@@ -42,7 +45,9 @@ public final class OutputReader {
    * @param keepsWaiting is asked repeatedly during a long wait; false ends it
    */
   public boolean await(long position, BooleanSupplier keepsWaiting) {
-    for (long pause = PAUSE_NANOS_MIN; !hasTaken(position); pause = Math.min(2 * pause, PAUSE_NANOS_MAX)) {
+    for (long pause = PAUSE_NANOS_MIN;
+        !hasTaken(position);
+        pause = Math.min(2 * pause, PAUSE_NANOS_MAX)) {
       if (pause == PAUSE_NANOS_MAX && (isGone() || !keepsWaiting.getAsBoolean())) {
         return hasTaken(position);
       }

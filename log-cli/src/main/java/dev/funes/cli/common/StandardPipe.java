@@ -1,17 +1,18 @@
 package dev.funes.cli.common;
 
 import java.io.FileDescriptor;
-import java.lang.foreign.MemorySegment;
 import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.lang.invoke.MethodHandle;
+import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
-import java.lang.foreign.Arena;
+
 /** The state of the pipe that is this process's standard output. Thread-safe. */
 final class StandardPipe {
   private static final int FILE_TYPE_BITS = 0xf000;
@@ -24,7 +25,8 @@ final class StandardPipe {
 
   static boolean exists() throws IOException {
     Path output = Path.of("/proc/self/fd/1");
-    return Files.exists(output) && ((int) Files.getAttribute(output, "unix:mode") & FILE_TYPE_BITS) == FIFO;
+    return Files.exists(output)
+        && ((int) Files.getAttribute(output, "unix:mode") & FILE_TYPE_BITS) == FIFO;
   }
 
   static int unreadBytes() {
@@ -35,7 +37,9 @@ final class StandardPipe {
     }
   }
 
-  /** True once no process can read from the pipe any more. Java has no call for that; see poll(2). */
+  /**
+   * True once no process can read from the pipe any more. Java has no call for that; see poll(2).
+   */
   static boolean hasNoReader() {
     try (Arena arena = Arena.ofConfined()) {
       // A struct pollfd that asks for no event, so that only an error is reported.
@@ -53,6 +57,10 @@ final class StandardPipe {
         Linker.nativeLinker()
             .downcallHandle(
                 Linker.nativeLinker().defaultLookup().findOrThrow("poll"),
-                FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT));
+                FunctionDescriptor.of(
+                    ValueLayout.JAVA_INT,
+                    ValueLayout.ADDRESS,
+                    ValueLayout.JAVA_LONG,
+                    ValueLayout.JAVA_INT));
   }
 }

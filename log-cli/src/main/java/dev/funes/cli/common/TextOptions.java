@@ -8,10 +8,8 @@ import dev.funes.cli.format.LineRules;
 import dev.funes.cli.format.LineSource;
 import dev.funes.cli.format.Utf8Detector;
 import dev.funes.utf8.Utf8Text;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +27,10 @@ public final class TextOptions {
   private static final Pattern WIDE_LINES =
       Pattern.compile(WIDE_MARK + "|\\x00?([^\\x00-\\x08]\\x00){3}[^\\x00-\\x08]");
 
-  private static final Pattern DOCUMENT_START = Pattern.compile("\\s*+(\\{|\\[\\s*+\\{?|\\[\\s*+\\{.*,)\\s*+");
-  private static final String NOT_TEXT = "the input is not UTF-8 text; save it as UTF-8, or keep its bytes with --raw";
+  private static final Pattern DOCUMENT_START =
+      Pattern.compile("\\s*+(\\{|\\[\\s*+\\{?|\\[\\s*+\\{.*,)\\s*+");
+  private static final String NOT_TEXT =
+      "the input is not UTF-8 text; save it as UTF-8, or keep its bytes with --raw";
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -43,8 +43,7 @@ public final class TextOptions {
 
   @Option(
       names = "--crlf",
-      description =
-          "Also change Windows (CR LF) line endings within a value to LF.")
+      description = "Also change Windows (CR LF) line endings within a value to LF.")
   private boolean crlf;
 
   /** Rejects options that contradict each other. */
@@ -70,8 +69,10 @@ public final class TextOptions {
    * @param keySeparator null when lines have no key
    * @param rejectsDocuments true if the user may not know that the input is split into lines
    */
-  public LineSource lines(InputStream in, byte @Nullable [] keySeparator, boolean rejectsDocuments) {
-    return new LineSource(in, keySeparator, raw ? LineRules.RAW : new TextLineRules(rejectsDocuments));
+  public LineSource lines(
+      InputStream in, byte @Nullable [] keySeparator, boolean rejectsDocuments) {
+    return new LineSource(
+        in, keySeparator, raw ? LineRules.RAW : new TextLineRules(rejectsDocuments));
   }
 
   /**
@@ -82,14 +83,15 @@ public final class TextOptions {
     if (!raw && bytes.length <= bytesMax) {
       bytes = Arrays.copyOfRange(bytes, markLength(bytes, bytes.length, WIDE_MARK), bytes.length);
     }
-    return bytes.length > bytesMax || !crlf ? bytes : new String(bytes, ISO_8859_1).replace("\r\n", "\n").getBytes(ISO_8859_1);
+    return bytes.length > bytesMax || !crlf
+        ? bytes
+        : new String(bytes, ISO_8859_1).replace("\r\n", "\n").getBytes(ISO_8859_1);
   }
 
   private static int markLength(byte[] bytes, int length, Pattern rejected)
       throws BadInputException {
     if (rejected.matcher(new String(bytes, 0, Math.min(length, 8), ISO_8859_1)).lookingAt()) {
-      throw new BadInputException(
-          1, NOT_TEXT);
+      throw new BadInputException(1, NOT_TEXT);
     }
     return Utf8Text.markLength(bytes, 0, length);
   }
@@ -107,8 +109,14 @@ public final class TextOptions {
       if (!isText(line.key()) || !isText(value)) {
         throw new BadInputException(line.lineNumber(), NOT_TEXT);
       }
-      if (rejectsDocuments && line.lineNumber() == 1 && line.key() == null && value != null && DOCUMENT_START.matcher(new String(value, ISO_8859_1)).matches()) {
-        throw new BadInputException(1, "the input looks like JSON on several lines; use -f objects for a record per object, or -f lines for one per line");
+      if (rejectsDocuments
+          && line.lineNumber() == 1
+          && line.key() == null
+          && value != null
+          && DOCUMENT_START.matcher(new String(value, ISO_8859_1)).matches()) {
+        throw new BadInputException(
+            1,
+            "the input looks like JSON on several lines; use -f objects for a record per object, or -f lines for one per line");
       }
     }
 
@@ -123,7 +131,9 @@ public final class TextOptions {
 
     @Override
     public void foundOnlyCarriageReturns() throws BadInputException {
-      throw new BadInputException(1, "the input has carriage returns but no line feed; split it with tr '\\r' '\\n', or keep it as one record with --raw");
+      throw new BadInputException(
+          1,
+          "the input has carriage returns but no line feed; split it with tr '\\r' '\\n', or keep it as one record with --raw");
     }
   }
 }

@@ -1,6 +1,5 @@
 package dev.funes.cli.consume;
 
-import dev.funes.record.TimeWindow;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DecodeOption;
@@ -20,6 +19,7 @@ import dev.funes.client.ClientConfig;
 import dev.funes.client.Consumer;
 import dev.funes.client.GroupOptions;
 import dev.funes.client.TopicPartition;
+import dev.funes.record.TimeWindow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -43,7 +43,8 @@ import picocli.CommandLine.Spec;
       "Print records from one or more topics.",
       "By default, start at the beginning and keep waiting for new records.",
       "With -g, join a consumer group, which divides the partitions among its members."
-          + " Reading resumes from the group's committed offsets. An offset is committed only" + " after its record is printed and has left any pipe, so no record is skipped, but some may be"
+          + " Reading resumes from the group's committed offsets. An offset is committed only"
+          + " after its record is printed and has left any pipe, so no record is skipped, but some may be"
           + " repeated after a crash."
     },
     footer = {
@@ -188,7 +189,12 @@ public final class ConsumeCommand implements Callable<Integer> {
           new ConsumerPositioner(consumer, admin, group != null, startPosition);
       consumer.filter(filter.expression(admin, chosen.partitionCounts().keySet()));
       WrittenOffsets written =
-          new WrittenOffsets(consumer, group != null, !filter.expression().isEmpty(), positioner, streams.out().reader());
+          new WrittenOffsets(
+              consumer,
+              group != null,
+              !filter.expression().isEmpty(),
+              positioner,
+              streams.out().reader());
       StopCondition until = null;
       if (group != null && isMember()) {
         until = exitAtEnd ? new GroupEnd(consumer, admin, group, partitions) : null;
@@ -209,17 +215,22 @@ public final class ConsumeCommand implements Callable<Integer> {
               until,
               count == null ? Long.MAX_VALUE : count,
               // For a group, a time is only the position at which it starts.
-              group == null && startPosition instanceof PositionArgument.AtTime(long millis) ? TimeWindow.of(millis, null) : TimeWindow.ALL,
+              group == null && startPosition instanceof PositionArgument.AtTime(long millis)
+                  ? TimeWindow.of(millis, null)
+                  : TimeWindow.ALL,
               records -> decode.apply(admin, records),
               recordFormat,
               new ByteSink(streams.out()),
               new ProgressLine(err));
       try (InterruptHandler interruption = InterruptHandler.listen(consumer::wakeup)) {
-        loop.run(interruption, connection.waiting(), () -> {
-          if (!exitAtEnd) {
-            filter.reportOnce(consumer.filterCounts(), loop.records(), err);
-          }
-        });
+        loop.run(
+            interruption,
+            connection.waiting(),
+            () -> {
+              if (!exitAtEnd) {
+                filter.reportOnce(consumer.filterCounts(), loop.records(), err);
+              }
+            });
         filter.reportOnce(consumer.filterCounts(), loop.records(), err);
         consumer.unsubscribe(); // Leave the group before the process can exit.
         if (interruption.isRequested()) {

@@ -1,27 +1,25 @@
 package dev.funes.cli.consume;
 
-import dev.funes.cli.common.OutputReader;
-import dev.funes.cli.common.WaitMessages;
-import java.util.ArrayList;
-import dev.funes.record.TimeWindow;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.OutputReader;
 import dev.funes.cli.common.ProgressLine;
+import dev.funes.cli.common.WaitMessages;
 import dev.funes.cli.format.ByteSink;
 import dev.funes.cli.format.RecordFormat;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
 import dev.funes.record.LogRecord;
+import dev.funes.record.TimeWindow;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Polls and prints records. 
- */
+/** Polls and prints records. */
 final class ConsumeLoop {
   private static final Duration POLL = Duration.ofMillis(500);
   // Shorter, because reaching the end can depend on the progress of other members.
@@ -32,7 +30,7 @@ final class ConsumeLoop {
   private final WrittenOffsets written;
   private final StopCondition until;
   private final long countMax;
- private final TimeWindow times;
+  private final TimeWindow times;
   private final UnaryOperator<List<ConsumedRecord>> decoder;
   private final RecordFormat format;
   private final ByteSink out;
@@ -45,7 +43,9 @@ final class ConsumeLoop {
       Consumer consumer,
       WrittenOffsets written,
       @Nullable StopCondition until,
-      long countMax, TimeWindow times, UnaryOperator<List<ConsumedRecord>> decoder,
+      long countMax,
+      TimeWindow times,
+      UnaryOperator<List<ConsumedRecord>> decoder,
       RecordFormat format,
       ByteSink out,
       ProgressLine progress) {
@@ -54,7 +54,7 @@ final class ConsumeLoop {
     this.until = until == null ? () -> false : until;
     this.exitsAtEnd = until != null;
     this.countMax = countMax;
- this.times = times;
+    this.times = times;
     this.decoder = decoder;
     this.format = format;
     this.out = out;
@@ -66,7 +66,8 @@ final class ConsumeLoop {
    *
    * @param onIdle runs after each poll without records
    */
-  void run(InterruptHandler interruption, WaitMessages waiting, Runnable onIdle) throws IOException {
+  void run(InterruptHandler interruption, WaitMessages waiting, Runnable onIdle)
+      throws IOException {
     try {
       while (records < countMax && !until.isReached() && !interruption.isRequested()) {
         List<ConsumedRecord> polled = consumer.poll(exitsAtEnd ? POLL_AT_END : POLL);
@@ -112,7 +113,7 @@ final class ConsumeLoop {
       records++;
       bytes += length(record.key()) + length(record.value());
       written.wrote(consumed, out.position());
- last = consumed;
+      last = consumed;
     }
     out.flush();
     if (last != null) {

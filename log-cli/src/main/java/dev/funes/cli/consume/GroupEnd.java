@@ -8,8 +8,6 @@ import dev.funes.client.FunesException;
 import dev.funes.client.GroupDescription;
 import dev.funes.client.GroupMember;
 import dev.funes.client.GroupPartition;
-import dev.funes.client.ListedOffset;
-import dev.funes.client.LogPosition;
 import dev.funes.client.TopicPartition;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,12 +1,6 @@
 package dev.funes.cli.consume;
 
-import java.util.ArrayDeque;
 import dev.funes.cli.common.OutputReader;
-import java.util.Set;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.function.BooleanSupplier;
-import java.util.Map;
 import dev.funes.client.CommitFencedException;
 import dev.funes.client.ConsumedRecord;
 import dev.funes.client.Consumer;
@@ -15,15 +9,22 @@ import dev.funes.client.FunesException;
 import dev.funes.client.RebalanceListener;
 import dev.funes.client.TopicPartition;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 
 /**
- * Tracks the printed offsets of each partition. It commits those that the reader of the output has taken to the consumer group, including before a partition is revoked.
+ * Tracks the printed offsets of each partition. It commits those that the reader of the output has
+ * taken to the consumer group, including before a partition is revoked.
  */
 final class WrittenOffsets implements RebalanceListener {
   private static final long COMMIT_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -48,8 +49,12 @@ final class WrittenOffsets implements RebalanceListener {
    * @param positioner positions assigned partitions that have no committed offset
    */
   WrittenOffsets(
-      Consumer consumer, boolean commits, boolean isFiltered, ConsumerPositioner positioner, OutputReader reader) {
- this.reader = reader;
+      Consumer consumer,
+      boolean commits,
+      boolean isFiltered,
+      ConsumerPositioner positioner,
+      OutputReader reader) {
+    this.reader = reader;
     this.isFiltered = isFiltered;
     this.consumer = consumer;
     this.commits = commits;
@@ -75,16 +80,23 @@ final class WrittenOffsets implements RebalanceListener {
     return !untaken.isEmpty() && reader.isGone();
   }
 
-  /** Waits until the reader has taken all records or is gone, and commits its progress meanwhile. */
+  /**
+   * Waits until the reader has taken all records or is gone, and commits its progress meanwhile.
+   */
   void awaitReader(BooleanSupplier keepsWaiting) {
     if (!untaken.isEmpty()) {
-      var _ = reader.await(untaken.getLast().outputPosition, () -> {
-        if (isCommitDue()) {
-          var _ = consumer.poll(Duration.ZERO); // A member that does not poll loses its partitions.
-          commitWhenDue(true);
-        }
-        return keepsWaiting.getAsBoolean();
-      });
+      var _ =
+          reader.await(
+              untaken.getLast().outputPosition,
+              () -> {
+                if (isCommitDue()) {
+                  var _ =
+                      consumer.poll(
+                          Duration.ZERO); // A member that does not poll loses its partitions.
+                  commitWhenDue(true);
+                }
+                return keepsWaiting.getAsBoolean();
+              });
     }
   }
 
@@ -99,7 +111,8 @@ final class WrittenOffsets implements RebalanceListener {
   private void reached(TopicPartition partition, long offset) {
     next.put(partition, offset);
     if (commits) {
-      untaken.add(new Mark(untaken.isEmpty() ? 0 : untaken.getLast().outputPosition, partition, offset));
+      untaken.add(
+          new Mark(untaken.isEmpty() ? 0 : untaken.getLast().outputPosition, partition, offset));
     }
   }
 
@@ -145,9 +158,9 @@ final class WrittenOffsets implements RebalanceListener {
   void commit() {
     lastCommitNanos = System.nanoTime();
     collect();
- if (commits && uncommitted) {
- uncommitted = false;
- consumer.commit(taken);
+    if (commits && uncommitted) {
+      uncommitted = false;
+      consumer.commit(taken);
     }
   }
 
@@ -158,8 +171,8 @@ final class WrittenOffsets implements RebalanceListener {
       // Commit the start position, so that new records are not skipped if the command exits before
       // it receives any.
       next.put(partition, of.position(partition));
- taken.put(partition, of.position(partition));
- uncommitted = true;
+      taken.put(partition, of.position(partition));
+      uncommitted = true;
     }
   }
 
@@ -169,8 +182,8 @@ final class WrittenOffsets implements RebalanceListener {
       commit();
     } catch (CommitFencedException e) {
       uncommitted = true; // The next owner rereads the uncommitted records.
- }
- onLost(of, partitions);
+    }
+    onLost(of, partitions);
   }
 
   @Override

@@ -41,8 +41,8 @@ public final class ByteSink extends OutputStream {
       drain();
       if (length >= buffer.length) {
         out.write(bytes, from, length);
- drained += length;
- return;
+        drained += length;
+        return;
       }
     }
     System.arraycopy(bytes, from, buffer, used, length);
@@ -90,7 +90,7 @@ public final class ByteSink extends OutputStream {
     // Reset first, so that close() does not repeat a failed write, such as to a closed pipe.
     int length = used;
     used = 0;
- drained += length;
- out.write(buffer, 0, length);
+    drained += length;
+    out.write(buffer, 0, length);
   }
 }

@@ -34,6 +34,7 @@ public record InputRecord(
   }
 
   public InputRecord withKey(byte[] other) {
-    return new InputRecord(lineNumber, partition, timestampMillis, other, value, headers, isStored, origins);
+    return new InputRecord(
+        lineNumber, partition, timestampMillis, other, value, headers, isStored, origins);
   }
 }

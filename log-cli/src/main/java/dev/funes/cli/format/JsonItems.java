@@ -1,14 +1,18 @@
 package dev.funes.cli.format;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.OutputStream;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
-/** Steps through JSON values that follow each other, or that are the items of arrays. Not thread-safe. */
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/**
+ * Steps through JSON values that follow each other, or that are the items of arrays. Not
+ * thread-safe.
+ */
 public final class JsonItems {
   private static final JsonFactory OUTPUT =
       JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
@@ -47,7 +51,8 @@ public final class JsonItems {
           out.copyCurrentEvent(json);
         }
         if (bytes.size() > LineSource.LINE_BYTES_MAX) {
-          throw new BadInputException(number, "the value exceeds the limit of " + LineSource.LINE_BYTES_MAX + " bytes");
+          throw new BadInputException(
+              number, "the value exceeds the limit of " + LineSource.LINE_BYTES_MAX + " bytes");
         }
       } while (depth > 0 && json.nextToken() != null);
     }

@@ -1,8 +1,5 @@
 package dev.funes.cli.format;
 
-import dev.funes.schema.TimeText;
-import java.time.DateTimeException;
-import java.util.regex.Pattern;
 import static dev.funes.cli.format.JsonRecordFormat.BASE64_SUFFIX;
 
 import com.fasterxml.jackson.core.JsonGenerator;
@@ -12,25 +9,29 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamReadException;
 import dev.funes.record.Header;
 import dev.funes.record.SchemaHeader;
+import dev.funes.schema.TimeText;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the output of {@code -f json}, also that of {@code funes sql}. All fields are optional. The command names the topic and
- * the log assigns the offset, so an offset only shows that the record was stored.
+ * Parses the output of {@code -f json}, also that of {@code funes sql}. All fields are optional.
+ * The command names the topic and the log assigns the offset, so an offset only shows that the
+ * record was stored.
  */
 public final class JsonSource implements RecordSource {
   private static final Pattern ESCAPED_BYTE = Pattern.compile("(?<!\\\\)\\\\x[89A-F][0-9A-F]");
 
- private final InputStream in;
+  private final InputStream in;
 
   /** Opening it reads from the input, where a password may come first. */
   @SuppressWarnings("NullAway.Init") // the first call of next() sets it
@@ -52,7 +53,9 @@ public final class JsonSource implements RecordSource {
       if (!JsonItems.next(json)) {
         return null;
       }
-      line = Math.max(line + 1, json.currentTokenLocation().getLineNr()); // It must identify the record.
+      line =
+          Math.max(
+              line + 1, json.currentTokenLocation().getLineNr()); // It must identify the record.
       if (json.currentToken() != JsonToken.START_OBJECT) {
         throw bad(UserJson.notAnObject(json, "fields such as key and value"));
       }
@@ -72,8 +75,8 @@ public final class JsonSource implements RecordSource {
     List<Header> headers = List.of();
     boolean hasOffset = false;
     boolean decoded = false;
- boolean isRow = false; // SQL prints decoded keys and values.
- byte[] fields = null;
+    boolean isRow = false; // SQL prints decoded keys and values.
+    byte[] fields = null;
     Map<SchemaHeader, String> origins = new EnumMap<>(SchemaHeader.class);
     while (json.nextToken() == JsonToken.FIELD_NAME) {
       String name = json.currentName();
@@ -94,7 +97,8 @@ public final class JsonSource implements RecordSource {
         }
         case "json" -> {
           isRow = true;
-          fields = json.currentToken() == JsonToken.VALUE_NULL ? null : JsonItems.compact(json, line);
+          fields =
+              json.currentToken() == JsonToken.VALUE_NULL ? null : JsonItems.compact(json, line);
         }
         case "key" -> key = text(name);
         case "key" + BASE64_SUFFIX -> key = binary(name);
@@ -105,7 +109,9 @@ public final class JsonSource implements RecordSource {
           headers = json.isExpectedStartObjectToken() ? headersByName() : headers();
         }
         case JsonRecordFormat.QUEUE_FIELD -> json.skipChildren();
-        default -> throw bad("unknown field \"" + name + "\"; to write each object as a value, use -f objects");
+        default ->
+            throw bad(
+                "unknown field \"" + name + "\"; to write each object as a value, use -f objects");
       }
     }
     if (isRow) {
@@ -115,13 +121,24 @@ public final class JsonSource implements RecordSource {
         requireNotEscaped("headers", header.value());
       }
     }
-    return new InputRecord(line, partition, timestampMillis, key, value == null ? fields : value, headers, hasOffset && !decoded && !isRow, origins);
+    return new InputRecord(
+        line,
+        partition,
+        timestampMillis,
+        key,
+        value == null ? fields : value,
+        headers,
+        hasOffset && !decoded && !isRow,
+        origins);
   }
 
   /** SQL prints bytes that are not UTF-8 like the text that spells their escapes. */
   private void requireNotEscaped(String name, byte @Nullable [] text) throws BadInputException {
-    if (text != null && ESCAPED_BYTE.matcher(new String(text, StandardCharsets.ISO_8859_1)).find()) {
-      throw bad("\"%s\" may be binary data that SQL has escaped; copy such records with 'funes consume -f json'".formatted(name));
+    if (text != null
+        && ESCAPED_BYTE.matcher(new String(text, StandardCharsets.ISO_8859_1)).find()) {
+      throw bad(
+          "\"%s\" may be binary data that SQL has escaped; copy such records with 'funes consume -f json'"
+              .formatted(name));
     }
   }
 
@@ -169,7 +186,8 @@ public final class JsonSource implements RecordSource {
     try {
       return TimeText.instant(json.getText()).toEpochMilli();
     } catch (DateTimeException | ArithmeticException _) {
-      throw bad("\"timestamp\" must be milliseconds since 1970, or a time such as 2026-01-31T12:00:00Z");
+      throw bad(
+          "\"timestamp\" must be milliseconds since 1970, or a time such as 2026-01-31T12:00:00Z");
     }
   }
 
@@ -226,9 +244,9 @@ public final class JsonSource implements RecordSource {
   }
 
   private List<Header> headers() throws IOException {
- if (json.currentToken() == JsonToken.VALUE_NULL) {
- return List.of();
- }
+    if (json.currentToken() == JsonToken.VALUE_NULL) {
+      return List.of();
+    }
     if (json.currentToken() != JsonToken.START_ARRAY) {
       throw bad("\"headers\" must be an array of objects with name and value");
     }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads one record per line. The newline is removed and is optional on the last line. {@link
  * LineRules} decides whether to keep a carriage return before it. If a key separator is set, its
- * first occurrence splits the line into key and value; a line without it has no key. A JSON object at the start of the line is never split.
+ * first occurrence splits the line into key and value; a line without it has no key. A JSON object
+ * at the start of the line is never split.
  */
 public final class LineSource implements RecordSource {
   /** The maximum batch size. A longer line can never be a valid record. */
@@ -49,9 +50,7 @@ public final class LineSource implements RecordSource {
       }
       if (newline >= 0) {
         boolean dropsCr =
-            newline > from
-                && buffer[newline - 1] == '\r'
-                && !rules.keepsCarriageReturn();
+            newline > from && buffer[newline - 1] == '\r' && !rules.keepsCarriageReturn();
         InputRecord record = record(from, dropsCr ? newline - 1 : newline);
         from = newline + 1;
         return record;

@@ -1,10 +1,5 @@
 package dev.funes.cli.mirror;
 
-import dev.funes.client.Replay;
-import dev.funes.client.ReplayRange;
-import java.util.HashMap;
-import dev.funes.client.TopicPartition;
-import java.util.Map;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DataLossOption;
@@ -16,18 +11,22 @@ import dev.funes.cli.format.PositionArgument;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
 import dev.funes.client.Impact;
-import dev.funes.client.Isolation;
 import dev.funes.client.LogPosition;
 import dev.funes.client.MirrorInfo;
 import dev.funes.client.ProposedChange;
 import dev.funes.client.QueueInfo;
 import dev.funes.client.QueueSummary;
+import dev.funes.client.Replay;
+import dev.funes.client.ReplayRange;
 import dev.funes.client.TopicInfo;
+import dev.funes.client.TopicPartition;
 import dev.funes.mirror.MirrorTarget;
 import dev.funes.mirror.TopicFork;
 import java.time.Clock;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -105,8 +104,10 @@ public final class ForkCommand implements Callable<Integer> {
     return switch (position) {
       case PositionArgument.End _ -> admin.cut(topic, new LogPosition.End());
       case PositionArgument.Start _ -> admin.cut(topic, new LogPosition.Start());
-      case PositionArgument.AtTime(long millis) -> afterLateRecords(admin.cut(topic, new LogPosition.Timestamp(millis)));
-      case PositionArgument.BeforeEnd(long count) -> admin.cutBefore(admin.cut(topic, new LogPosition.End()), count);
+      case PositionArgument.AtTime(long millis) ->
+          afterLateRecords(admin.cut(topic, new LogPosition.Timestamp(millis)));
+      case PositionArgument.BeforeEnd(long count) ->
+          admin.cutBefore(admin.cut(topic, new LogPosition.End()), count);
       case PositionArgument.At offset -> {
         Cut cut = admin.cut(topic, new LogPosition.At(offset.offset()));
         long highest = Collections.max(cut.offsets().values());
@@ -124,7 +125,8 @@ public final class ForkCommand implements Callable<Integer> {
   /** Moves a cut at a time behind the last older record of each partition. */
   private Cut afterLateRecords(Cut atTime) {
     Map<TopicPartition, Long> ends = new HashMap<>(atTime.offsets());
-    ReplayRange late = ReplayRange.between(Cut.of(ends), atTime).withOrder(ReplayRange.Order.BY_PARTITION);
+    ReplayRange late =
+        ReplayRange.between(Cut.of(ends), atTime).withOrder(ReplayRange.Order.BY_PARTITION);
     try (Replay replay = Replay.open(connection.config().build(), late, connection.waiting())) {
       replay.forEachRemaining(each -> ends.put(each.topicPartition(), each.offset() + 1));
     }

@@ -69,7 +69,9 @@ final class PromoteCommand implements Callable<Integer> {
               + " 1000000000, plus the lag, plus 100000 for each second since the last copy.")
   private @Nullable Long offsetGap;
 
-  @Option(names = "--without-schemas", description = "Promote records that look encoded with a schema that this cluster lacks.")
+  @Option(
+      names = "--without-schemas",
+      description = "Promote records that look encoded with a schema that this cluster lacks.")
   private boolean withoutSchemas;
 
   private boolean checksFrames;
@@ -101,7 +103,7 @@ final class PromoteCommand implements Callable<Integer> {
       } else {
         try (MirrorScope scope = from.open(connection, target)) {
           checksFrames = scope.registry() == null && !withoutSchemas;
- promotion.promote(scope);
+          promotion.promote(scope);
         }
       }
     } finally {
@@ -152,9 +154,9 @@ final class PromoteCommand implements Callable<Integer> {
       progress.clear();
       List<String> topics = mirrors.stream().map(MirrorInfo::topic).toList();
       if (checksFrames) {
- topics.forEach(new FramedRecords(connection.config().build(), admin)::requireDecodable);
- }
- Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
+        topics.forEach(new FramedRecords(connection.config().build(), admin)::requireDecodable);
+      }
+      Impact impact = admin.assess(topics.stream().map(ProposedChange::promoteMirror).toList());
       dataLoss.check(impact, spec.commandLine().getErr());
     }
 

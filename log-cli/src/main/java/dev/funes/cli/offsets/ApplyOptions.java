@@ -12,8 +12,7 @@ public final class ApplyOptions {
 
   @Option(
       names = DRY_RUN,
-      description =
-          "Show the changes without applying them. This is the default on a terminal.")
+      description = "Show the changes without applying them. This is the default on a terminal.")
   private boolean dryRun;
 
   @Option(
@@ -35,7 +34,9 @@ public final class ApplyOptions {
       throw new CommandFailure(ExitCode.USAGE, YES + " and " + DRY_RUN + " are mutually exclusive");
     }
     if (!dryRun && !yes && !onTerminal) {
-      throw new CommandFailure(ExitCode.USAGE, "moving offsets requires --yes when standard input is not a terminal; --dry-run shows the change");
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "moving offsets requires --yes when standard input is not a terminal; --dry-run shows the change");
     }
     return !yes;
   }

@@ -26,7 +26,8 @@ final class PayloadFile {
   static List<byte[]> lines(Path file, TextOptions text) throws IOException {
     requireFits(file, Files.size(file));
     List<byte[]> lines = new ArrayList<>();
-    try (RecordSource source = text.lines(InputFiles.open(file), null, /* rejectsDocuments= */ false)) {
+    try (RecordSource source =
+        text.lines(InputFiles.open(file), null, /* rejectsDocuments= */ false)) {
       long bytes = 0;
       for (InputRecord line = source.next(); line != null; line = source.next()) {
         byte[] value = Objects.requireNonNull(line.value());

@@ -18,7 +18,7 @@ final class AcknowledgementCounter {
   // All fields are guarded by this, but the sender reads firstFailure without the lock.
   private final long[] lastOffsets;
   private long records;
- private long duplicates;
+  private long duplicates;
   private long bytes;
   private volatile @Nullable Failed firstFailure;
 
@@ -37,10 +37,10 @@ final class AcknowledgementCounter {
       records++;
       bytes += recordBytes;
       duplicates += position.isDuplicate() ? 1 : 0;
- int partition = position.partition();
+      int partition = position.partition();
       if (!position.isDuplicate()) {
- lastOffsets[partition] = Math.max(lastOffsets[partition], position.offset());
- }
+        lastOffsets[partition] = Math.max(lastOffsets[partition], position.offset());
+      }
     } else if (cause != null) {
       Failed before = firstFailure;
       if (before == null || precedes(lineNumber, cause, before)) {
@@ -56,7 +56,8 @@ final class AcknowledgementCounter {
   /** The count as a clause for an error message. */
   synchronized String written() {
     long stored = records - duplicates;
-    return (stored == 1 ? "1 record was written" : stored + " records were written") + (duplicates == 0 ? "" : " (" + duplicates() + ")");
+    return (stored == 1 ? "1 record was written" : stored + " records were written")
+        + (duplicates == 0 ? "" : " (" + duplicates() + ")");
   }
 
   /** A clause about the acknowledged records that were not stored; empty if there are none. */
@@ -64,7 +65,9 @@ final class AcknowledgementCounter {
     if (duplicates == 0) {
       return "";
     }
-    return duplicates == 1 ? "1 record was a duplicate, and was not stored again" : duplicates + " records were duplicates, and were not stored again";
+    return duplicates == 1
+        ? "1 record was a duplicate, and was not stored again"
+        : duplicates + " records were duplicates, and were not stored again";
   }
 
   /** Returns the total size of keys and values. */

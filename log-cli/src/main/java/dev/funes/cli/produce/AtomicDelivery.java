@@ -1,6 +1,5 @@
 package dev.funes.cli.produce;
 
-import java.util.OptionalLong;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.CommandFailures;
 import dev.funes.cli.common.ExitCode;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -81,11 +81,11 @@ final class AtomicDelivery {
     if (!state.compareAndSet(State.READING, State.APPENDING)) {
       return done;
     }
-    List<RecordPosition> positions = append(new TopicPartition(template.topic().name(), partition), input);
+    List<RecordPosition> positions =
+        append(new TopicPartition(template.topic().name(), partition), input);
     for (int i = 0; i < input.size(); i++) {
       InputRecord record = input.get(i);
-      RecordPosition position =
-          positions.get(i);
+      RecordPosition position = positions.get(i);
       offsets.add(record.lineNumber(), CompletableFuture.completedFuture(position));
       done.completed(record.lineNumber(), RecordTemplate.bytes(record), position, null);
     }
@@ -151,7 +151,12 @@ final class AtomicDelivery {
     List<ProducerRecord> records =
         input.stream().map(record -> template.recordToSend(record, partition.partition())).toList();
     try {
-      return producer.appendBatch(partition, expectedOffset == null ? OptionalLong.empty() : OptionalLong.of(expectedOffset), records).join();
+      return producer
+          .appendBatch(
+              partition,
+              expectedOffset == null ? OptionalLong.empty() : OptionalLong.of(expectedOffset),
+              records)
+          .join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof FunesException failure
           && failure.code() == ErrorCode.OFFSET_CONFLICT) {

@@ -1,25 +1,28 @@
 package dev.funes.cli.produce;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
-import dev.funes.cli.format.JsonStreams;
-import java.util.regex.Pattern;
-import java.math.BigDecimal;
 import com.fasterxml.jackson.core.JsonParser;
+import dev.funes.cli.format.JsonStreams;
 import dev.funes.schema.ValueType;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+
 /**
- * A column of CSV. Cells are text unless a schema says otherwise, because a guess would turn 007 into 7.
- * A cell that does not fit its type stays text, so that the schema rejects it with the field's name.
+ * A column of CSV. Cells are text unless a schema says otherwise, because a guess would turn 007
+ * into 7. A cell that does not fit its type stays text, so that the schema rejects it with the
+ * field's name.
  */
 record CsvColumn(String name, ValueType type) {
-  private static final Pattern NUMBER = Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d{1,4})?");
+  private static final Pattern NUMBER =
+      Pattern.compile("[-+]?(\\d++\\.?\\d*+|\\.\\d++)([eE][-+]?\\d{1,4})?");
 
   /** An empty cell of another type than text leaves the field out. */
   void write(String cell, JsonGenerator json) throws IOException {
     String text = cell.strip();
     if (isText()) {
       json.writeStringField(name, cell);
-    return;
+      return;
     }
     if (text.isEmpty()) {
       return;
@@ -37,7 +40,9 @@ record CsvColumn(String name, ValueType type) {
   }
 
   private boolean isText() {
-    return type.equals(ValueType.Scalar.STRING) || type.equals(ValueType.Scalar.BYTES) || type.equals(ValueType.Scalar.ANY);
+    return type.equals(ValueType.Scalar.STRING)
+        || type.equals(ValueType.Scalar.BYTES)
+        || type.equals(ValueType.Scalar.ANY);
   }
 
   private boolean isNested() {

@@ -11,9 +11,7 @@ import dev.funes.client.TopicInfo;
 import dev.funes.record.SchemaHeader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The options that say how {@code produce} treats a topic with a schema. */
 final class EncodingOptions {
@@ -59,7 +57,7 @@ final class EncodingOptions {
                         .schemas()
                         .encodeParts(name, SchemaHeader.VALUE, type, documents, origins));
     if (valueEncoder != null && mode != null) {
-      
+
       valueEncoder = isNeeded(valueEncoder, mode) ? valueEncoder : null;
     }
     PartEncoder keyEncoder =
@@ -72,11 +70,7 @@ final class EncodingOptions {
     return valueEncoder == null && keyEncoder == null
         ? source
         : new EncodingSource(
-            source,
-            record -> input.isBlankLine(record, values),
-            mode,
-            keyEncoder,
-            valueEncoder);
+            source, record -> input.isBlankLine(record, values), mode, keyEncoder, valueEncoder);
   }
 
   /** Fails before any input is read if values cannot be encoded. */

@@ -10,18 +10,12 @@ import dev.funes.cli.produce.PartEncoder.Result;
 import dev.funes.client.SchemaMode;
 import dev.funes.record.EncodedPart;
 import dev.funes.record.Header;
-import dev.funes.record.SchemaFrame;
 import dev.funes.record.SchemaHeader;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Converts the keys and values of a source to a topic's schemas. It returns the records before the
  * first one that does not match, and then fails. One thread calls it.
  *
- * <p>A key or value that names its schema is already encoded, and stays unchanged. Anything else is encoded or rejected.
+ * <p>A key or value that names its schema is already encoded, and stays unchanged. Anything else is
+ * encoded or rejected.
  */
 final class EncodingSource implements RecordSource {
   private final ReadAhead input;
@@ -38,6 +33,7 @@ final class EncodingSource implements RecordSource {
   private final @Nullable PartEncoder keys;
   private final @Nullable PartEncoder values;
   private Iterator<InputRecord> records = List.<InputRecord>of().iterator();
+
   /**
    * The mode is null if the topic does not validate, and an encoder if its part stays unchanged.
    */
@@ -52,8 +48,6 @@ final class EncodingSource implements RecordSource {
     this.mode = mode;
     this.keys = keys;
     this.values = values;
-    
-    
   }
 
   @Override
@@ -86,13 +80,27 @@ final class EncodingSource implements RecordSource {
     byte[] given = record.value();
     EncodedPart encoded = value == null ? null : value.part();
     EncodedPart encodedKey = key == null ? null : key.part();
-    if (values != null && given != null && encoded == null && (value != null || !isEncoded(SchemaHeader.VALUE, record))) {
-      throw new BadInputException(record.lineNumber(), "the value " + problem(value, values, record) + advice(given));
+    if (values != null
+        && given != null
+        && encoded == null
+        && (value != null || !isEncoded(SchemaHeader.VALUE, record))) {
+      throw new BadInputException(
+          record.lineNumber(), "the value " + problem(value, values, record) + advice(given));
     }
-    if (keys != null && record.key() != null && encodedKey == null && !isEncoded(SchemaHeader.KEY, record)) {
-      throw new BadInputException(record.lineNumber(), "the key " + problem(key, keys, record) + " (to write it unchanged, use --no-encode-key)");
+    if (keys != null
+        && record.key() != null
+        && encodedKey == null
+        && !isEncoded(SchemaHeader.KEY, record)) {
+      throw new BadInputException(
+          record.lineNumber(),
+          "the key "
+              + problem(key, keys, record)
+              + " (to write it unchanged, use --no-encode-key)");
     }
-    List<Header> headers = encodedKey == null ? record.headers() : SchemaHeader.KEY.update(record.headers(), encodedKey);
+    List<Header> headers =
+        encodedKey == null
+            ? record.headers()
+            : SchemaHeader.KEY.update(record.headers(), encodedKey);
     return new InputRecord(
         record.lineNumber(),
         record.partition(),
@@ -109,12 +117,18 @@ final class EncodingSource implements RecordSource {
     if (result != null) {
       return result.problem();
     }
-    return (record.isStored() ? "is a copy that is not encoded with subject " : "is neither text nor encoded with subject ") + encoder.subject();
+    return (record.isStored()
+            ? "is a copy that is not encoded with subject "
+            : "is neither text nor encoded with subject ")
+        + encoder.subject();
   }
 
   /** Only in a stored record is a header known to describe the bytes beside it. */
   private static boolean isEncoded(SchemaHeader which, InputRecord record) {
-    EncodedPart part = which.part(which == SchemaHeader.KEY ? record.key() : record.value(), record.isStored() ? record.headers() : List.of());
+    EncodedPart part =
+        which.part(
+            which == SchemaHeader.KEY ? record.key() : record.value(),
+            record.isStored() ? record.headers() : List.of());
     return part != null && part.mayNameSchema();
   }
 

@@ -1,7 +1,5 @@
 package dev.funes.cli.produce;
 
-import java.util.function.Supplier;
-import dev.funes.schema.ValueType;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.InputFiles;
 import dev.funes.cli.common.Terminal;
@@ -11,11 +9,13 @@ import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.JsonSource;
 import dev.funes.cli.format.RecordSource;
 import dev.funes.cli.format.TypedBytes;
+import dev.funes.schema.ValueType;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,7 +28,11 @@ import picocli.CommandLine.Spec;
 final class InputOptions {
   /** How the input is to be read. */
   enum InputFormat {
-    LINES, CSV, TSV, OBJECTS, JSON;
+    LINES,
+    CSV,
+    TSV,
+    OBJECTS,
+    JSON;
 
     @Override
     public String toString() {
@@ -98,7 +102,10 @@ final class InputOptions {
   RecordSource open(List<String> values, InputStream standardInput) throws IOException {
     check(values);
     RecordSource read = source(values, standardInput);
- RecordSource source = keyField == null ? read : new KeyFieldSource(read, keyField, record -> isBlankLine(record, values));
+    RecordSource source =
+        keyField == null
+            ? read
+            : new KeyFieldSource(read, keyField, record -> isBlankLine(record, values));
     return key == null && !tombstone
         ? source
         : new KeyedSource(source, key == null ? null : TypedBytes.encode(key), tombstone);
@@ -109,19 +116,30 @@ final class InputOptions {
     boolean isLines = format() == InputFormat.LINES;
     String name = "-f " + format();
     reject(!values.isEmpty() && file != null, "use VALUE arguments or --file, not both");
-    reject(!isLines && keySeparator != null, "-K cannot be used with " + name + "; use --key-field");
-    reject(!isLines && text.isRaw(), "--raw cannot be used with " + name + "; with -f json, put binary data in value_base64");
-    reject(keyField != null && (key != null || keySeparator != null), "--key-field cannot be used with -k or -K");
+    reject(
+        !isLines && keySeparator != null, "-K cannot be used with " + name + "; use --key-field");
+    reject(
+        !isLines && text.isRaw(),
+        "--raw cannot be used with " + name + "; with -f json, put binary data in value_base64");
+    reject(
+        keyField != null && (key != null || keySeparator != null),
+        "--key-field cannot be used with -k or -K");
     reject(delimiter != null && format() != InputFormat.CSV, "--delimiter requires -f csv");
-    reject(whole && !values.isEmpty(), "--whole reads standard input or --file, not VALUE arguments");
-    reject(whole && (!isLines || keySeparator != null || text.isCrlf()), "--whole cannot be used with -K, -f or --crlf; use -k to set the key");
+    reject(
+        whole && !values.isEmpty(), "--whole reads standard input or --file, not VALUE arguments");
+    reject(
+        whole && (!isLines || keySeparator != null || text.isCrlf()),
+        "--whole cannot be used with -K, -f or --crlf; use -k to set the key");
   }
 
   private InputFormat format() {
     if (givenFormat != null) {
       return givenFormat;
     }
-    String name = file == null || whole || keySeparator != null || text.isRaw() ? "" : file.toLowerCase(Locale.ROOT);
+    String name =
+        file == null || whole || keySeparator != null || text.isRaw()
+            ? ""
+            : file.toLowerCase(Locale.ROOT);
     return switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
       case ".csv" -> InputFormat.CSV;
       case ".tsv" -> InputFormat.TSV;
@@ -145,11 +163,14 @@ final class InputOptions {
     InputStream in =
         !values.isEmpty()
             ? new ByteArrayInputStream(TypedBytes.encode(String.join("\n", values)))
-            : file == null || file.equals("-") ? standardInput : InputFiles.open(TypedBytes.path(file));
+            : file == null || file.equals("-")
+                ? standardInput
+                : InputFiles.open(TypedBytes.path(file));
     return switch (format()) {
-      case LINES -> whole ? new SingleRecordSource(in) : text.lines(in, separator, givenFormat == null);
-      case CSV -> new CsvSource(in, delimiter == null ? ',' : delimiter, () -> valueTypes.get());
-      case TSV -> new CsvSource(in, '\t', () -> valueTypes.get());
+      case LINES ->
+          whole ? new SingleRecordSource(in) : text.lines(in, separator, givenFormat == null);
+      case CSV -> new CsvRowSource(in, delimiter == null ? ',' : delimiter, () -> valueTypes.get());
+      case TSV -> new CsvRowSource(in, '\t', () -> valueTypes.get());
       case OBJECTS -> new ObjectSource(in);
       case JSON -> new JsonSource(in);
     };
@@ -189,11 +210,17 @@ final class InputOptions {
 
   /** What messages call one item of the input. */
   String unit(List<String> values) {
-    return format() == InputFormat.OBJECTS ? "object" : values.isEmpty() && !whole ? "line" : "value";
+    return format() == InputFormat.OBJECTS
+        ? "object"
+        : values.isEmpty() && !whole ? "line" : "value";
   }
 
   /** True if a person types the records, one per line. */
   boolean isTypedLines(List<String> values) {
-    return values.isEmpty() && file == null && !whole && format() == InputFormat.LINES && Terminal.onStandardInput();
+    return values.isEmpty()
+        && file == null
+        && !whole
+        && format() == InputFormat.LINES
+        && Terminal.onStandardInput();
   }
 }

@@ -1,17 +1,21 @@
 package dev.funes.cli.produce;
 
-import java.io.InputStream;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.funes.cli.format.BadInputException;
+import dev.funes.cli.format.InputRecord;
 import dev.funes.cli.format.JsonItems;
-import org.jspecify.annotations.Nullable;
+import dev.funes.cli.format.RecordSource;
+import dev.funes.cli.format.UserJson;
 import java.io.CharConversionException;
 import java.io.IOException;
-import dev.funes.cli.format.RecordSource;
-import dev.funes.cli.format.BadInputException;
-import dev.funes.cli.format.UserJson;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonParser;
-import dev.funes.cli.format.InputRecord;
-/** Reads one record per JSON object, in any layout. They are numbered, because several may share a line. */
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one record per JSON object, in any layout. They are numbered, because several may share a
+ * line.
+ */
 final class ObjectSource implements RecordSource {
   private final InputStream in;
 
@@ -32,7 +36,9 @@ final class ObjectSource implements RecordSource {
       if (json == null) {
         json = UserJson.open(in);
       }
-      return JsonItems.next(json) ? InputRecord.ofValue(number, JsonItems.compact(json, number)) : null;
+      return JsonItems.next(json)
+          ? InputRecord.ofValue(number, JsonItems.compact(json, number))
+          : null;
     } catch (JsonProcessingException e) {
       BadInputException bad = UserJson.explain(e, json, json.currentLocation().getLineNr());
       throw new BadInputException(number, bad.getMessage() + ", in line " + bad.lineNumber());

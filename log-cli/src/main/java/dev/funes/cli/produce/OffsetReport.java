@@ -112,7 +112,9 @@ final class OffsetReport {
         sink.write((",\"topic\":\"" + position.topic()).getBytes(StandardCharsets.UTF_8));
         write("\",\"partition\":", position.partition(), sink);
         write(",\"offset\":", position.offset(), sink);
-        sink.write((position.isDuplicate() ? ",\"duplicate\":true}\n" : "}\n").getBytes(StandardCharsets.UTF_8));
+        sink.write(
+            (position.isDuplicate() ? ",\"duplicate\":true}\n" : "}\n")
+                .getBytes(StandardCharsets.UTF_8));
       }
       if (flush) {
         sink.flush();

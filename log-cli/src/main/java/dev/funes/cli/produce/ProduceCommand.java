@@ -1,6 +1,5 @@
 package dev.funes.cli.produce;
 
-import dev.funes.cli.common.SubjectTypes;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
@@ -9,6 +8,7 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.HeaderOptions;
 import dev.funes.cli.common.InterruptHandler;
 import dev.funes.cli.common.StandardStreams;
+import dev.funes.cli.common.SubjectTypes;
 import dev.funes.cli.common.Terminal;
 import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.RecordSource;
@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -162,7 +161,7 @@ public final class ProduceCommand implements Callable<Integer> {
       if (partition != null) {
         TopicFinder.requirePartition(topic, info.partitionCount(), partition);
       }
-      
+
       if (input.isTypedLines(values)) {
         printMessage("enter one record per line; press Ctrl-D to finish");
       }
@@ -176,9 +175,11 @@ public final class ProduceCommand implements Callable<Integer> {
               // Only a quota can keep the buffer full for longer than the delivery timeout.
               .maxBlock(Duration.ofMillis(Long.MAX_VALUE))
               .build();
-      ProduceReport report = new ProduceReport(topic, input.fileOfLines(), input.unit(values), spec.commandLine().getErr());
+      ProduceReport report =
+          new ProduceReport(
+              topic, input.fileOfLines(), input.unit(values), spec.commandLine().getErr());
       input.readCellsAs(() -> SubjectTypes.read(admin.schemas(), info.valueSubject()).versions());
- try (RecordSource source = encoding.apply(read, input, values, info, admin)) {
+      try (RecordSource source = encoding.apply(read, input, values, info, admin)) {
         return write(config, source, template, report);
       }
     }

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 final class ProduceReport {
   private final String topic;
   private final @Nullable String file;
- private final String unit;
+  private final String unit;
   private final PrintWriter err;
   private final ProgressLine progress;
 
   /** A report on standard error; the file is null unless its lines can be read from any one on. */
   ProduceReport(String topic, @Nullable String file, String unit, PrintWriter err) {
- this.unit = unit;
+    this.unit = unit;
     this.topic = topic;
     this.file = file;
     this.err = err;
@@ -37,9 +37,9 @@ final class ProduceReport {
       printMessage(
           progress.describe(done.records(), done.bytes()) + " acknowledged by the cluster");
       printUnacknowledged(done, sentRecords);
- }
- printDuplicates(done);
- }
+    }
+    printDuplicates(done);
+  }
 
   /** Prints the summary after Ctrl-C, even without a terminal. */
   void interrupted(AcknowledgementCounter done, long sentRecords, long lastLine) {
@@ -73,9 +73,9 @@ final class ProduceReport {
     progress.clear();
     if (interrupted || Terminal.onStandardError()) {
       printMessage(progress.describe(done.records(), done.bytes()) + " committed");
- }
- printDuplicates(done);
- }
+    }
+    printDuplicates(done);
+  }
 
   void aborted() {
     progress.clear();

@@ -6,8 +6,6 @@ import dev.funes.cli.format.LineSource;
 import dev.funes.cli.format.RecordSource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the entire input as the value of one record, for {@code --whole}. */

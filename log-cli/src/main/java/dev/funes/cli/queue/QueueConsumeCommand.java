@@ -1,7 +1,5 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.common.OutputReader;
-import java.util.function.BooleanSupplier;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.CommandFailures;
@@ -10,6 +8,7 @@ import dev.funes.cli.common.DecodeOption;
 import dev.funes.cli.common.DurationConverter;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.InterruptHandler;
+import dev.funes.cli.common.OutputReader;
 import dev.funes.cli.common.QueueSuggestions;
 import dev.funes.cli.common.StandardStreams;
 import dev.funes.cli.format.ByteSink;
@@ -28,6 +27,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -166,7 +166,7 @@ final class QueueConsumeCommand implements Callable<Integer> {
     try {
       return admin == null ? stored : decode.apply(admin, stored);
     } catch (FunesException | CommandFailure e) {
- release(records);
+      release(records);
       throw e;
     }
   }
@@ -248,9 +248,9 @@ final class QueueConsumeCommand implements Callable<Integer> {
       throws IOException {
     ByteSink out = new ByteSink(streams.out());
     OutputReader reader = streams.out().reader();
- while (intake.isOpen()) {
- List<QueueRecord> records = intake.next(PRINT_PREFETCH);
- long[] ends = new long[records.size()];
+    while (intake.isOpen()) {
+      List<QueueRecord> records = intake.next(PRINT_PREFETCH);
+      long[] ends = new long[records.size()];
       List<ConsumedRecord> decoded = decoder.apply(records);
       try {
         for (int i = 0; i < records.size(); i++) {
@@ -265,10 +265,10 @@ final class QueueConsumeCommand implements Callable<Integer> {
                 more -> QueueJson.writeDelivery(name, record, more));
           } else {
             recordFormat.write(record.topic(), record.partition(), content, out);
- }
- ends[i] = out.position();
- }
- out.flush();
+          }
+          ends[i] = out.position();
+        }
+        out.flush();
       } catch (IOException e) {
         release(records);
         throw e;
@@ -282,12 +282,16 @@ final class QueueConsumeCommand implements Callable<Integer> {
   }
 
   /** Acknowledges each record once the reader has its end, and returns how many those are. */
-  private int ackTaken(List<QueueRecord> records, long[] ends, OutputReader reader, QueueIntake intake) {
+  private int ackTaken(
+      List<QueueRecord> records, long[] ends, OutputReader reader, QueueIntake intake) {
     long started = System.nanoTime();
-    BooleanSupplier keepsWaiting = () -> {
-      connection.waiting().waiting(OutputReader.AWAITED, Duration.ofNanos(System.nanoTime() - started));
-      return !intake.isInterrupted();
-    };
+    BooleanSupplier keepsWaiting =
+        () -> {
+          connection
+              .waiting()
+              .waiting(OutputReader.AWAITED, Duration.ofNanos(System.nanoTime() - started));
+          return !intake.isInterrupted();
+        };
     int taken = 0;
     while (taken < ends.length && reader.await(ends[taken], keepsWaiting)) {
       var _ = records.get(taken++).ack();

@@ -1,13 +1,13 @@
 package dev.funes.cli.queue;
 
-import dev.funes.client.QueueFigures;
-import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Terminal;
 import dev.funes.client.QueueAdmin;
+import dev.funes.client.QueueFigures;
 import dev.funes.client.QueuePosition;
 import dev.funes.client.SendBack;
 import dev.funes.client.SentBack;
@@ -45,7 +45,7 @@ final class RedriveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
- @Mixin private DryRunOption dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
   private String name;
@@ -93,7 +93,8 @@ final class RedriveCommand implements Callable<Integer> {
       throw new IllegalArgumentException("use only one of --discard, --from and --to-source");
     }
     if (dryRun.isSet()) {
-      return dryRun.report(format.value(), QueueActions.call(connection, name, queues -> preview(queues, chosen)));
+      return dryRun.report(
+          format.value(), QueueActions.call(connection, name, queues -> preview(queues, chosen)));
     }
     if (toSource || from != null) {
       return sendBack(chosen);
@@ -156,8 +157,16 @@ final class RedriveCommand implements Callable<Integer> {
     String holder = from == null ? name : from;
     QueueFigures figures = queues.describe(holder).summary().figures();
     boolean sendsBack = toSource || from != null;
-    long count = Math.min(chosen.isEmpty() ? Long.MAX_VALUE : chosen.size(), sendsBack ? figures.ready() : figures.dead());
-    return "%s %s%s of queue %s".formatted(sendsBack ? "send back" : discard ? "discard" : "redrive", sendsBack || !chosen.isEmpty() ? "up to " : "", QueueActions.count(count, "dead letter"), holder);
+    long count =
+        Math.min(
+            chosen.isEmpty() ? Long.MAX_VALUE : chosen.size(),
+            sendsBack ? figures.ready() : figures.dead());
+    return "%s %s%s of queue %s"
+        .formatted(
+            sendsBack ? "send back" : discard ? "discard" : "redrive",
+            sendsBack || !chosen.isEmpty() ? "up to " : "",
+            QueueActions.count(count, "dead letter"),
+            holder);
   }
 
   private void print(long count) {

@@ -1,22 +1,22 @@
 package dev.funes.cli.queue;
 
-import java.util.HashMap;
-import dev.funes.client.QueueDescription;
-import dev.funes.client.Admin;
-import dev.funes.client.TopicPartition;
-import dev.funes.client.LogPosition;
-import java.util.Map;
-import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.format.PositionArgument;
+import dev.funes.client.Admin;
+import dev.funes.client.LogPosition;
 import dev.funes.client.QueueAdmin;
+import dev.funes.client.QueueDescription;
 import dev.funes.client.QueuePosition;
+import dev.funes.client.TopicPartition;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -48,7 +48,7 @@ final class RewindCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
- @Mixin private DryRunOption dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "QUEUE", description = "The queue.")
   private String name;
@@ -90,7 +90,9 @@ final class RewindCommand implements Callable<Integer> {
                   "--to: use start, a time or an offset; 'funes queue purge' skips to the end");
         };
     if (dryRun.isSet()) {
-      return dryRun.report(format.value(), QueueActions.administer(connection, name, admin -> preview(admin, place)));
+      return dryRun.report(
+          format.value(),
+          QueueActions.administer(connection, name, admin -> preview(admin, place)));
     }
     if (!yes) {
       QueueActions.confirm(
@@ -118,12 +120,18 @@ final class RewindCommand implements Callable<Integer> {
     if (place instanceof PositionArgument.At(long offset)) {
       targets.put(new TopicPartition(topic, partition(admin.queues())), new LogPosition.At(offset));
     } else {
-      LogPosition all = place instanceof PositionArgument.AtTime(long millis) ? new LogPosition.Timestamp(millis) : new LogPosition.Start();
-      queue.partitions().forEach(each -> targets.put(new TopicPartition(topic, each.partition()), all));
+      LogPosition all =
+          place instanceof PositionArgument.AtTime(long millis)
+              ? new LogPosition.Timestamp(millis)
+              : new LogPosition.Start();
+      queue
+          .partitions()
+          .forEach(each -> targets.put(new TopicPartition(topic, each.partition()), all));
     }
     return admin.listOffsets(targets).entrySet().stream()
         .map(each -> each.getKey().partition() + ":" + each.getValue().offset())
-        .collect(Collectors.joining(" ", "deliver the records of queue " + name + " again from ", ""));
+        .collect(
+            Collectors.joining(" ", "deliver the records of queue " + name + " again from ", ""));
   }
 
   private void print(List<QueuePosition> positions) {

@@ -1,9 +1,9 @@
 package dev.funes.cli.queue;
 
-import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Terminal;
@@ -37,7 +37,7 @@ final class SessionDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
- @Mixin private DryRunOption dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(arity = "1..*", paramLabel = "CLIENT", description = "The client ids.")
   private List<String> clientIds;
@@ -61,7 +61,8 @@ final class SessionDeleteCommand implements Callable<Integer> {
       for (String id : clientIds) {
         if (dryRun.isSet()) {
           if (admin.sessions().list(virtualHost).anyMatch(each -> each.clientId().equals(id))) {
-            var _ = dryRun.report(format.value(), "delete session " + id + " with its subscriptions");
+            var _ =
+                dryRun.report(format.value(), "delete session " + id + " with its subscriptions");
           } else {
             missing.add(id);
           }

@@ -4,10 +4,8 @@ import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.CleanupPolicy;
-import dev.funes.client.Cut;
 import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
-import dev.funes.client.LogPosition;
 import dev.funes.client.PartitionDescription;
 import dev.funes.client.ReplayRange;
 import dev.funes.client.TopicInfo;
@@ -31,10 +29,9 @@ record CopyStorage(Admin admin, TopicInfo target) {
   /** Returns the codec of the first compressed batch at the start of a range, or the fallback. */
   Compression codec(ReplayRange range, Compression fallback) {
     List<Compression> found = new ArrayList<>();
-        List<TopicPartition> sampled =
+    List<TopicPartition> sampled =
         range.from().offsets().keySet().stream()
-            .filter(each ->
-                offsets(range, each) > 0)
+            .filter(each -> offsets(range, each) > 0)
             .limit(SAMPLED_PARTITIONS_MAX)
             .toList();
     for (TopicPartition each : sampled) {

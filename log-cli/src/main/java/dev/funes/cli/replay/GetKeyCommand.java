@@ -1,6 +1,5 @@
 package dev.funes.cli.replay;
 
-import dev.funes.client.PartitionDescription;
 import dev.funes.cli.common.ArgumentRules;
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
@@ -21,9 +20,9 @@ import dev.funes.client.ErrorCode;
 import dev.funes.client.FunesException;
 import dev.funes.client.KeyQuery;
 import dev.funes.client.LogPosition;
+import dev.funes.client.PartitionDescription;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +134,9 @@ public final class GetKeyCommand implements Callable<Integer> {
       case PositionArgument.AtTime(long millis) -> query.at(new LogPosition.Timestamp(millis));
       case PositionArgument.BeforeEnd(long count) -> query.beforeLast(count);
       case PositionArgument.At given -> {
-        if (admin.describeTopic(topic).partitions().stream().map(PartitionDescription::endOffset).allMatch(end -> end != null && given.offset() > end)) {
+        if (admin.describeTopic(topic).partitions().stream()
+            .map(PartitionDescription::endOffset)
+            .allMatch(end -> end != null && given.offset() > end)) {
           given.requireNotATime(Clock.systemUTC());
         }
         yield query.at(new LogPosition.At(given.offset()));

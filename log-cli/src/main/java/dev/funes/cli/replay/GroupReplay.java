@@ -1,7 +1,5 @@
 package dev.funes.cli.replay;
 
-import dev.funes.client.LogPosition;
-import java.util.HashMap;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Hints;
@@ -15,6 +13,7 @@ import dev.funes.cli.offsets.OffsetChangePrinter;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.Cut;
+import dev.funes.client.LogPosition;
 import dev.funes.client.OffsetCause;
 import dev.funes.client.OffsetTarget;
 import dev.funes.client.ReplayRange;
@@ -23,6 +22,7 @@ import dev.funes.client.ResetTo;
 import dev.funes.client.TopicPartition;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -74,14 +74,21 @@ record GroupReplay(
   /** A reset would move a deleted offset to the start of the log. */
   private void requireRetained() {
     Map<TopicPartition, LogPosition> starts = new HashMap<>();
-    range.from().offsets().keySet().forEach(partition -> starts.put(partition, new LogPosition.Start()));
-    admin.listOffsets(starts).forEach((partition, start) -> {
-      if (range.from().offset(partition) < start.offset()) {
-        throw new CommandFailure(
-            ExitCode.NOT_FOUND,
-            "offset %d of %s was deleted, and the log starts at %d; use a later --from".formatted(range.from().offset(partition), partition, start.offset()));
-      }
-    });
+    range
+        .from()
+        .offsets()
+        .keySet()
+        .forEach(partition -> starts.put(partition, new LogPosition.Start()));
+    admin
+        .listOffsets(starts)
+        .forEach((partition, start) -> {
+          if (range.from().offset(partition) < start.offset()) {
+            throw new CommandFailure(
+                ExitCode.NOT_FOUND,
+                "offset %d of %s was deleted, and the log starts at %d; use a later --from"
+                    .formatted(range.from().offset(partition), partition, start.offset()));
+          }
+        });
   }
 
   private boolean awaitTheEnd(PrintWriter err) {

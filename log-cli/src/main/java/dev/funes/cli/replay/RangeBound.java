@@ -1,10 +1,5 @@
 package dev.funes.cli.replay;
 
-import java.util.Optional;
-import java.util.Set;
-import java.util.HashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.HashMap;
 import dev.funes.cli.common.OptionValues;
 import dev.funes.cli.common.TopicFinder;
 import dev.funes.cli.format.PositionArgument;
@@ -17,15 +12,22 @@ import dev.funes.client.LogPosition;
 import dev.funes.client.ReplayRange;
 import dev.funes.client.TopicPartition;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The value of {@code --from} or {@code --to}: one position for all partitions, a bookmark, or a list of {@code TOPIC/PARTITION=OFFSET}. A time in such a list also selects records by their timestamps.
+ * The value of {@code --from} or {@code --to}: one position for all partitions, a bookmark, or a
+ * list of {@code TOPIC/PARTITION=OFFSET}. A time in such a list also selects records by their
+ * timestamps.
  */
 public record RangeBound(String option, String text, InstantSource clock) {
   private static final String BOOKMARK = "bookmark:";
@@ -54,21 +56,25 @@ public record RangeBound(String option, String text, InstantSource clock) {
   public void check() {
     if (isExplicit()) {
       var _ = parts();
- var _ = listedTime();
- } else if (!isBookmark()) {
+      var _ = listedTime();
+    } else if (!isBookmark()) {
       var _ = place();
     }
   }
 
   private List<CommittedOffset> parts() {
-    return Stream.of(text.split(",", -1)).filter(part -> !part.startsWith("@")).map(part -> OptionValues.parse(option, part, PartitionName::parseCommit))
+    return Stream.of(text.split(",", -1))
+        .filter(part -> !part.startsWith("@"))
+        .map(part -> OptionValues.parse(option, part, PartitionName::parseCommit))
         .toList();
   }
 
   private Optional<Long> listedTime() {
     return Stream.of(text.split(",", -1))
         .filter(part -> part.startsWith("@"))
-        .map(part -> OptionValues.parse(option, part.substring(1), typed -> TimeFormat.parseTimestamp(typed, clock)))
+        .map(part ->
+            OptionValues.parse(
+                option, part.substring(1), typed -> TimeFormat.parseTimestamp(typed, clock)))
         .findFirst();
   }
 
@@ -105,7 +111,8 @@ public record RangeBound(String option, String text, InstantSource clock) {
     if (isExplicit()) {
       return explicit(admin, topics);
     } else if (isBookmark()) {
-      return BookmarkCut.resolve(admin, text.substring(BOOKMARK.length()), cut(admin, topics, new LogPosition.Start()));
+      return BookmarkCut.resolve(
+          admin, text.substring(BOOKMARK.length()), cut(admin, topics, new LogPosition.Start()));
     }
     return switch (place()) {
       case PositionArgument.Start _ -> cut(admin, topics, new LogPosition.Start());
@@ -131,9 +138,12 @@ public record RangeBound(String option, String text, InstantSource clock) {
     return admin.cut(topics, position);
   }
 
-  /** The offset, or the end of a shorter log. A read from a deleted offset must fail, so that stays. */
+  /**
+   * The offset, or the end of a shorter log. A read from a deleted offset must fail, so that stays.
+   */
   private static Cut within(Admin admin, List<String> topics, long offset) {
-    SortedMap<TopicPartition, Long> offsets = new TreeMap<>(cut(admin, topics, new LogPosition.At(offset)).offsets());
+    SortedMap<TopicPartition, Long> offsets =
+        new TreeMap<>(cut(admin, topics, new LogPosition.At(offset)).offsets());
     offsets.replaceAll((_, found) -> Math.min(offset, found));
     return new Cut(offsets);
   }
@@ -153,20 +163,29 @@ public record RangeBound(String option, String text, InstantSource clock) {
     Map<TopicPartition, LogPosition> places = new HashMap<>();
     offsets.forEach((partition, offset) -> places.put(partition, new LogPosition.At(offset)));
     Set<TopicPartition> beyond = new HashSet<>(offsets.keySet());
-    admin.listOffsets(places).forEach((partition, found) -> {
-      if (found.offset() >= offsets.getOrDefault(partition, 0L)) {
-        beyond.remove(partition);
-      }
-    });
-    admin.end(beyond).offsets().forEach((partition, end) -> offsets.merge(partition, end, Math::min));
-    return listedTime().map(millis -> new Cut(offsets, new Cut.Time(millis, offsets))).orElseGet(() -> new Cut(offsets));
+    admin
+        .listOffsets(places)
+        .forEach((partition, found) -> {
+          if (found.offset() >= offsets.getOrDefault(partition, 0L)) {
+            beyond.remove(partition);
+          }
+        });
+    admin
+        .end(beyond)
+        .offsets()
+        .forEach((partition, end) -> offsets.merge(partition, end, Math::min));
+    return listedTime()
+        .map(millis -> new Cut(offsets, new Cut.Time(millis, offsets)))
+        .orElseGet(() -> new Cut(offsets));
   }
 
   /** Formats a cut in the syntax that this class parses. */
   static String print(Cut cut) {
     Cut.Time time = cut.time();
- return (time == null ? "" : "@" + time.millis() + "ms,") + cut.offsets().entrySet().stream().map(entry -> PartitionName.print(entry.getKey()) + "=" + entry.getValue())
-        .collect(Collectors.joining(","));
+    return (time == null ? "" : "@" + time.millis() + "ms,")
+        + cut.offsets().entrySet().stream()
+            .map(entry -> PartitionName.print(entry.getKey()) + "=" + entry.getValue())
+            .collect(Collectors.joining(","));
   }
 
   /** Restricts both cuts to their common partitions, and raises each end to at least its start. */

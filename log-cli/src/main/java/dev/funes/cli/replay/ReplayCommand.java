@@ -77,7 +77,8 @@ public final class ReplayCommand implements Callable<Integer> {
       showDefaultValue = Visibility.NEVER,
       description =
           "Start of the range: start (or earliest), end (or latest), an offset, -N for the"
-              + " last N records, @timestamp, @-1h (one hour ago), bookmark:NAME, or a list of" + " TOPIC/PARTITION=OFFSET separated by commas. A time selects records by their timestamps. Default: start.")
+              + " last N records, @timestamp, @-1h (one hour ago), bookmark:NAME, or a list of"
+              + " TOPIC/PARTITION=OFFSET separated by commas. A time selects records by their timestamps. Default: start.")
   private String from;
 
   @Option(
@@ -293,10 +294,10 @@ public final class ReplayCommand implements Callable<Integer> {
           return ExitCode.OK; // The reader closed the pipe.
         }
         throw e;
- }
- filter.reportOnce(replay.filterCounts(), run.records(), err);
- if (interruption.isRequested()) {
- err.println("interrupted: " + run.summary() + " replayed");
+      }
+      filter.reportOnce(replay.filterCounts(), run.records(), err);
+      if (interruption.isRequested()) {
+        err.println("interrupted: " + run.summary() + " replayed");
         err.println("to resume: " + new ResumeCommandLine(spec).from(run.position()));
         err.flush();
         return InterruptHandler.EXIT_CODE;
@@ -331,14 +332,16 @@ public final class ReplayCommand implements Callable<Integer> {
           InterruptHandler interruption = InterruptHandler.listen(replay::stop)) {
         new ReplayRun(replay, new CopySink(copy), pace, stop, step ? streams.in() : null, err)
             .run(interruption, connection.waiting());
- filter.reportOnce(replay.filterCounts(), copy.copied() + copy.skipped(), err);
- err.println( "%s%d records copied into %s%s; id %s"
+        filter.reportOnce(replay.filterCounts(), copy.copied() + copy.skipped(), err);
+        err.println(
+            "%s%d records copied into %s%s; id %s"
                 .formatted(
                     interruption.isRequested() ? "interrupted: " : "",
                     copy.copied(),
                     into,
                     // With a filter or times, the number of matches in the skipped part is unknown.
-                    !range.isSelective() || rest.from().equals(range.from()) ? ", %d already present"
+                    !range.isSelective() || rest.from().equals(range.from())
+                        ? ", %d already present"
                             .formatted(
                                 copy.skipped() + admin.countRecords(range.from(), rest.from()))
                         : "",

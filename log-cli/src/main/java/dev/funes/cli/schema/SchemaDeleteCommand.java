@@ -1,15 +1,15 @@
 package dev.funes.cli.schema;
 
 import dev.funes.cli.common.CommandFailure;
-import dev.funes.client.SubjectVersion;
-import dev.funes.cli.common.DryRunOption;
-import dev.funes.client.SchemaAdmin;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Terminal;
 import dev.funes.client.Admin;
+import dev.funes.client.SchemaAdmin;
+import dev.funes.client.SubjectVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -40,7 +40,7 @@ final class SchemaDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
   @Mixin private FormatOption format;
- @Mixin private DryRunOption dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "SUBJECT", description = "The subject.")
   private String subject;
@@ -68,7 +68,9 @@ final class SchemaDeleteCommand implements Callable<Integer> {
     Integer number = version == null ? null : SchemaCommand.version("VERSION", version);
     String verb = permanent ? "permanently delete" : "soft-delete";
     if (dryRun.isSet()) {
-      return dryRun.report(format.value(), "%s versions %s of subject %s".formatted(verb, selected(number), subject));
+      return dryRun.report(
+          format.value(),
+          "%s versions %s of subject %s".formatted(verb, selected(number), subject));
     }
     if (!yes) {
       DeletionPrompt.confirm(
@@ -117,9 +119,16 @@ final class SchemaDeleteCommand implements Callable<Integer> {
               .map(SubjectVersion::version)
               .toList();
       List<Integer> selected =
-          all.stream().filter(each -> number == null || each.equals(number == SchemaAdmin.LATEST ? all.getLast() : number)).toList();
+          all.stream()
+              .filter(each ->
+                  number == null
+                      || each.equals(number == SchemaAdmin.LATEST ? all.getLast() : number))
+              .toList();
       if (selected.isEmpty()) {
-        throw new CommandFailure(ExitCode.NOT_FOUND, "subject '%s' has no such version that is %ssoft-deleted".formatted(Terminal.printable(subject), permanent ? "" : "not "));
+        throw new CommandFailure(
+            ExitCode.NOT_FOUND,
+            "subject '%s' has no such version that is %ssoft-deleted"
+                .formatted(Terminal.printable(subject), permanent ? "" : "not "));
       }
       return selected;
     }

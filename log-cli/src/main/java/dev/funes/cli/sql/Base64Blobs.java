@@ -1,13 +1,18 @@
 package dev.funes.cli.sql;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-/** Builds the SQL that turns the bytes within a value into base64, as {@code funes produce} reads them. */
+
+/**
+ * Builds the SQL that turns the bytes within a value into base64, as {@code funes produce} reads
+ * them.
+ */
 final class Base64Blobs {
-  private static final Pattern TOKEN = Pattern.compile("\"(?:[^\"]|\"\")*+\"|'[^']*+'|\\w++|.", Pattern.DOTALL);
+  private static final Pattern TOKEN =
+      Pattern.compile("\"(?:[^\"]|\"\")*+\"|'[^']*+'|\\w++|.", Pattern.DOTALL);
 
   private Base64Blobs() {}
 
@@ -20,17 +25,20 @@ final class Base64Blobs {
     } else if (type.endsWith("]")) {
       return items(value, type.substring(0, type.lastIndexOf('[')));
     } else if (type.startsWith("MAP(")) {
-      return "map(map_keys(%s), %s)".formatted(value, items("map_values(" + value + ")", members(type).getLast()));
+      return "map(map_keys(%s), %s)"
+          .formatted(value, items("map_values(" + value + ")", members(type).getLast()));
     } else if (!type.startsWith("STRUCT(")) {
       return value;
     }
-    StringJoiner fields = new StringJoiner(", ", "CASE WHEN " + value + " IS NOT NULL THEN struct_pack(", ") END");
+    StringJoiner fields =
+        new StringJoiner(", ", "CASE WHEN " + value + " IS NOT NULL THEN struct_pack(", ") END");
     for (String member : members(type)) {
       String name = TOKEN.matcher(member).results().findFirst().orElseThrow().group();
       if (name.length() == member.length()) {
         return value; // Its fields have no names.
       }
-      fields.add(name + " := " + of("(" + value + ")." + name, member.substring(name.length()).strip()));
+      fields.add(
+          name + " := " + of("(" + value + ")." + name, member.substring(name.length()).strip()));
     }
     return fields.toString();
   }

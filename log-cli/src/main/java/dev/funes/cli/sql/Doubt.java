@@ -1,8 +1,9 @@
 package dev.funes.cli.sql;
 
-import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
+
 /**
  * A reason why the result of a query may be wrong.
  *
@@ -13,7 +14,11 @@ record Doubt(String problem, String remedy) {
   /** Takes the place of a record that shows the problem, or an empty text. */
   CommandFailure failure(String example) {
     String place = example.isEmpty() ? "" : ", such as at " + example;
-    return new CommandFailure(ExitCode.FAILED, Terminal.printable("%s%s; %saccept this with --lenient".formatted(problem, place, remedy.isEmpty() ? "" : remedy + ", or ")));
+    return new CommandFailure(
+        ExitCode.FAILED,
+        Terminal.printable(
+            "%s%s; %saccept this with --lenient"
+                .formatted(problem, place, remedy.isEmpty() ? "" : remedy + ", or ")));
   }
 
   String warning() {

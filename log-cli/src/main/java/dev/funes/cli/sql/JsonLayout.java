@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class JsonLayout {
   private static final SqlType NULL = new SqlType.Scalar("\"NULL\"");
   private static final String REST = "#other";
- private static final String UNREADABLE = "include NaN or others that SQL cannot read";
+  private static final String UNREADABLE = "include NaN or others that SQL cannot read";
 
   /**
    * @param isNamed whether the query has every name of the path
@@ -34,7 +34,7 @@ final class JsonLayout {
   private final boolean usesDoubles;
   private final String topic;
   private final Set<Doubt> doubts = new LinkedHashSet<>();
- private final Set<String> notes = new LinkedHashSet<>();
+  private final Set<String> notes = new LinkedHashSet<>();
   private final Map<String, TextOrder> orders = new TreeMap<>();
   private final Set<String> collisions = new TreeSet<>();
   private final SqlType type;
@@ -82,8 +82,7 @@ final class JsonLayout {
 
   private SqlType typeOf(JsonShape shape, Place place) {
     Set<Kind> kinds = shape.kinds();
-    doubtIf(
-        shape.hasUnreadable(), place, UNREADABLE, "read them with value->>'NAME'");
+    doubtIf(shape.hasUnreadable(), place, UNREADABLE, "read them with value->>'NAME'");
     if (shape.isTooDeep()
         || kinds.size() > 1
         || (kinds.contains(Kind.STRUCT) && (shape.omitsFields() || hasCollision(shape)))) {
@@ -112,13 +111,18 @@ final class JsonLayout {
       return struct(shape, place);
     }
     if (kinds.contains(Kind.SCALAR) && uses.isOperand(place.name())) {
-      doubtIf(query.needs().reliesOn(place.name()), place, "include objects or arrays", "compare them as JSON text with %s::varchar".formatted(place.path()));
+      doubtIf(
+          query.needs().reliesOn(place.name()),
+          place,
+          "include objects or arrays",
+          "compare them as JSON text with %s::varchar".formatted(place.path()));
       return scalar(shape.scalars(), "VARCHAR", place);
     }
     doubtIf(
         shape.anywhere(JsonShape::hasUnreadable),
         place,
-        UNREADABLE, "read them with value->>'NAME'");
+        UNREADABLE,
+        "read them with value->>'NAME'");
     doubtNumbers(shape.anywhere(each -> each.scalars().hasNumber() || each.isTooDeep()), place);
     return new SqlType.Json();
   }
@@ -129,7 +133,8 @@ final class JsonLayout {
     doubtIf(
         scalars.hasNanos() && !isText && !sql.equals("TIMESTAMP_NS"),
         place,
-        "have no common type with nanoseconds, so they have microseconds", "");
+        "have no common type with nanoseconds, so they have microseconds",
+        "");
     hasNanos |= scalars.hasNanos();
     if (query.mentions(place.name())) {
       TextOrder order = isText ? scalars.order() : TextOrder.NOT_TEXT;
@@ -139,7 +144,10 @@ final class JsonLayout {
     boolean isDouble =
         usesDoubles && !isText && query.mentions(place.name()) && scalars.looksFloating();
     doubtIf(
-        isDouble, place, "need more than 38 digits for exact arithmetic", "round them with %s::double".formatted(place.path()));
+        isDouble,
+        place,
+        "need more than 38 digits for exact arithmetic",
+        "round them with %s::double".formatted(place.path()));
     return new SqlType.Scalar(isDouble ? "DOUBLE" : sql);
   }
 
@@ -160,10 +168,15 @@ final class JsonLayout {
       if (!visited.add(SqlText.folded(key))) {
         collisions.add(SqlText.folded(key));
         doubtIf(
-            !query.uses().spellingsOf(key).isEmpty() && query.uses().spellingsOf(key).stream().noneMatch(keys::contains),
-            place, "have keys that differ only in case, like " + key, "spell the key as the values do");
+            !query.uses().spellingsOf(key).isEmpty()
+                && query.uses().spellingsOf(key).stream().noneMatch(keys::contains),
+            place,
+            "have keys that differ only in case, like " + key,
+            "spell the key as the values do");
         if (!query.uses().spells(key)) {
-          notes.add("the values of %s in %s have keys that differ only in case, so %s is the field %s".formatted(place.path(), topic, key, names.get(key)));
+          notes.add(
+              "the values of %s in %s have keys that differ only in case, so %s is the field %s"
+                  .formatted(place.path(), topic, key, names.get(key)));
         }
       }
     }
@@ -193,7 +206,8 @@ final class JsonLayout {
             && Stream.of("->>", "SINGLE_ARROW", "json_extract", "json_extract_string")
                 .anyMatch(query::mentions),
         place,
-        "are partly in the field #other", "apply ->> to the column value instead");
+        "are partly in the field #other",
+        "apply ->> to the column value instead");
     return new SqlType.Struct(
         fields,
         hasRest ? new SqlType.Field(unique(REST, taken, original), new SqlType.Json()) : null);
@@ -216,12 +230,17 @@ final class JsonLayout {
 
   private void doubtNumbers(boolean hasNumbers, Place place) {
     doubtIf(
-        hasNumbers && place.isNamed() && query.needs().reliesOn(place.name()), place, "have no common type, so their numbers would compare as text", "write cast(%s as double), or try_cast to leave out what is no number".formatted(place.path()));
+        hasNumbers && place.isNamed() && query.needs().reliesOn(place.name()),
+        place,
+        "have no common type, so their numbers would compare as text",
+        "write cast(%s as double), or try_cast to leave out what is no number"
+            .formatted(place.path()));
   }
 
   private void doubtIf(boolean condition, Place place, String problem, String remedy) {
     if (condition && !query.isDescription()) {
-      doubts.add(new Doubt("the values of %s in %s %s".formatted(place.path(), topic, problem), remedy));
+      doubts.add(
+          new Doubt("the values of %s in %s %s".formatted(place.path(), topic, problem), remedy));
     }
   }
 }

@@ -34,7 +34,7 @@ final class ParsedQuery {
   private final String parsedText;
   private final boolean hasOpenPivot;
   private final FieldUses uses;
- private final TypeNeeds needs;
+  private final TypeNeeds needs;
   private final long selects;
 
   ParsedQuery(Database database, String sql) throws SQLException {
@@ -57,7 +57,7 @@ final class ParsedQuery {
     visit(tree, Set.of());
     usesAllFields |= columns.stream().anyMatch(wholeValues::contains);
     uses = new FieldUses(tree);
- needs = new TypeNeeds(tree);
+    needs = new TypeNeeds(tree);
     List<JsonNode> nodes = Syntax.nodes(tree);
     nodes.forEach(node -> aliases.add(SqlText.folded(Syntax.alias(node))));
     selects = nodes.stream().filter(node -> node.has("select_list")).count();

@@ -1,8 +1,5 @@
 package dev.funes.cli.sql;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.HashSet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -16,12 +13,15 @@ import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Resolution;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class PartChunk {
   private final List<@Nullable EncodedPart> parts = new ArrayList<>();
   private final Map<Integer, ConvertedValue> decoded = new HashMap<>();
   private final NavigableMap<Integer, String> problems = new TreeMap<>();
- private final Set<Integer> notJson = new HashSet<>();
+  private final Set<Integer> notJson = new HashSet<>();
 
   PartChunk(TopicSource topic, PartSource source, List<ConsumedRecord> records) {
     this.source = source;
@@ -153,7 +153,7 @@ final class PartChunk {
     trees.forEach((row, tree) -> {
       if (!column.holds(tree)) {
         notJson.add(row);
- problems.put(row, "the value is not a JSON object, unlike others");
+        problems.put(row, "the value is not a JSON object, unlike others");
       }
     });
     trees.keySet().removeAll(problems.keySet());

@@ -1,17 +1,17 @@
 package dev.funes.cli.sql;
 
-import java.util.List;
-import dev.funes.cli.common.CommandFailure;
-import java.util.HashMap;
-import dev.funes.cli.common.ExitCode;
 import static java.util.Objects.requireNonNull;
+
+import dev.funes.cli.common.CommandFailure;
+import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.Cut;
 import dev.funes.client.LogPosition;
 import dev.funes.client.ReplayRange;
 import dev.funes.client.TopicPartition;
-import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -22,7 +22,6 @@ final class QueryCut {
   private static final int ATTEMPTS_MAX = 10;
   private static final Duration PAUSE = Duration.ofMillis(100);
 
-  
   private QueryCut() {}
 
   /**
@@ -30,7 +29,11 @@ final class QueryCut {
    *
    * @param current the topics whose ranges end at the current stable offsets
    */
-  static Map<String, ReplayRange> find(Supplier<Map<String, ReplayRange>> ranges, List<String> current, Admin committed, Admin uncommitted) {
+  static Map<String, ReplayRange> find(
+      Supplier<Map<String, ReplayRange>> ranges,
+      List<String> current,
+      Admin committed,
+      Admin uncommitted) {
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       Map<String, ReplayRange> found = ranges.get();
       Map<TopicPartition, Long> ends = new HashMap<>();
@@ -75,5 +78,4 @@ final class QueryCut {
         .mapToLong(each -> Math.max(0, each.getValue() - from.offset(each.getKey())))
         .sum();
   }
-
 }

@@ -1,32 +1,35 @@
 package dev.funes.cli.sql;
 
-import dev.funes.cli.common.FilterOptions;
-import java.util.List;
-import dev.funes.cli.common.Terminal;
-import java.time.Clock;
-import dev.funes.client.ReplayRange;
-import dev.funes.cli.replay.RangeBound;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
+import dev.funes.cli.common.FilterOptions;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.replay.RangeBound;
 import dev.funes.client.Admin;
+import dev.funes.client.ReplayRange;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.time.Instant;
+import java.util.List;
 import java.util.Map;
-import java.time.ZoneOffset;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Help.Visibility;
+
 /** The options of {@code funes sql} that choose the records to read. */
 final class QueryRanges {
   @Option(
-      names = "--from", showDefaultValue = Visibility.NEVER,
+      names = "--from",
+      showDefaultValue = Visibility.NEVER,
       paramLabel = "WHERE",
       description = "Start of the range, as in 'funes replay'. Default: start.")
   private String from = "start";
 
   @Option(
-      names = "--to", showDefaultValue = Visibility.NEVER,
+      names = "--to",
+      showDefaultValue = Visibility.NEVER,
       paramLabel = "WHERE",
       description = "End of the range (exclusive). Default: the end when the query starts.")
   private String to = "end";
@@ -36,7 +39,8 @@ final class QueryRanges {
   @Option(
       names = "--table",
       paramLabel = "TOPIC",
-      description = "In a query of several topics, apply --from, --to, --filter and --key to this one. May be repeated.")
+      description =
+          "In a query of several topics, apply --from, --to, --filter and --key to this one. May be repeated.")
   private List<String> tables = new ArrayList<>();
 
   private final Clock now = Clock.fixed(Instant.now(), ZoneOffset.UTC);
@@ -63,11 +67,14 @@ final class QueryRanges {
     List<String> whole = topics.stream().filter(topic -> !limited.contains(topic)).toList();
     Map<String, ReplayRange> ranges = new HashMap<>();
     if (!limited.isEmpty()) {
-      ReplayRange range = begin().until(end(), admin, limited).withFilter(filter.expression(admin, limited));
+      ReplayRange range =
+          begin().until(end(), admin, limited).withFilter(filter.expression(admin, limited));
       limited.forEach(topic -> ranges.put(topic, range));
     }
     if (!whole.isEmpty()) {
-      ReplayRange range = new RangeBound("--from", "start", now).until(new RangeBound("--to", "end", now), admin, whole);
+      ReplayRange range =
+          new RangeBound("--from", "start", now)
+              .until(new RangeBound("--to", "end", now), admin, whole);
       whole.forEach(topic -> ranges.put(topic, range));
     }
     return ranges;
@@ -77,15 +84,21 @@ final class QueryRanges {
   private List<String> limited(List<String> topics) {
     for (String table : tables) {
       if (!topics.contains(table)) {
-        throw new CommandFailure(ExitCode.USAGE, "--table: the query does not read topic '%s'".formatted(Terminal.printable(table)));
+        throw new CommandFailure(
+            ExitCode.USAGE,
+            "--table: the query does not read topic '%s'".formatted(Terminal.printable(table)));
       }
     }
     boolean namesNoTopic =
-        !(begin().isStart() || begin().isExplicit()) || !(end().isEnd() || end().isExplicit()) || !filter.expression().isEmpty();
+        !(begin().isStart() || begin().isExplicit())
+            || !(end().isEnd() || end().isExplicit())
+            || !filter.expression().isEmpty();
     if (tables.isEmpty() && topics.size() > 1 && namesNoTopic) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          Terminal.printable("the query reads %s; say with --table TOPIC which of them --from, --to, --filter and --key apply to".formatted(String.join(" and ", topics))));
+          Terminal.printable(
+              "the query reads %s; say with --table TOPIC which of them --from, --to, --filter and --key apply to"
+                  .formatted(String.join(" and ", topics))));
     }
     return tables.isEmpty() ? topics : tables.stream().distinct().toList();
   }

@@ -1,17 +1,17 @@
 package dev.funes.cli.sql;
 
-import dev.funes.client.FilterCounts;
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.Terminal;
+import dev.funes.client.FilterCounts;
 import java.io.PrintWriter;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Runs a query with the types of each topic's first values. If these do not suffice, it learns the
@@ -20,7 +20,9 @@ import java.util.Map;
 final class QueryRun implements AutoCloseable {
   private static final int WARNINGS_MAX = 20;
   private static final Doubt TEXT_COMPARISON =
-      new Doubt("this query compares some times or durations as text", "cast them with ::timestamptz or ::interval");
+      new Doubt(
+          "this query compares some times or durations as text",
+          "cast them with ::timestamptz or ::interval");
 
   /** Writes the rows of a table expression to a file, replacing that of an earlier attempt. */
   interface Attempt {
@@ -152,7 +154,9 @@ final class QueryRun implements AutoCloseable {
       lines.add(TEXT_COMPARISON.warning());
     }
     tables.values().forEach(table -> table.doubts().forEach(doubt -> lines.add(doubt.warning())));
-    layouts().forEach(layout -> layout.notes().forEach(note -> lines.add("note: " + Terminal.printable(note))));
+    layouts()
+        .forEach(layout ->
+            layout.notes().forEach(note -> lines.add("note: " + Terminal.printable(note))));
     lines.stream().limit(WARNINGS_MAX).forEach(err::println);
     if (lines.size() > WARNINGS_MAX) {
       err.println("further warnings and notes are omitted");
@@ -160,12 +164,17 @@ final class QueryRun implements AutoCloseable {
   }
 
   FilterCounts filterCounts() {
-    return longestScans().map(TopicScan::filterCounts).reduce(FilterCounts.NONE, FilterCounts::plus);
+    return longestScans()
+        .map(TopicScan::filterCounts)
+        .reduce(FilterCounts.NONE, FilterCounts::plus);
   }
 
   /** The records that have passed a filter. */
   long recordsRead() {
-    return longestScans().filter(scan -> scan.filterCounts().records() > 0).mapToLong(TopicScan::records).sum();
+    return longestScans()
+        .filter(scan -> scan.filterCounts().records() > 0)
+        .mapToLong(TopicScan::records)
+        .sum();
   }
 
   private Stream<TopicScan> longestScans() {

@@ -1,9 +1,9 @@
 package dev.funes.cli.sql;
 
-import dev.funes.cli.common.SubjectTypes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.funes.cli.common.SubjectTypes;
 import dev.funes.client.ConvertedValue;
 import dev.funes.client.SchemaAdmin;
 import dev.funes.record.EncodedPart;

@@ -1,6 +1,5 @@
 package dev.funes.cli.sql;
 
-import dev.funes.cli.common.Terminal;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;

@@ -1,20 +1,16 @@
 package dev.funes.cli.sql;
 
-import java.util.Locale;
-import dev.funes.cli.common.Terminal;
-import java.util.Map;
-import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import dev.funes.cli.common.CheckedOutput;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
 import dev.funes.cli.common.ExitCode;
-import dev.funes.cli.common.FilterOptions;
 import dev.funes.cli.common.Invocation;
 import dev.funes.cli.common.SizeConverter;
 import dev.funes.cli.common.StandardStreams;
-import dev.funes.cli.replay.RangeBound;
+import dev.funes.cli.common.Terminal;
 import dev.funes.client.Admin;
 import dev.funes.client.ClientConfig;
 import dev.funes.client.Isolation;
@@ -27,10 +23,9 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -74,7 +69,8 @@ public final class SqlCommand implements Callable<Integer> {
 
   @Option(
       names = "--lenient",
-      description = "Warn instead of failing if the result may be wrong. A value that cannot be read is then NULL.")
+      description =
+          "Warn instead of failing if the result may be wrong. A value that cannot be read is then NULL.")
   private boolean isLenient;
 
   @Option(
@@ -86,7 +82,8 @@ public final class SqlCommand implements Callable<Integer> {
   @Option(
       names = "--output",
       paramLabel = "FILE",
-      description = "Create or replace this .parquet, .csv, .json or .jsonl file instead of printing the result.")
+      description =
+          "Create or replace this .parquet, .csv, .json or .jsonl file instead of printing the result.")
   private @Nullable Path output;
 
   @Option(
@@ -131,7 +128,13 @@ public final class SqlCommand implements Callable<Integer> {
       List<String> topics = query.topics();
       Map<String, ReplayRange> found = resolve(admin, topics);
       for (String topic : topics) {
-        run.add(TopicSource.of(topic, requireNonNull(found.get(topic)), query, admin, part -> Replay.open(config, part, connection.waiting())));
+        run.add(
+            TopicSource.of(
+                topic,
+                requireNonNull(found.get(topic)),
+                query,
+                admin,
+                part -> Replay.open(config, part, connection.waiting())));
       }
       deliver(run, result, monitor);
       return ExitCode.OK;
@@ -145,7 +148,10 @@ public final class SqlCommand implements Callable<Integer> {
     if (current.isEmpty() || isLenient) {
       return ranges.resolve(admin, topics);
     }
-    try (Admin uncommitted = Admin.open(connection.config().isolation(Isolation.READ_UNCOMMITTED).build(), connection.waiting())) {
+    try (Admin uncommitted =
+        Admin.open(
+            connection.config().isolation(Isolation.READ_UNCOMMITTED).build(),
+            connection.waiting())) {
       return QueryCut.find(() -> ranges.resolve(admin, topics), current, admin, uncommitted);
     }
   }
@@ -161,10 +167,13 @@ public final class SqlCommand implements Callable<Integer> {
           case ".parquet" -> null;
           case ".csv" -> ResultFormat.CSV;
           case ".json", ".jsonl", ".ndjson" -> ResultFormat.JSON;
-          default -> throw new CommandFailure(ExitCode.USAGE, "--output must name a .parquet, .csv, .json or .jsonl file");
+          default ->
+              throw new CommandFailure(
+                  ExitCode.USAGE, "--output must name a .parquet, .csv, .json or .jsonl file");
         };
     if (format != null && format != named) {
-      throw new CommandFailure(ExitCode.USAGE, "--format %s does not fit the name of --output".formatted(format));
+      throw new CommandFailure(
+          ExitCode.USAGE, "--format %s does not fit the name of --output".formatted(format));
     }
     return named;
   }
@@ -174,7 +183,9 @@ public final class SqlCommand implements Callable<Integer> {
       throw new CommandFailure(ExitCode.USAGE, "--memory must be at least 64MiB");
     }
     if ((resultFormat() != null || isExact) && isForSpark) {
-      throw new CommandFailure(ExitCode.USAGE, "--spark needs a .parquet file as --output, and cannot be used with --exact");
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--spark needs a .parquet file as --output, and cannot be used with --exact");
     }
   }
 
@@ -199,9 +210,13 @@ public final class SqlCommand implements Callable<Integer> {
     }
   }
 
-  private void deliver(QueryRun run, ResultFile result, QueryMonitor monitor) throws SQLException, IOException {
+  private void deliver(QueryRun run, ResultFile result, QueryMonitor monitor)
+      throws SQLException, IOException {
     ResultFormat printed = resultFormat();
-    run.execute(printed == null ? table -> result.writeParquet(table, isForSpark) : table -> result.writeRows(table, printed));
+    run.execute(
+        printed == null
+            ? table -> result.writeParquet(table, isForSpark)
+            : table -> result.writeRows(table, printed));
     if (!isLenient) {
       run.requireRight();
     }
@@ -210,7 +225,9 @@ public final class SqlCommand implements Callable<Integer> {
       result.moveTo(requireNonNull(output));
       warnAboutTypes(run, result.columns());
     } else if (output != null) {
-      result.printTo(output, out -> new ResultPrinter(result, out, isExact, /* isTerminal= */ false).print(printed));
+      result.printTo(
+          output,
+          out -> new ResultPrinter(result, out, isExact, /* isTerminal= */ false).print(printed));
     } else {
       print(result, printed);
     }
@@ -221,7 +238,12 @@ public final class SqlCommand implements Callable<Integer> {
 
   private void print(ResultFile result, ResultFormat printed) throws IOException {
     try {
-      new ResultPrinter(result, new BufferedWriter(new OutputStreamWriter(streams.out(), UTF_8)), isExact, Terminal.onStandardOutput()).print(printed);
+      new ResultPrinter(
+              result,
+              new BufferedWriter(new OutputStreamWriter(streams.out(), UTF_8)),
+              isExact,
+              Terminal.onStandardOutput())
+          .print(printed);
     } catch (IOException e) {
       if (!CheckedOutput.isClosedPipe(e)) {
         throw e;

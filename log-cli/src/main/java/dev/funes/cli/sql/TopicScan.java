@@ -1,9 +1,9 @@
 package dev.funes.cli.sql;
 
-import dev.funes.client.FilterCounts;
 import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.client.ConsumedRecord;
+import dev.funes.client.FilterCounts;
 import dev.funes.client.OffsetOutOfRangeException;
 import dev.funes.client.Replay;
 import dev.funes.record.Header;
@@ -23,7 +23,7 @@ final class TopicScan implements AutoCloseable {
   private final TopicSource source;
   private final QueryMonitor monitor;
   private final Replay replay;
- private long records;
+  private long records;
   private final QueryMonitor.Registration cancellation;
   private final List<ConsumedRecord> chunk = new ArrayList<>();
   private final Map<SchemaHeader, PartChunk> parts = new EnumMap<>(SchemaHeader.class);
@@ -49,7 +49,7 @@ final class TopicScan implements AutoCloseable {
       bytes += size(chunk.getLast().record());
     }
     records += chunk.size();
- monitor.throwIfCancelled(); // A stopped replay looks like a complete one.
+    monitor.throwIfCancelled(); // A stopped replay looks like a complete one.
     monitor.count(
         source.topic() + " " + source.percentAt(replay.position()) + "%", chunk.size(), bytes);
     return chunk;
@@ -92,11 +92,10 @@ final class TopicScan implements AutoCloseable {
   void countProblems() {
     parts.forEach((which, part) -> {
       var found = part.problems();
- var first = found.firstEntry();
+      var first = found.firstEntry();
       if (first != null) {
         ConsumedRecord record = chunk.get(first.getKey());
-        String example =
-            place(record) + ": " + first.getValue();
+        String example = place(record) + ": " + first.getValue();
         problems.merge(
             which,
             new Problems(found.size(), example),

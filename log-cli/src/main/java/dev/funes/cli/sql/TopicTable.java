@@ -1,7 +1,5 @@
 package dev.funes.cli.sql;
 
-import java.util.TreeMap;
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.funes.cli.format.SizeFormat;
@@ -15,6 +13,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
@@ -267,7 +267,9 @@ final class TopicTable
     }
   }
 
-  /** Returns each problem of the values once, even if the query has read the topic several times. */
+  /**
+   * Returns each problem of the values once, even if the query has read the topic several times.
+   */
   List<Doubt> doubts() {
     List<Doubt> doubts = new ArrayList<>();
     for (PartSource part : List.of(source.values(), source.keys())) {
@@ -279,7 +281,12 @@ final class TopicTable
               doubts.add(
                   new Doubt(
                       "%s %s%s of %s cannot be decoded, such as %s"
-                          .formatted(SizeFormat.count(found.count()), isKey ? "key" : "value", found.count() == 1 ? "" : "s", source.topic(), found.first()),
+                          .formatted(
+                              SizeFormat.count(found.count()),
+                              isKey ? "key" : "value",
+                              found.count() == 1 ? "" : "s",
+                              source.topic(),
+                              found.first()),
                       isKey ? "" : "leave them out with 'where json is not null'")));
       part.schemas().problems().forEach(problem -> doubts.add(new Doubt(problem, "")));
     }
@@ -287,7 +294,10 @@ final class TopicTable
     return doubts;
   }
 
-  /** Reads the topic again for the first record with which a layout has this doubt. Empty if none has. */
+  /**
+   * Reads the topic again for the first record with which a layout has this doubt. Empty if none
+   * has.
+   */
   String example(Doubt doubt) {
     for (PartSource part : source.typedParts()) {
       if (!part.column().layout().doubts().contains(doubt)) {

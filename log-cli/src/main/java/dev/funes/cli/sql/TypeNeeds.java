@@ -1,16 +1,18 @@
 package dev.funes.cli.sql;
 
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.IdentityHashMap;
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.HashSet;
+import java.util.stream.IntStream;
+
 /**
- * Finds the fields whose type a query relies on, because it compares them, sorts by them or computes
- * with them. It goes by names, and counts every use that it does not know to be harmless. Immutable.
+ * Finds the fields whose type a query relies on, because it compares them, sorts by them or
+ * computes with them. It goes by names, and counts every use that it does not know to be harmless.
+ * Immutable.
  */
 final class TypeNeeds {
   private static final Pattern TAKES_ANY_TYPE =
@@ -44,18 +46,23 @@ final class TypeNeeds {
         || Syntax.isExtraction(node)
         || Syntax.function(node).equals("unnest")
         || TAKES_ANY_TYPE.matcher(Syntax.function(node)).matches()
-        || (node.path("type").asText().matches("COMPARE_(NOT)?EQUAL") && operands.stream().anyMatch(Syntax::isString));
+        || (node.path("type").asText().matches("COMPARE_(NOT)?EQUAL")
+            && operands.stream().anyMatch(Syntax::isString));
   }
 
   private static boolean sortsBy(JsonNode query, int number, JsonNode column) {
-    return query.path("modifiers").valueStream()
+    return query
+        .path("modifiers")
+        .valueStream()
         .flatMap(modifier -> modifier.path("orders").valueStream())
         .map(term -> term.path("expression"))
         .anyMatch(term ->
             Syntax.is(term, "STAR")
                 || term.at("/literal/text").asInt() == number
                 || (!Syntax.alias(column).isEmpty()
-                    && Syntax.nodes(term).stream().anyMatch(part -> name(part).equals(SqlText.folded(Syntax.alias(column))))));
+                    && Syntax.nodes(term).stream()
+                        .anyMatch(
+                            part -> name(part).equals(SqlText.folded(Syntax.alias(column))))));
   }
 
   private static String name(JsonNode node) {

@@ -222,7 +222,8 @@ final class TopicAlterCommand implements Callable<Integer> {
       Admin admin, TopicSettings changes, CleanupSettings cleanup) {
     LocalRetention local = localRetention.given();
     return allows(admin, ProposedChange.alterTopic(name, changes, cleanup, local))
-        ? admin.alterTopic(name, changes, cleanup, schema(), local, deduplication.given(), dataLoss.isAllowed())
+        ? admin.alterTopic(
+            name, changes, cleanup, schema(), local, deduplication.given(), dataLoss.isAllowed())
         : null;
   }
 

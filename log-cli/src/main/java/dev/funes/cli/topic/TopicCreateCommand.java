@@ -107,7 +107,8 @@ final class TopicCreateCommand implements Callable<Integer> {
       }
       if (schema.subject() != null && !schema.subject().equals(topic.schema().subject())) {
         throw differs("this schema", "--schema SUBJECT");
-      } else if (once.millis() != null && !Objects.equals(once.millis(), topic.deduplication().millis())) {
+      } else if (once.millis() != null
+          && !Objects.equals(once.millis(), topic.deduplication().millis())) {
         throw differs("this deduplication window", "--deduplicate DURATION");
       } else if (compaction.compact() && !TopicSummary.isCompacted(topic)) {
         throw differs("compaction", "--compact");
@@ -118,7 +119,10 @@ final class TopicCreateCommand implements Callable<Integer> {
   }
 
   private CommandFailure differs(String setting, String option) {
-    return new CommandFailure(ExitCode.CONFLICT, "topic %s exists without %s; run 'funes topic alter %s %s'".formatted(name, setting, name, option));
+    return new CommandFailure(
+        ExitCode.CONFLICT,
+        "topic %s exists without %s; run 'funes topic alter %s %s'"
+            .formatted(name, setting, name, option));
   }
 
   private void print(TopicInfo topic, String done) {

@@ -125,10 +125,10 @@ class JsonRoundTripTest {
         "{\"partition\":\"0\"}|\"partition\" must be an integer",
         "{\"timestamp\":1.5}|\"timestamp\" must be an integer",
         "{\"timestamp\":1.5}|\"timestamp\" must be",
-        "{\"headers\":{}}|\"headers\" must be an array",
+        "{\"headers\":1}|\"headers\" must be an array",
         "{\"headers\":[1]}|a header must be an object",
         "{\"headers\":[{\"value\":\"v\"}]}|a header must be an object with a name",
-        "[]|expected a JSON object",
+        "[1]|expected a JSON object",
         "hello|invalid JSON",
         "{\"value\":\"x\"|invalid JSON",
       })

@@ -21,8 +21,9 @@ class ApplyOptionsTest {
   }
 
   @Test
-  void elsewhereItIsDoneUnlessAskedNotTo() {
-    assertThat(ApplyOptions.isDryRun(false, false, false)).isFalse();
+  void elsewhereOneOfTheOptionsIsRequired() {
+    assertThatThrownBy(() -> ApplyOptions.isDryRun(false, false, false))
+        .hasMessageContaining("requires --yes");
     assertThat(ApplyOptions.isDryRun(false, true, false)).isFalse();
     assertThat(ApplyOptions.isDryRun(true, false, false)).isTrue();
   }

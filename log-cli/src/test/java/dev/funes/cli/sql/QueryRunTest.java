@@ -1,6 +1,5 @@
 package dev.funes.cli.sql;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,9 +82,12 @@ class QueryRunTest {
       var ends = List.of(committed.cutBefore(whole, 1), whole).iterator();
 
       assertThat(
-              QueryCut.find(() -> Map.of("t", ReplayRange.between(start, ends.next())), List.of("t"), committed, uncommitted))
-          .isEqualTo(
-              Map.of("t", ReplayRange.between(start, whole)));
+              QueryCut.find(
+                  () -> Map.of("t", ReplayRange.between(start, ends.next())),
+                  List.of("t"),
+                  committed,
+                  uncommitted))
+          .isEqualTo(Map.of("t", ReplayRange.between(start, whole)));
     }
   }
 }

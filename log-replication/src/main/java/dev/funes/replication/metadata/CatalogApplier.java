@@ -187,6 +187,7 @@ final class CatalogApplier {
             kind == CatalogKind.TOPIC_CLAIM
                 || kind == CatalogKind.TOPIC_LOCK
                 || kind == CatalogKind.PROMOTION
+                || kind == CatalogKind.COPY_PROGRESS
                 || kind == CatalogKind.QUEUE_RESTORE);
   }
 

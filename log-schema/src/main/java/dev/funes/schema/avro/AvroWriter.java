@@ -1,20 +1,20 @@
 package dev.funes.schema.avro;
 
-import dev.funes.schema.TimeText;
-import java.time.DateTimeException;
-import com.fasterxml.jackson.databind.node.LongNode;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.LimitException;
 import dev.funes.schema.SafeText;
+import dev.funes.schema.TimeText;
 import dev.funes.schema.common.ByteOutput;
 import dev.funes.schema.common.JsonInput;
 import dev.funes.schema.common.WorkBudget;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -64,7 +64,8 @@ final class AvroWriter {
         search.write(type, value, 0);
         Optional.ofNullable(search.ambiguity).ifPresent(ambiguities);
       } catch (LimitException _) {
-        ambiguities.accept("it has too many unions to check that each fits only one type; name the types, as in {\"string\": ...}");
+        ambiguities.accept(
+            "it has too many unions to check that each fits only one type; name the types, as in {\"string\": ...}");
       }
     }
     return writer.out.toByteArray();
@@ -125,7 +126,8 @@ final class AvroWriter {
     try {
       return LongNode.valueOf(TimeText.units(AvroTypes.ofScalar(type), value.asText()));
     } catch (DateTimeException | ArithmeticException _) {
-      throw JsonInput.expected("an integer or ISO 8601 text that fits " + type.getLogicalType().getName(), value);
+      throw JsonInput.expected(
+          "an integer or ISO 8601 text that fits " + type.getLogicalType().getName(), value);
     }
   }
 
@@ -250,7 +252,9 @@ final class AvroWriter {
         if (content == null
             || (branch.getType() == Schema.Type.NULL && !content.isNull())
             || (branch.getType() == Schema.Type.FLOAT && hasDouble && !wrapped)
-            || ((isBase64(branch) || (isTime(branch) && value.isTextual())) && skipsBytes && !wrapped)) {
+            || ((isBase64(branch) || (isTime(branch) && value.isTextual()))
+                && skipsBytes
+                && !wrapped)) {
           continue;
         }
         InvalidValueException failure = tryBranch(i, branch, content, depth);

@@ -1,26 +1,29 @@
 package dev.funes.schema.protobuf;
 
-import java.util.List;
-import dev.funes.schema.InvalidSchemaException;
 import com.google.protobuf.DescriptorProtos.UninterpretedOption;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dev.funes.schema.InvalidSchemaException;
+import java.util.List;
+
 /** Checks the options that descriptor.proto declares, as protoc does. */
 final class BuiltInOptions {
   private BuiltInOptions() {}
 
   /** Checks a descriptor and everything that it declares. Throws {@link InvalidSchemaException}. */
   static void check(Message declaration) {
-    declaration.getAllFields().forEach((field, value) -> {
-      for (Object item : value instanceof List<?> items ? items : List.of(value)) {
-        if (item instanceof UninterpretedOption option) {
-          check(declaration.getDescriptorForType(), option);
-        } else if (item instanceof Message part) {
-          check(part);
-        }
-      }
-    });
+    declaration
+        .getAllFields()
+        .forEach((field, value) -> {
+          for (Object item : value instanceof List<?> items ? items : List.of(value)) {
+            if (item instanceof UninterpretedOption option) {
+              check(declaration.getDescriptorForType(), option);
+            } else if (item instanceof Message part) {
+              check(part);
+            }
+          }
+        });
   }
 
   private static void check(Descriptor options, UninterpretedOption option) {
@@ -37,7 +40,10 @@ final class BuiltInOptions {
         switch (field.getJavaType()) {
           case STRING -> option.hasStringValue() ? null : "a quoted string";
           case BOOLEAN -> word.matches("true|false") ? null : "true or false";
-          case ENUM -> field.isRepeated() || field.getEnumType().findValueByName(word) != null ? null : "one of " + field.getEnumType().getValues();
+          case ENUM ->
+              field.isRepeated() || field.getEnumType().findValueByName(word) != null
+                  ? null
+                  : "one of " + field.getEnumType().getValues();
           default -> null;
         };
     if (expected != null) {

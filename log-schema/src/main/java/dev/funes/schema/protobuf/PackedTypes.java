@@ -1,15 +1,19 @@
 package dev.funes.schema.protobuf;
 
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
 import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.HashMap;
-import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.Descriptors.Descriptor;
-/** The message types that an Any may hold: those of a file, its imports and the well-known files. Thread-safe. */
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The message types that an Any may hold: those of a file, its imports and the well-known files.
+ * Thread-safe.
+ */
 final class PackedTypes {
   static final String TYPE_FIELD = "@type";
 

@@ -32,7 +32,7 @@ final class ProtoLinker {
     proto.getMessageTypeList().forEach(type -> check(type, proto.getPackage()));
     if (RegistrationLimits.apply()) {
       BuiltInOptions.check(proto);
- requireShort(proto.getPackage());
+      requireShort(proto.getPackage());
       proto.getEnumTypeList().forEach(type -> requireShort(type.getName()));
       proto.getServiceList().forEach(service -> requireShort(service.getName()));
       if (proto.getDependencyCount() > IMPORTS_MAX) {

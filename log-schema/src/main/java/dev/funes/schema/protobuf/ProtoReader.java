@@ -1,6 +1,5 @@
 package dev.funes.schema.protobuf;
 
-import org.jspecify.annotations.Nullable;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one Protobuf value. Unlike the library's parser, it names the field of a problem, counts

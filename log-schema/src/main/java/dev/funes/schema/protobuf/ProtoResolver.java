@@ -29,7 +29,7 @@ final class ProtoResolver {
   private final ProtoTree plain;
 
   ProtoResolver(WorkBudget budget, Resolution resolution, PackedTypes types) {
- this.budget = budget;
+    this.budget = budget;
     this.resolution = resolution;
     this.plain = new ProtoTree(budget, types, /* keepsPacked= */ true);
   }

@@ -22,6 +22,7 @@ import com.squareup.wire.schema.internal.parser.TypeElement;
 import dev.funes.schema.InvalidSchemaException;
 import dev.funes.schema.SafeText;
 import dev.funes.schema.SchemaLimits;
+import dev.funes.schema.common.RegistrationLimits;
 import dev.funes.schema.common.WorkBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -258,7 +259,10 @@ final class ProtoSource {
           option.isParenthesized()
               ? null
               : target.get().getDescriptorForType().findFieldByName(option.getName());
-      if (field == null || field.isRepeated() || !(option.getValue() instanceof String text)) {
+      if (field == null
+          || field.isRepeated()
+          || hasWrongQuoting(field, option)
+          || !(option.getValue() instanceof String text)) {
         OptionSyntax.add(option, target.get());
         continue;
       }
@@ -275,6 +279,13 @@ final class ProtoSource {
       }
       target.get().setField(field, value);
     }
+  }
+
+  /** Such an option stays uninterpreted, and {@link BuiltInOptions} rejects it. */
+  private static boolean hasWrongQuoting(FieldDescriptor field, OptionElement option) {
+    return RegistrationLimits.apply()
+        && (field.getJavaType() == FieldDescriptor.JavaType.STRING)
+            != (option.getKind() == OptionElement.Kind.STRING);
   }
 
   /** Every full name repeats the names around it, so long ones would multiply. */

@@ -1,8 +1,7 @@
 package dev.funes.schema.protobuf;
 
-import com.google.protobuf.Descriptors.Descriptor;
-import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
@@ -13,6 +12,7 @@ import dev.funes.schema.common.JsonOutput;
 import dev.funes.schema.common.WorkBudget;
 import dev.funes.schema.protobuf.ProtoReader.Fields;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Converts one Protobuf message to its JSON tree, with the defaults of absent fields. */
 final class ProtoTree {
   /** Each enclosing Any reads the bytes again. */
- private static final int ANY_BYTES_PER_STEP = 16;
+  private static final int ANY_BYTES_PER_STEP = 16;
 
- private final WorkBudget budget;
+  private final WorkBudget budget;
 
   private final PackedTypes types;
   private final boolean keepsPacked;
@@ -69,7 +69,8 @@ final class ProtoTree {
   /** Content that JSON cannot give back stays as type_url and value. */
   private Object any(Fields message, int depth) {
     String url = (String) single(message, message.type.getFields().get(0));
-    ByteBuffer bytes = ((ByteString) single(message, message.type.getFields().get(1))).asReadOnlyByteBuffer();
+    ByteBuffer bytes =
+        ((ByteString) single(message, message.type.getFields().get(1))).asReadOnlyByteBuffer();
     Descriptor type = types.find(url);
     budget.spend(bytes.remaining() / ANY_BYTES_PER_STEP);
     Fields content = type == null ? null : ProtoReader.readIfExact(type, bytes);

@@ -1,6 +1,5 @@
 package dev.funes.schema.protobuf;
 
-import java.util.Collection;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -32,6 +31,7 @@ import com.google.type.PhoneNumberProto;
 import com.google.type.PostalAddressProto;
 import com.google.type.QuaternionProto;
 import com.google.type.TimeOfDayProto;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -46,9 +46,9 @@ final class ProtoWellKnown {
     DURATION,
     /** A wrapper, a Struct or a ListValue, which is written as its only field. */
     ONLY_FIELD,
- VALUE,
- ANY
- }
+    VALUE,
+    ANY
+  }
 
   static final String META = "confluent/meta.proto";
 
@@ -118,7 +118,7 @@ final class ProtoWellKnown {
     return switch (name) {
       case "google/protobuf/timestamp.proto" -> Form.TIMESTAMP;
       case "google/protobuf/any.proto" -> Form.ANY;
- case "google/protobuf/duration.proto" -> Form.DURATION;
+      case "google/protobuf/duration.proto" -> Form.DURATION;
       case "google/protobuf/wrappers.proto" -> Form.ONLY_FIELD;
       case "google/protobuf/struct.proto" ->
           type.getName().equals("Value") ? Form.VALUE : Form.ONLY_FIELD;

@@ -1,16 +1,7 @@
 package dev.funes.schema.protobuf;
 
-import dev.funes.schema.SafeText;
-import java.util.stream.Stream;
-import dev.funes.schema.TimeText;
-import java.time.Instant;
-import java.util.Base64;
-import java.time.DateTimeException;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.google.protobuf.util.FieldMaskUtil;
-import com.google.protobuf.Timestamp;
-import com.google.protobuf.FieldMask;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -18,19 +9,28 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Timestamp;
 import com.google.protobuf.WireFormat;
 import com.google.protobuf.util.Durations;
+import com.google.protobuf.util.FieldMaskUtil;
 import com.google.protobuf.util.Timestamps;
 import dev.funes.schema.InvalidValueException;
+import dev.funes.schema.SafeText;
+import dev.funes.schema.TimeText;
 import dev.funes.schema.common.ByteOutput;
 import dev.funes.schema.common.JsonInput;
 import java.text.ParseException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Encodes JSON as a Protobuf message. The limits of {@link JsonInput} bound its work. */
 final class ProtoWriter {
@@ -39,12 +39,12 @@ final class ProtoWriter {
 
   private final PackedTypes packed;
 
- private ProtoWriter(PackedTypes packed) {
- this.packed = packed;
- }
+  private ProtoWriter(PackedTypes packed) {
+    this.packed = packed;
+  }
 
   static byte[] encode(Descriptor type, PackedTypes packed, JsonNode json) {
- return new ProtoWriter(packed).message(type, json);
+    return new ProtoWriter(packed).message(type, json);
   }
 
   private byte[] message(Descriptor type, JsonNode json) {
@@ -80,11 +80,13 @@ final class ProtoWriter {
   private static boolean holdsNull(FieldDescriptor field) {
     return !field.isRepeated()
         && (isNullValue(field)
-            || (field.getType() == FieldDescriptor.Type.MESSAGE && ProtoWellKnown.form(field.getMessageType()) == ProtoWellKnown.Form.VALUE));
+            || (field.getType() == FieldDescriptor.Type.MESSAGE
+                && ProtoWellKnown.form(field.getMessageType()) == ProtoWellKnown.Form.VALUE));
   }
 
   private static boolean isNullValue(FieldDescriptor field) {
-    return field.getType() == FieldDescriptor.Type.ENUM && field.getEnumType().getFullName().equals("google.protobuf.NullValue");
+    return field.getType() == FieldDescriptor.Type.ENUM
+        && field.getEnumType().getFullName().equals("google.protobuf.NullValue");
   }
 
   private FieldDescriptor find(Descriptor type, String name) {
@@ -115,8 +117,8 @@ final class ProtoWriter {
         case ONLY_FIELD -> object.set(type.getFields().getFirst().getName(), json);
         case TIMESTAMP -> {
           Instant time = TimeText.instant(json.asText());
- var _ = Timestamps.checkValid(Timestamp.newBuilder().setSeconds(time.getEpochSecond()));
- yield object.put("seconds", time.getEpochSecond()).put("nanos", time.getNano());
+          var _ = Timestamps.checkValid(Timestamp.newBuilder().setSeconds(time.getEpochSecond()));
+          yield object.put("seconds", time.getEpochSecond()).put("nanos", time.getNano());
         }
         case DURATION -> {
           var time = Durations.parse(json.asText());
@@ -132,7 +134,10 @@ final class ProtoWriter {
               default -> object.put("null_value", 0);
             };
       };
-    } catch (ParseException | DateTimeException | IllegalArgumentException | IndexOutOfBoundsException e) {
+    } catch (ParseException
+        | DateTimeException
+        | IllegalArgumentException
+        | IndexOutOfBoundsException e) {
       throw JsonInput.expected(
           type.getName().equals("Duration")
               ? "a duration such as \"1.5s\""
@@ -151,18 +156,27 @@ final class ProtoWriter {
     String url = json.path(PackedTypes.TYPE_FIELD).asText();
     Descriptor type = packed.find(url);
     if (type == null) {
-      throw new InvalidValueException("the schema has no message type " + SafeText.brief(url)).in(PackedTypes.TYPE_FIELD);
+      throw new InvalidValueException("the schema has no message type " + SafeText.brief(url))
+          .in(PackedTypes.TYPE_FIELD);
     }
     ObjectNode fields = json.objectNode().<ObjectNode>setAll(json).without(PackedTypes.TYPE_FIELD);
     if (json.path("type_url").asText().equals(url)) { // A tree of ProtoTree may have both forms.
-      Stream.of("type_url", "value").filter(name -> type.findFieldByName(name) == null).forEach(fields::remove);
+      Stream.of("type_url", "value")
+          .filter(name -> type.findFieldByName(name) == null)
+          .forEach(fields::remove);
     }
-    boolean isValue = ProtoWellKnown.hasOwnForm(type) || (type.equals(FieldMask.getDescriptor()) && json.path("value").isTextual() && !json.has("paths"));
+    boolean isValue =
+        ProtoWellKnown.hasOwnForm(type)
+            || (type.equals(FieldMask.getDescriptor())
+                && json.path("value").isTextual()
+                && !json.has("paths"));
     if (isValue && !json.has("value")) {
       throw new InvalidValueException("the field is missing").in("value");
     }
     byte[] content = message(type, isValue ? json.get("value") : fields);
-    return json.objectNode().put("type_url", url).put("value", Base64.getEncoder().encodeToString(content));
+    return json.objectNode()
+        .put("type_url", url)
+        .put("value", Base64.getEncoder().encodeToString(content));
   }
 
   private byte[] field(FieldDescriptor field, JsonNode json) {
@@ -247,7 +261,11 @@ final class ProtoWriter {
       case BYTES -> sized(out, JsonInput.base64(json));
       case MESSAGE, GROUP -> sized(out, message(field.getMessageType(), json));
       case ENUM -> {
-        EnumValueDescriptor known = field.getEnumType().findValueByName(json.isNull() && isNullValue(field) ? "NULL_VALUE" : json.asText());
+        EnumValueDescriptor known =
+            field
+                .getEnumType()
+                .findValueByName(
+                    json.isNull() && isNullValue(field) ? "NULL_VALUE" : json.asText());
         if (known == null && !json.isNumber()) {
           throw JsonInput.expected("a value of the enum " + field.getEnumType().getName(), json);
         }

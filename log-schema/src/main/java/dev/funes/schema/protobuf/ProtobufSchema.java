@@ -1,6 +1,5 @@
 package dev.funes.schema.protobuf;
 
-import dev.funes.schema.common.JsonOutput;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
@@ -16,6 +15,7 @@ import dev.funes.schema.ValueType;
 import dev.funes.schema.common.BreakingChanges;
 import dev.funes.schema.common.DeepStack;
 import dev.funes.schema.common.JsonInput;
+import dev.funes.schema.common.JsonOutput;
 import dev.funes.schema.common.ParsedSchema;
 import dev.funes.schema.common.SchemaText;
 import dev.funes.schema.common.WorkBudget;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProtobufSchema extends ParsedSchema {
   private final String outline;
   private final FileDescriptor file;
- private final PackedTypes packed;
+  private final PackedTypes packed;
   private final @Nullable Descriptor message;
   private final MessageIndexing indexing;
 
@@ -40,12 +40,14 @@ public final class ProtobufSchema extends ParsedSchema {
       String canonical,
       String outline,
       Map<String, Schema> references,
-      FileDescriptor file, PackedTypes packed, @Nullable Descriptor message,
+      FileDescriptor file,
+      PackedTypes packed,
+      @Nullable Descriptor message,
       MessageIndexing indexing) {
     super(SchemaType.PROTOBUF, text, canonical, references);
     this.outline = outline;
     this.file = file;
- this.packed = packed;
+    this.packed = packed;
     this.message = message;
     this.indexing = indexing;
   }
@@ -61,7 +63,10 @@ public final class ProtobufSchema extends ParsedSchema {
         text,
         ProtoPrinter.print(file),
         ProtoPrinter.outline(file),
-        references, file, new PackedTypes(file), types.isEmpty() ? null : types.getFirst(),
+        references,
+        file,
+        new PackedTypes(file),
+        types.isEmpty() ? null : types.getFirst(),
         MessageIndexing.WITHOUT_MAP_ENTRIES);
   }
 
@@ -160,7 +165,14 @@ public final class ProtobufSchema extends ParsedSchema {
   @Override
   public Schema countingMapEntries() {
     return new ProtobufSchema(
-        text(), canonical(), outline, references(), file, packed, message, MessageIndexing.AS_DECLARED);
+        text(),
+        canonical(),
+        outline,
+        references(),
+        file,
+        packed,
+        message,
+        MessageIndexing.AS_DECLARED);
   }
 
   @Override
@@ -189,12 +201,14 @@ public final class ProtobufSchema extends ParsedSchema {
   }
 
   private @Nullable Object tree(ByteBuffer value, boolean keepsPacked) {
-    return new ProtoTree(WorkBudget.forValue(value.remaining()), packed, keepsPacked).render(ProtoReader.read(message(), value), 0);
+    return new ProtoTree(WorkBudget.forValue(value.remaining()), packed, keepsPacked)
+        .render(ProtoReader.read(message(), value), 0);
   }
 
   @Override
   public @Nullable Object resolve(Schema writer, ByteBuffer value, Resolution resolution) {
-    return new ProtoResolver(WorkBudget.forValue(value.remaining()), resolution, ((ProtobufSchema) writer).packed)
+    return new ProtoResolver(
+            WorkBudget.forValue(value.remaining()), resolution, ((ProtobufSchema) writer).packed)
         .message(message(), ProtoReader.read(((ProtobufSchema) writer).message(), value), 0);
   }
 
@@ -236,7 +250,8 @@ public final class ProtobufSchema extends ParsedSchema {
   private Schema with(Descriptor type) {
     return type.equals(message)
         ? this
-        : new ProtobufSchema(text(), canonical(), outline, references(), file, packed, type, indexing);
+        : new ProtobufSchema(
+            text(), canonical(), outline, references(), file, packed, type, indexing);
   }
 
   private Descriptor message() {

@@ -244,10 +244,15 @@ final class RabbitDefinitions {
           hosts.requireNoLimits(host, FileValues.typed(entry.mapping()).get("value"));
       case "shovel", "federation-upstream", "federation-upstream-set" -> {
         if (!FileValues.text(entry, "name").orElse("").startsWith("funes-cutover")) {
-          throw entry.problem("component", "forwards messages, which Funes would not do; remove the entry, and replace it with a binding or a shovel that runs in RabbitMQ");
+          throw entry.problem(
+              "component",
+              "forwards messages, which Funes would not do; remove the entry, and replace it with a binding or a shovel that runs in RabbitMQ");
         }
       }
-      default -> skip( entry, "parameters entry " + FileValues.text(entry, "name").orElse(""),
+      default ->
+          skip(
+              entry,
+              "parameters entry " + FileValues.text(entry, "name").orElse(""),
               "Funes has no equivalent");
     }
     return Optional.empty();

@@ -87,6 +87,7 @@ final class EveryRpcTest {
               rpc("AllocateProducerId", "", "IDEMPOTENT_WRITE cluster *"),
               rpc("CreateTopic", NAME + " dry_run: true", "CREATE topic $topic"),
               rpc("CreateMirror", "topic: '$topic'", "CREATE topic $topic", "ALTER topic $topic"),
+              rpc("AccessCopyProgress", "topic: '$topic' copy_id: 'c'", "WRITE topic $topic"),
               rpc("ChangeMirror", "topic: '$topic'", "ALTER topic $topic"),
               rpc("ReportMirrors", "reports {topic: '$topic'}", "ALTER topic $topic"),
               rpc("CopyShareGroup", GROUP + " topic: '$topic'", READ_GROUP, READ_TOPIC),

@@ -1,11 +1,11 @@
 package dev.funes.http.records;
 
-import dev.funes.record.TimeWindow;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.funes.fuzz.FuzzTarget;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.RequestTarget;
+import dev.funes.record.TimeWindow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,9 @@ public final class HttpTarget implements FuzzTarget {
                 "2030-01-02 03:04:05+01:00",
                 "-5m",
                 "{\"records\":[{\"key_base64\":\"AA==\",\"value\":\"v\",\"partition\":0,\"headers\":[{\"name\":\"n\"}]}]}"));
-    seeds.add(new ReadCursor(1, false, false, List.of(new OffsetSpan(1, 2, 3)), TimeWindow.of(4L, 5L)).encode());
+    seeds.add(
+        new ReadCursor(1, false, false, List.of(new OffsetSpan(1, 2, 3)), TimeWindow.of(4L, 5L))
+            .encode());
     return seeds;
   }
 

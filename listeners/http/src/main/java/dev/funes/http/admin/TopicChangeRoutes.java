@@ -1,10 +1,10 @@
 package dev.funes.http.admin;
 
-import dev.funes.broker.CleanupPolicyCheck;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerException;
+import dev.funes.broker.CleanupPolicyCheck;
 import dev.funes.broker.ErrorCode;
 import dev.funes.broker.PrintableText;
 import dev.funes.http.web.ErrorFieldNames;
@@ -61,7 +61,7 @@ record TopicChangeRoutes(Broker broker) {
 
   private WebResponse alter(WebRequest request) {
     request.allowQuery("allowDataLoss");
- TopicChange body = request.json(TopicChange.class);
+    TopicChange body = request.json(TopicChange.class);
     TopicReader reader = new TopicReader(broker, request);
     String name = request.path("topic");
     Topic topic = null;
@@ -102,8 +102,13 @@ record TopicChangeRoutes(Broker broker) {
   }
 
   private Topic alterConfigs(WebRequest request, Map<String, JsonNode> configs) {
-    AlterTopicConfigsRequest alter = configChanges(request.path("topic"), configs).toBuilder().setAllowDataLoss(request.queryFlag("allowDataLoss")).build();
- return request.call(() -> new CleanupPolicyCheck(broker).alterConfigs(request.context(), alter)).getTopic();
+    AlterTopicConfigsRequest alter =
+        configChanges(request.path("topic"), configs).toBuilder()
+            .setAllowDataLoss(request.queryFlag("allowDataLoss"))
+            .build();
+    return request
+        .call(() -> new CleanupPolicyCheck(broker).alterConfigs(request.context(), alter))
+        .getTopic();
   }
 
   static AlterTopicConfigsRequest configChanges(String topic, Map<String, JsonNode> configs) {

@@ -1,6 +1,5 @@
 package dev.funes.http.records;
 
-import dev.funes.record.TimeWindow;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
@@ -11,6 +10,7 @@ import dev.funes.broker.FetchSink;
 import dev.funes.broker.FetchSpec;
 import dev.funes.record.Header;
 import dev.funes.record.LogRecord;
+import dev.funes.record.TimeWindow;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,7 +32,8 @@ final class BlockingFetch implements AutoCloseable {
   private final FetchSession session;
 
   /** Validates the filter, but does not start. */
-  private BlockingFetch(TopicAccess topic, List<OffsetSpan> spans, String filter, TimeWindow times) {
+  private BlockingFetch(
+      TopicAccess topic, List<OffsetSpan> spans, String filter, TimeWindow times) {
     List<FetchRange> ranges =
         spans.stream()
             .map(span ->
@@ -45,11 +46,16 @@ final class BlockingFetch implements AutoCloseable {
             .toList();
     // The spans end where the caller wants, so there is no need to look up the end offsets.
     FetchSpec spec = new FetchSpec(ranges, true, RESULT_BYTES_MAX, true, filter, topic.isolation());
-    session = topic.broker().log().openFetch(topic.request().context(), spec.withTimes(times), new Sink());
+    session =
+        topic
+            .broker()
+            .log()
+            .openFetch(topic.request().context(), spec.withTimes(times), new Sink());
   }
 
-  static BlockingFetch start(TopicAccess topic, List<OffsetSpan> spans, String filter, TimeWindow times) {
- BlockingFetch fetch = new BlockingFetch(topic, spans, filter, times);
+  static BlockingFetch start(
+      TopicAccess topic, List<OffsetSpan> spans, String filter, TimeWindow times) {
+    BlockingFetch fetch = new BlockingFetch(topic, spans, filter, times);
     fetch.session.start();
     return fetch;
   }

@@ -45,8 +45,10 @@ final class CursorFollower implements AutoCloseable {
     if (result == null) {
       return null;
     }
-    if (result.content() instanceof FetchResult.OutOfRange(long offset) && offset < result.source().logStartOffset()) {
-      throw PartitionEnds.deleted(topic, result.partition(), offset, result.source().logStartOffset());
+    if (result.content() instanceof FetchResult.OutOfRange(long offset)
+        && offset < result.source().logStartOffset()) {
+      throw PartitionEnds.deleted(
+          topic, result.partition(), offset, result.source().logStartOffset());
     }
     try {
       return FetchedChunk.of(topic, result);

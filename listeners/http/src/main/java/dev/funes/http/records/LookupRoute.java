@@ -83,7 +83,7 @@ record LookupRoute(ListenerContext node) implements HttpRoute.Handler {
     return switch (QueryPosition.parse(
         "at", request.query("at").orElse("end"), node.clock().millis())) {
       case QueryPosition.Start() -> lookup.setOffset(0);
- case QueryPosition.Offset(long offset) -> lookup.setOffset(offset);
+      case QueryPosition.Offset(long offset) -> lookup.setOffset(offset);
       case QueryPosition.Time(long millis) -> lookup.setTimestampMillis(millis);
       case QueryPosition.BeforeEnd(long records) ->
           records == 0 ? lookup : lookup.setRecordsBeforeEnd(records);

@@ -1,10 +1,8 @@
 package dev.funes.http.records;
 
-import dev.funes.record.TimeWindow;
-import dev.funes.broker.OffsetQuery;
-import dev.funes.broker.OffsetResult;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
+import dev.funes.record.TimeWindow;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -12,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param committed the offsets of the request's group, by partition; null without a group
  */
 record OffsetSelection(
-    TopicAccess topic, ReadCursor cursor, PartitionEnds ends, @Nullable Map<Integer, Long> committed) {
+    TopicAccess topic,
+    ReadCursor cursor,
+    PartitionEnds ends,
+    @Nullable Map<Integer, Long> committed) {
   private static final Pattern PARTITIONS = Pattern.compile("([0-9]{1,9})(?:-([0-9]{1,9}))?");
 
   private record PartitionRange(int first, int last) {}
@@ -48,13 +48,25 @@ record OffsetSelection(
     boolean open = until.isEmpty() && !newestFirst;
     PartitionEnds ends = PartitionEnds.of(topic, partitions.stream().boxed().toList());
     if (!open && !isPartial(request)) {
-      ends = ends.settled(until.orElse(null) instanceof QueryPosition.Offset(long offset) ? offset : Long.MAX_VALUE);
+      ends =
+          ends.settled(
+              until.orElse(null) instanceof QueryPosition.Offset(long offset)
+                  ? offset
+                  : Long.MAX_VALUE);
     }
     List<OffsetSpan> logs = ends.logs();
     List<Long> lows = from.offsets(topic, logs);
-    // A late record can be anywhere, so a time does not limit the offsets. A group has only a position.
-    List<Long> highs = until.filter(each -> each.timeMillis() == null).orElse(QueryPosition.end()).offsets(topic, logs);
-    TimeWindow times = TimeWindow.of(committed == null ? from.timeMillis() : null, until.map(QueryPosition::timeMillis).orElse(null));
+    // A late record can be anywhere, so a time does not limit the offsets. A group has only a
+    // position.
+    List<Long> highs =
+        until
+            .filter(each -> each.timeMillis() == null)
+            .orElse(QueryPosition.end())
+            .offsets(topic, logs);
+    TimeWindow times =
+        TimeWindow.of(
+            committed == null ? from.timeMillis() : null,
+            until.map(QueryPosition::timeMillis).orElse(null));
     if (committed != null && until.isPresent()) {
       highs = until.get().offsets(topic, logs);
       times = TimeWindow.ALL;
@@ -66,9 +78,10 @@ record OffsetSelection(
       spans.add(new OffsetSpan(partition, low, open ? OffsetSpan.OPEN : highs.get(i)));
     }
     ReadCursor cursor =
-        new ReadCursor(topic.topic().topicId(), newestFirst, open && ranges.isEmpty(), spans, times);
- requireRetained(ends, cursor);
- return within(ends, cursor, committed);
+        new ReadCursor(
+            topic.topic().topicId(), newestFirst, open && ranges.isEmpty(), spans, times);
+    requireRetained(ends, cursor);
+    return within(ends, cursor, committed);
   }
 
   /**
@@ -83,7 +96,8 @@ record OffsetSelection(
     TopicAccess topic = known.withPartition(given.spans().getLast().partition());
     ReadCursor cursor = given.withPartitionCount(topic.topic().partitionCount());
     Map<Integer, Long> committed = committed(topic, cursor.newestFirst());
-    PartitionEnds ends = PartitionEnds.of(topic, cursor.spans().stream().map(OffsetSpan::partition).toList());
+    PartitionEnds ends =
+        PartitionEnds.of(topic, cursor.spans().stream().map(OffsetSpan::partition).toList());
     if (!cursor.newestFirst()) { // Backwards, the read ends wherever the log then starts.
       requireRetained(ends, cursor);
     }
@@ -105,14 +119,15 @@ record OffsetSelection(
     }
   }
 
-  private static OffsetSelection within(PartitionEnds ends, ReadCursor cursor, @Nullable Map<Integer, Long> committed) {
+  private static OffsetSelection within(
+      PartitionEnds ends, ReadCursor cursor, @Nullable Map<Integer, Long> committed) {
     List<OffsetSpan> logs = ends.logs();
     List<OffsetSpan> spans = new ArrayList<>();
     for (int i = 0; i < logs.size(); i++) {
       OffsetSpan log = logs.get(i);
       OffsetSpan span = cursor.spans().get(i);
       // An offset beyond the stable offset is valid: it is in an open transaction.
- long low = Math.clamp(span.low(), log.low(), Math.max(log.high(), ends.written().get(i)));
+      long low = Math.clamp(span.low(), log.low(), Math.max(log.high(), ends.written().get(i)));
       long high =
           cursor.isOpen() ? OffsetSpan.OPEN : Math.max(low, Math.min(span.high(), log.high()));
       spans.add(new OffsetSpan(span.partition(), low, high));

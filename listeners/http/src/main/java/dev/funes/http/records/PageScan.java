@@ -1,7 +1,7 @@
 package dev.funes.http.records;
 
-import dev.funes.proto.v1.FilterTally;
 import dev.funes.broker.OffsetResult;
+import dev.funes.proto.v1.FilterTally;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,9 +34,9 @@ final class PageScan {
   private final boolean newestFirst;
 
   /** A read by time skips most offsets without reading them, so only the clock limits it. */
- private final boolean isByTime;
+  private final boolean isByTime;
 
- private final FilterTally.Builder tally = FilterTally.newBuilder();
+  private final FilterTally.Builder tally = FilterTally.newBuilder();
   private final List<PartitionScan> lanes = new ArrayList<>();
   private final Comparator<PartitionScan> order;
 
@@ -55,7 +55,7 @@ final class PageScan {
     this.topic = selection.topic();
     this.options = options;
     this.limit = limit;
- this.isByTime = !selection.cursor().times().isAll();
+    this.isByTime = !selection.cursor().times().isAll();
     this.newestFirst = selection.cursor().newestFirst();
     Comparator<PartitionScan> oldestFirst =
         Comparator.comparingLong(PartitionScan::nextMillis)
@@ -67,7 +67,8 @@ final class PageScan {
     int window = Math.max(4, Math.min(2 * limit, FIRST_LOAD_RECORDS_MAX) / spans.size());
     for (int i = 0; i < spans.size(); i++) {
       OffsetSpan span = spans.get(i);
-      long high = Math.max(span.low(), Math.min(span.high(), selection.ends().logs().get(i).high()));
+      long high =
+          Math.max(span.low(), Math.min(span.high(), selection.ends().logs().get(i).high()));
       lanes.add(
           new PartitionScan(
               new OffsetSpan(span.partition(), span.low(), high), newestFirst, window));
@@ -160,7 +161,10 @@ final class PageScan {
     long sparseOffsetsMax = isByTime && !filtered ? Long.MAX_VALUE : LOAD_RECORDS_MAX / next.size();
     long startNanos = System.nanoTime();
     Map<Integer, SpanCollector> windows =
-        WindowLoad.load(selection, options, tally,
+        WindowLoad.load(
+            selection,
+            options,
+            tally,
             next.stream()
                 .map(lane -> lane.window(filtered || lane.isSparse() ? sparseOffsetsMax : missing))
                 .map(span -> new SpanCollector(span, newestFirst, missing))

@@ -1,19 +1,21 @@
 package dev.funes.http.records;
 
 import dev.funes.broker.OffsetQuery;
+import dev.funes.broker.OffsetResult;
 import dev.funes.broker.OpenTransactionNames;
 import dev.funes.http.web.HttpProblem;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
-import java.util.List;
-import java.time.Duration;
 import dev.funes.http.web.WebRequest;
-import dev.funes.broker.OffsetResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Where some partitions of a topic begin and end.
  *
- * @param logs from the log start offset to the stable offset, or when reading uncommitted to the end offset
+ * @param logs from the log start offset to the stable offset, or when reading uncommitted to the
+ *     end offset
  * @param written the end offset of each, from just before the stable offset was looked up
  */
 record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> written) {
@@ -30,20 +32,31 @@ record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> writte
                     partitions.stream().map(each -> OffsetQuery.latest(topic.name(), each)))
                 .toList());
     List<OffsetResult.Found> ends =
-        topic.offsets(partitions.stream().map(each -> OffsetQuery.end(topic.name(), each, topic.isolation())).toList());
+        topic.offsets(
+            partitions.stream()
+                .map(each -> OffsetQuery.end(topic.name(), each, topic.isolation()))
+                .toList());
     topic.current(); // The offsets must not be those of a new topic with the same name.
     return new PartitionEnds(
         topic,
-        IntStream.range(0, count).mapToObj(i -> new OffsetSpan(partitions.get(i), first.get(i).offset(), ends.get(i).offset())).toList(),
+        IntStream.range(0, count)
+            .mapToObj(
+                i -> new OffsetSpan(partitions.get(i), first.get(i).offset(), ends.get(i).offset()))
+            .toList(),
         first.subList(count, 2 * count).stream().map(OffsetResult.Found::offset).toList());
   }
 
   /** The number of offsets that lie in or behind an open transaction. */
   long hiddenOffsets() {
-    return IntStream.range(0, logs.size()).mapToLong(i -> Math.max(0, written.get(i) - logs.get(i).high())).sum();
+    return IntStream.range(0, logs.size())
+        .mapToLong(i -> Math.max(0, written.get(i) - logs.get(i).high()))
+        .sum();
   }
 
-  /** Waits for the transactions that hide offsets below a limit now, and returns the ends after that. */
+  /**
+   * Waits for the transactions that hide offsets below a limit now, and returns the ends after
+   * that.
+   */
   PartitionEnds settled(long offsetLimit) {
     long started = System.nanoTime();
     PartitionEnds now = this;
@@ -52,7 +65,10 @@ record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> writte
         if (System.nanoTime() - started >= WAIT_MAX.toNanos()) {
           int partition = logs.get(i).partition();
           WebRequest request = topic.request();
-          throw stillOpen(request.call(() -> OpenTransactionNames.of(topic.broker().transactions(), request.context(), topic.name(), partition)));
+          throw stillOpen(
+              request.call(() ->
+                  OpenTransactionNames.of(
+                      topic.broker().transactions(), request.context(), topic.name(), partition)));
         }
         LockSupport.parkNanos(PAUSE.toNanos());
         now = of(topic, logs.stream().map(OffsetSpan::partition).toList());
@@ -62,7 +78,13 @@ record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> writte
   }
 
   static HttpProblem stillOpen(String transaction) {
-    return new HttpProblem(503, "OPEN_TRANSACTION", transaction + " has not ended, and hides the records that follow it; try again later, or abort it", "", 0)
+    return new HttpProblem(
+            503,
+            "OPEN_TRANSACTION",
+            transaction
+                + " has not ended, and hides the records that follow it; try again later, or abort it",
+            "",
+            0)
         .withHeader("Retry-After", "1");
   }
 
@@ -71,8 +93,13 @@ record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> writte
         410,
         "OFFSET_OUT_OF_RANGE",
         "the offsets %d to %d of partition %d were deleted before they were read; to continue without them, %s"
-            .formatted(offset, logStartOffset - 1, partition,
-                topic.request().query("group").isPresent() ? "commit offset " + logStartOffset + " for the group" : "read with from=start and no cursor"),
+            .formatted(
+                offset,
+                logStartOffset - 1,
+                partition,
+                topic.request().query("group").isPresent()
+                    ? "commit offset " + logStartOffset + " for the group"
+                    : "read with from=start and no cursor"),
         "offset",
         0);
   }

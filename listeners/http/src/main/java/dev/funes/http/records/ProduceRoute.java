@@ -26,9 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates the records of a request, writes them, and reports where they are. Thread-safe. */
 final class ProduceRoute implements HttpRoute.Handler {
-  private record Produced(
-      String topic,
-      List<Written> records) {}
+  private record Produced(String topic, List<Written> records) {}
 
   private record Written(
       int partition,
@@ -56,13 +54,12 @@ final class ProduceRoute implements HttpRoute.Handler {
   public WebResponse handle(WebRequest request) {
     NewRecord defaults = NewRecord.ofQuery(request, node.clock().millis());
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.WRITE);
-    
+
     DeduplicationWindow window = IdempotencyKeys.window(topic);
     List<NewRecord> records =
         IdempotencyKeys.apply(
             request,
-            new RecordValueEncoder(topic, defaults)
-                .apply(RecordBodies.records(request, defaults)));
+            new RecordValueEncoder(topic, defaults).apply(RecordBodies.records(request, defaults)));
     topic =
         topic.withPartition(
             records.stream()

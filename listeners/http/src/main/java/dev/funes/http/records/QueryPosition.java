@@ -1,6 +1,5 @@
 package dev.funes.http.records;
 
-import org.jspecify.annotations.Nullable;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
 import dev.funes.http.web.HttpProblem;
@@ -9,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A place in each partition of a topic, as {@code from} and {@code until} name it. */
 sealed interface QueryPosition {
@@ -62,7 +62,7 @@ sealed interface QueryPosition {
     IntFunction<Long> offset =
         switch (this) {
           case Start() -> i -> logs.get(i).low();
- case Offset(long given) -> _ -> given;
+          case Offset(long given) -> _ -> given;
           case BeforeEnd(long records) when records == 0 -> i -> logs.get(i).high();
           case BeforeEnd(long records) ->
               lookUp(

@@ -1,8 +1,8 @@
 package dev.funes.http.records;
 
-import dev.funes.record.TimeWindow;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
+import dev.funes.record.TimeWindow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -23,9 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param times the timestamps of the records that belong to the read
  */
 record ReadCursor(
-    long topicId, boolean newestFirst, boolean allPartitions, List<OffsetSpan> spans, TimeWindow times) {
- private static final int FORMAT = 1;
- private static final int FORMAT_WITH_TIMES = 2;
+    long topicId,
+    boolean newestFirst,
+    boolean allPartitions,
+    List<OffsetSpan> spans,
+    TimeWindow times) {
+  private static final int FORMAT = 1;
+  private static final int FORMAT_WITH_TIMES = 2;
 
   /** True if the read includes future records. */
   boolean isOpen() {
@@ -93,8 +97,10 @@ record ReadCursor(
       if (format != FORMAT && format != FORMAT_WITH_TIMES) {
         return null;
       }
-      TimeWindow times = format == FORMAT ? TimeWindow.ALL : new TimeWindow(in.readFixed64(), in.readFixed64());
-      ReadCursor cursor = new ReadCursor(in.readUInt64(), in.readBool(), in.readBool(), List.of(), times);
+      TimeWindow times =
+          format == FORMAT ? TimeWindow.ALL : new TimeWindow(in.readFixed64(), in.readFixed64());
+      ReadCursor cursor =
+          new ReadCursor(in.readUInt64(), in.readBool(), in.readBool(), List.of(), times);
       boolean open = in.readBool();
       List<OffsetSpan> spans = new ArrayList<>();
       int next = 0;

@@ -1,12 +1,12 @@
 package dev.funes.http.records;
 
-import dev.funes.record.TimeWindow;
-import dev.funes.proto.v1.FilterTally;
 import dev.funes.broker.ListenerContext;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
 import dev.funes.http.web.WebResponse;
+import dev.funes.proto.v1.FilterTally;
 import dev.funes.record.LogRecord;
+import dev.funes.record.TimeWindow;
 import dev.funes.security.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +55,9 @@ final class ReadRoute {
         "decode",
         "cursor",
         "limit",
-        "waitMillis", "isolation", "partial");
+        "waitMillis",
+        "isolation",
+        "partial");
     int limit = (int) request.queryLong("limit", 1, RecordPage.RECORDS_MAX, LIMIT_DEFAULT);
     long waitMillis = request.queryLong("waitMillis", 0, WAIT_MILLIS_MAX, 0);
     TopicAccess topic = TopicAccess.require(node.broker(), request, Operation.READ);
@@ -79,11 +81,17 @@ final class ReadRoute {
     });
   }
 
-  /** True if the last page of an open read would look complete, although it ends at a transaction. */
+  /**
+   * True if the last page of an open read would look complete, although it ends at a transaction.
+   */
   private static boolean mustPassTransactions(OffsetSelection selection) {
     WebRequest request = selection.topic().request();
-    boolean isConsumer = selection.committed() != null || request.query("from").orElse("").equals("end");
-    return selection.cursor().isOpen() && selection.ends().hiddenOffsets() > 0 && !isConsumer && !OffsetSelection.isPartial(request);
+    boolean isConsumer =
+        selection.committed() != null || request.query("from").orElse("").equals("end");
+    return selection.cursor().isOpen()
+        && selection.ends().hiddenOffsets() > 0
+        && !isConsumer
+        && !OffsetSelection.isPartial(request);
   }
 
   /** The headers make a browser save the value, whatever it contains. */
@@ -109,14 +117,17 @@ final class ReadRoute {
 
   private static LogRecord record(TopicAccess topic, int partition, long offset) {
     PartitionEnds ends = PartitionEnds.of(topic, List.of(partition));
-    OffsetSpan log = ends.settled(offset < ends.written().getFirst() ? offset + 1 : 0).logs().getFirst();
+    OffsetSpan log =
+        ends.settled(offset < ends.written().getFirst() ? offset + 1 : 0).logs().getFirst();
     if (offset < log.low() || offset >= log.high()) {
       String detail =
-          "partition %d has no record at offset %d; its log start offset is %d and its end offset is %d".formatted(partition, offset, log.low(), ends.written().getFirst());
+          "partition %d has no record at offset %d; its log start offset is %d and its end offset is %d"
+              .formatted(partition, offset, log.low(), ends.written().getFirst());
       throw new HttpProblem(404, "OFFSET_OUT_OF_RANGE", detail, "offset", 0);
     }
     try (BlockingFetch fetch =
-        BlockingFetch.start(topic, List.of(new OffsetSpan(partition, offset, offset + 1)), "", TimeWindow.ALL)) {
+        BlockingFetch.start(
+            topic, List.of(new OffsetSpan(partition, offset, offset + 1)), "", TimeWindow.ALL)) {
       long deadlineNanos =
           System.nanoTime() + TimeUnit.SECONDS.toNanos(WebRequest.WAIT_SECONDS_MAX);
       List<LogRecord> records =
@@ -183,7 +194,8 @@ final class ReadRoute {
           more = next < chunk.endOffset();
         }
       }
-      return RecordPage.of(selection, records, follower.cursor(), more, FilterTally.getDefaultInstance());
+      return RecordPage.of(
+          selection, records, follower.cursor(), more, FilterTally.getDefaultInstance());
     } finally {
       release.run();
     }

@@ -10,7 +10,8 @@ import java.util.List;
  * @param scanned how many offsets the cursor has passed
  * @param tally the records that the filter has examined, which may reach beyond the cursor
  */
-record RecordPage(List<RecordJson> records, ReadCursor cursor, boolean more, long scanned, FilterTally tally) {
+record RecordPage(
+    List<RecordJson> records, ReadCursor cursor, boolean more, long scanned, FilterTally tally) {
   static final int RECORDS_MAX = 10_000;
 
   /** The last record of a page may exceed this. */
@@ -18,7 +19,11 @@ record RecordPage(List<RecordJson> records, ReadCursor cursor, boolean more, lon
 
   /** Returns the page that has moved from the start of a selection to the cursor. */
   static RecordPage of(
-      OffsetSelection start, List<RecordJson> records, ReadCursor cursor, boolean more, FilterTally tally) {
+      OffsetSelection start,
+      List<RecordJson> records,
+      ReadCursor cursor,
+      boolean more,
+      FilterTally tally) {
     List<OffsetSpan> before = start.cursor().withPartitionCount(cursor.spans().size()).spans();
     long scanned = 0;
     for (int i = 0; i < before.size(); i++) {

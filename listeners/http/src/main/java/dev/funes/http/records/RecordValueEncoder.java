@@ -75,7 +75,7 @@ record RecordValueEncoder(TopicAccess topic, NewRecord defaults) {
                 .withSchemaHeader(
                     SchemaHeader.of(keys),
                     new EncodedPart(part, result.getSchemaHeader().toByteArray())));
-        }
+      }
       requireSize(bytes);
     }
     return encoded;

@@ -1,10 +1,10 @@
 package dev.funes.http.records;
 
-import dev.funes.proto.v1.FilterTally;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
 import dev.funes.broker.FetchResult;
 import dev.funes.http.web.WebRequest;
+import dev.funes.proto.v1.FilterTally;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -22,8 +22,12 @@ final class WindowLoad {
    * @param tally gets the results of the filter
    */
   static Map<Integer, SpanCollector> load(
-      OffsetSelection selection, RecordQueryOptions options, FilterTally.Builder tally, List<SpanCollector> windows, long bytesMax) {
- TopicAccess topic = selection.topic();
+      OffsetSelection selection,
+      RecordQueryOptions options,
+      FilterTally.Builder tally,
+      List<SpanCollector> windows,
+      long bytesMax) {
+    TopicAccess topic = selection.topic();
     Map<Integer, SpanCollector> filling = new HashMap<>();
     windows.forEach(window -> filling.put(window.covered().partition(), window));
     Map<Integer, SpanCollector> complete = new HashMap<>();
@@ -31,7 +35,8 @@ final class WindowLoad {
     long sizeBytes = 0;
     long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(WebRequest.WAIT_SECONDS_MAX);
     List<OffsetSpan> spans = windows.stream().map(SpanCollector::covered).toList();
-    try (BlockingFetch fetch = BlockingFetch.start(topic, spans, options.filter(), selection.cursor().times())) {
+    try (BlockingFetch fetch =
+        BlockingFetch.start(topic, spans, options.filter(), selection.cursor().times())) {
       while (!filling.isEmpty()) {
         FetchResult result = next(fetch, deadlineNanos);
         int partition = result.partition();
@@ -40,7 +45,10 @@ final class WindowLoad {
           continue;
         }
         FilterTally more = result.source().tally();
-        tally.setRecords(tally.getRecords() + more.getRecords()).setMissing(tally.getMissing() + more.getMissing()).setFailed(tally.getFailed() + more.getFailed());
+        tally
+            .setRecords(tally.getRecords() + more.getRecords())
+            .setMissing(tally.getMissing() + more.getMissing())
+            .setFailed(tally.getFailed() + more.getFailed());
         sizeBytes -= window.sizeBytes();
         FetchedChunk chunk = FetchedChunk.of(topic, result);
         Iterator<RecordJson> records = options.json(topic, partition, chunk.records());

@@ -15,8 +15,9 @@ final class SsoEvents {
   private final Counter rejected;
   private final Counter unavailable;
 
-  private SsoEvents(AuditLog audit, String mechanism, MeterRegistry registry, String metric, String help) {
- Counter.Builder counter = Counter.builder(metric).description(help);
+  private SsoEvents(
+      AuditLog audit, String mechanism, MeterRegistry registry, String metric, String help) {
+    Counter.Builder counter = Counter.builder(metric).description(help);
     this.audit = audit;
     this.mechanism = mechanism;
     this.ok = counter.tag("result", "ok").register(registry);
@@ -25,11 +26,17 @@ final class SsoEvents {
   }
 
   static SsoEvents ofLogins(AuditLog audit, MeterRegistry registry) {
-    return new SsoEvents(audit, "sso", registry, "sso.logins", "Logins with single sign-on that ended on this node");
+    return new SsoEvents(
+        audit, "sso", registry, "sso.logins", "Logins with single sign-on that ended on this node");
   }
 
   static SsoEvents ofRenewals(AuditLog audit, MeterRegistry registry) {
-    return new SsoEvents(audit, "sso-renewal", registry, "sso.renewals", "Renewals of single sign-on sessions by this node");
+    return new SsoEvents(
+        audit,
+        "sso-renewal",
+        registry,
+        "sso.renewals",
+        "Renewals of single sign-on sessions by this node");
   }
 
   void succeeded(BrokerConnection connection, Principal principal) {

@@ -70,7 +70,9 @@ public final class SsoSessions {
     SsoEvents renewals = SsoEvents.ofRenewals(broker.audit(), registry);
     Gauge.builder(
             "sso.sessions",
-            () -> SessionLimits.live(catalog.current(), clock.credentialMillis()).size()).description("Single sign-on sessions in the cluster").register(registry);
+            () -> SessionLimits.live(catalog.current(), clock.credentialMillis()).size())
+        .description("Single sign-on sessions in the cluster")
+        .register(registry);
     var _ =
         node.timer()
             .every("delete expired sessions", SWEEP_PAUSE.toMillis(), () -> sweep(catalog, clock));

@@ -1,9 +1,9 @@
 package dev.funes.http.records;
 
-import dev.funes.record.TimeWindow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.funes.record.TimeWindow;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -15,7 +15,11 @@ class CursorCodecTest {
   void anyNodeReadsASmallCursorAndRejectsEveryTruncationOfIt() {
     ReadCursor cursor =
         new ReadCursor(
-            7, true, false, List.of(new OffsetSpan(2, 5, 1L << 40), new OffsetSpan(9, 0, 0)), TimeWindow.of(5L, null));
+            7,
+            true,
+            false,
+            List.of(new OffsetSpan(2, 5, 1L << 40), new OffsetSpan(9, 0, 0)),
+            TimeWindow.of(5L, null));
     String text = cursors.format(cursor);
 
     assertThat(new CursorCodec(0).parse("cursor", text)).isEqualTo(cursor);
@@ -44,6 +48,7 @@ class CursorCodecTest {
         true,
         IntStream.range(0, 10_000)
             .mapToObj(each -> new OffsetSpan(each, 1L << 30, OffsetSpan.OPEN))
-            .toList(), TimeWindow.ALL);
+            .toList(),
+        TimeWindow.ALL);
   }
 }

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.funes.client.AccessRule;
 import dev.funes.client.AccessRuleFilter;
 import dev.funes.client.Admin;
+import dev.funes.client.CommittedOffset;
 import dev.funes.client.LogPosition;
 import dev.funes.client.ProducerRecord;
 import dev.funes.client.QuotaLimits;
+import dev.funes.client.TopicPartition;
 import dev.funes.client.Transaction;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.http.TestHttp;
@@ -129,13 +131,18 @@ class RecordRoutesTest {
       transaction(producer, 0, Collections.nCopies(3_000, "4").toArray(String[]::new)).abort();
       Transaction open = transaction(producer, 0, "5");
 
-      assertThat(topic.values("limit=1")).containsExactly("1", "2", "3");
-      assertThat(topic.values("limit=1&order=newest")).containsExactly("3", "2", "1");
-      assertThat(topic.values("partition=0&from=-2")).containsExactly("1", "3");
-      assertThat(topic.read("partition=0&order=newest&limit=1").ok().get("records")).hasSize(1);
+      assertThat(topic.values("partial&limit=1")).containsExactly("1", "2", "3");
+      assertThat(topic.values("partial&limit=1&order=newest")).containsExactly("3", "2", "1");
+      assertThat(topic.values("partial&partition=0&from=-2")).containsExactly("1", "3");
+      assertThat(topic.read("partial&partition=0&order=newest&limit=1").ok().get("records"))
+          .hasSize(1);
       assertThat(topic.values("partition=0&from=-2&isolation=uncommitted"))
           .containsExactly("4", "5");
       problem(topic.read("isolation=dirty"), 400, "INVALID_ARGUMENT");
+      assertThat(topic.read("partial").ok().get("hidden").asLong()).isEqualTo(1);
+      var held = topic.read("until=end");
+      problem(held, 503, "OPEN_TRANSACTION");
+      assertThat(held.text()).contains("the open transaction of 'isolated'");
       String records = topic.path() + "/partitions/0/records/";
       problem(http.get(records + "1/value"), 404, "NOT_FOUND");
       problem(http.get(records + "4/value"), 404, "NOT_FOUND");
@@ -215,15 +222,20 @@ class RecordRoutesTest {
   }
 
   @Test
-  void aCursorSkipsDeletedRecordsAndReachesNewRecordsAndPartitions() {
+  void aCursorFailsAtDeletedRecordsAndReachesNewRecordsAndPartitions() {
     TestTopic topic = topic("growing", 1);
     String cursor = "cursor=" + topic.read("").ok().get("cursor").asText();
     topic.produceBatch(List.of("{'value':'deleted'}", "{'value':'kept'}")).ok();
+    String later = "cursor=" + topic.read("limit=1").ok().get("cursor").asText();
     admin.trimTopic("growing", new LogPosition.At(1), false);
+    admin.commitOffsets("behind", List.of(CommittedOffset.of(new TopicPartition("growing", 0), 0)));
+    for (String query : List.of(cursor, cursor + "&waitMillis=100", "from=0", "group=behind")) {
+      problem(topic.read(query), 410, "OFFSET_OUT_OF_RANGE");
+    }
     admin.addPartitions("growing", 2);
     topic.produce("partition=1", "added").ok();
 
-    assertThat(topic.values(cursor)).containsExactly("kept", "added");
+    assertThat(topic.values(later)).containsExactly("kept", "added");
     admin.deleteTopic("growing");
     problem(topic.create(1).read(cursor), 410, "CURSOR_EXPIRED");
   }

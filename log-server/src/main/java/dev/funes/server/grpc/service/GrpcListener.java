@@ -122,7 +122,7 @@ public final class GrpcListener implements Listener {
             new DeduplicationService(broker.deduplication(), unary),
             new DeduplicationPeerService(broker.deduplication(), unary),
             new SharedAppendPeerService(broker.log(), unary),
-            new MirrorService(broker.mirrors(), unary),
+            new MirrorService(broker, unary),
             new TopicService(broker, unary),
             new SecurityService(broker.security(), unary),
             new RoleService(broker.roles(), unary),

@@ -1,16 +1,17 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.Broker;
 import dev.funes.broker.BrokerErrors;
 import dev.funes.broker.BrokerException;
-import dev.funes.record.Murmur2;
-import java.util.concurrent.CompletableFuture;
-import dev.funes.proto.v1.DescribeTopicRequest;
-import dev.funes.broker.Broker;
 import dev.funes.broker.RequestContext;
-import dev.funes.proto.v1.ProduceRequest;
 import dev.funes.cluster.Topic;
-import dev.funes.security.Resource;
+import dev.funes.proto.v1.DescribeTopicRequest;
+import dev.funes.proto.v1.ProduceRequest;
+import dev.funes.record.Murmur2;
 import dev.funes.security.Operation;
+import dev.funes.security.Resource;
+import java.util.concurrent.CompletableFuture;
+
 /** Gives a request with keyed records and no partition the partition of its keys. Thread-safe. */
 record KeyRouting(Broker broker) {
 
@@ -34,7 +35,9 @@ record KeyRouting(Broker broker) {
     Topic known = broker.view().topic(name);
     return known != null
         ? CompletableFuture.completedFuture(known.partitionCount())
-        : broker.topics().describe(context, DescribeTopicRequest.newBuilder().setName(name).build())
+        : broker
+            .topics()
+            .describe(context, DescribeTopicRequest.newBuilder().setName(name).build())
             .thenApply(described -> described.getTopic().getPartitionCount());
   }
 
@@ -46,7 +49,10 @@ record KeyRouting(Broker broker) {
             .distinct()
             .toArray();
     if (selected.length > 1) {
-      throw new BrokerException(BrokerErrors.invalid("partition", "the keys of the records select several partitions; send a request for each key, or set partition"));
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "partition",
+              "the keys of the records select several partitions; send a request for each key, or set partition"));
     }
     return selected[0];
   }

@@ -1,15 +1,14 @@
 package dev.funes.server.grpc.service;
 
 import dev.funes.broker.Broker;
-import dev.funes.broker.RequestContext;
-import dev.funes.broker.TransactionApi;
-import dev.funes.broker.BrokerException;
-import dev.funes.broker.OpenTransactionNames;
-import java.util.concurrent.CompletableFuture;
 import dev.funes.broker.BrokerErrors;
+import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
+import dev.funes.broker.OpenTransactionNames;
+import dev.funes.broker.RequestContext;
+import dev.funes.broker.TransactionApi;
 import dev.funes.proto.InPlace;
 import dev.funes.proto.ThrottleNotices;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
@@ -38,6 +37,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /** Adapts the log service to {@link LogApi}. */
 final class LogService implements LogServiceGrpc.AsyncService, BindableService {
@@ -48,13 +48,13 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
 
   private final LogApi log;
   private final TransactionApi transactions;
- private final KeyRouting keys;
+  private final KeyRouting keys;
   private final RecordMessages records;
   private final UnaryResponder unary;
 
   LogService(Broker broker, RecordMessages records, UnaryResponder unary) {
- this.transactions = broker.transactions();
- this.keys = new KeyRouting(broker);
+    this.transactions = broker.transactions();
+    this.keys = new KeyRouting(broker);
     this.log = broker.log();
     this.records = records;
     this.unary = unary;
@@ -88,7 +88,8 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
       ServerCall<ProduceRequest, ProduceResponse> call, Metadata headers) {
     boolean notices = ThrottleNotices.areRequested(headers);
     return ServerCalls.<ProduceRequest, ProduceResponse>asyncBidiStreamingCall(responses ->
-            ProduceCall.open(log, keys, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
+            ProduceCall.open(
+                log, keys, records, (ServerCallStreamObserver<ProduceResponse>) responses, notices))
         .startCall(call, headers);
   }
 
@@ -106,14 +107,24 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
         context ->
             log.listOffsets(context, queries(request))
                 .thenApply(results -> listed(request, results))
-                .thenCompose(listed -> request.getNamesOpenTransaction() ? named(context, listed) : CompletableFuture.completedFuture(listed)));
+                .thenCompose(listed ->
+                    request.getNamesOpenTransaction()
+                        ? named(context, listed)
+                        : CompletableFuture.completedFuture(listed)));
   }
 
-  private CompletableFuture<ListOffsetsResponse> named(RequestContext context, ListOffsetsResponse listed) {
+  private CompletableFuture<ListOffsetsResponse> named(
+      RequestContext context, ListOffsetsResponse listed) {
     if (listed.getOffsetsCount() != 1) {
-      throw new BrokerException(BrokerErrors.invalid("partitions", "names_open_transaction requires exactly one partition"));
+      throw new BrokerException(
+          BrokerErrors.invalid(
+              "partitions", "names_open_transaction requires exactly one partition"));
     }
-    return OpenTransactionNames.of(transactions, context, listed.getOffsets(0).getTopic(), listed.getOffsets(0).getPartition())
+    return OpenTransactionNames.of(
+            transactions,
+            context,
+            listed.getOffsets(0).getTopic(),
+            listed.getOffsets(0).getPartition())
         .thenApply(name -> listed.toBuilder().setOpenTransaction(name).build());
   }
 

@@ -1,7 +1,11 @@
 package dev.funes.server.grpc.service;
 
+import dev.funes.broker.Broker;
+import dev.funes.broker.CopyProgressStore;
 import dev.funes.broker.MirrorApi;
 import dev.funes.broker.RequestContext;
+import dev.funes.proto.v1.AccessCopyProgressRequest;
+import dev.funes.proto.v1.AccessCopyProgressResponse;
 import dev.funes.proto.v1.ChangeMirrorRequest;
 import dev.funes.proto.v1.ChangeMirrorResponse;
 import dev.funes.proto.v1.CopyShareGroupRequest;
@@ -19,10 +23,12 @@ import io.grpc.stub.StreamObserver;
 /** Adapts the gRPC service to {@link MirrorApi}. */
 final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
   private final MirrorApi api;
+  private final CopyProgressStore copies;
   private final UnaryResponder unary;
 
-  MirrorService(MirrorApi api, UnaryResponder unary) {
-    this.api = api;
+  MirrorService(Broker broker, UnaryResponder unary) {
+    this.api = broker.mirrors();
+    this.copies = new CopyProgressStore(broker);
     this.unary = unary;
   }
 
@@ -60,5 +66,11 @@ final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase {
   private static RequestContext ofCopier(RequestContext context) {
     context.connection().identity().actedAsCopier();
     return context;
+  }
+
+  @Override
+  public void accessCopyProgress(
+      AccessCopyProgressRequest request, StreamObserver<AccessCopyProgressResponse> responses) {
+    unary.call(responses, false, context -> copies.access(context, request));
   }
 }

@@ -44,7 +44,7 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private final GrpcCaller caller;
   private final Appender appender;
   private final KeyRouting keys;
- private final RecordMessages records;
+  private final RecordMessages records;
   private final ServerCallStreamObserver<ProduceResponse> responses;
   private final SerialResponder<ProduceResponse> responder;
   private final ConnectionThrottle throttle;
@@ -60,13 +60,15 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   private volatile @Nullable AnnouncedBatch announced;
 
   private ProduceCall(
-      LogApi log, KeyRouting keys, RecordMessages records,
+      LogApi log,
+      KeyRouting keys,
+      RecordMessages records,
       ServerCallStreamObserver<ProduceResponse> responses,
       boolean notices) {
     this.caller = GrpcCaller.current();
     this.appender = log.openAppender(caller.context(false));
     this.keys = keys;
- this.records = records;
+    this.records = records;
     this.responses = responses;
     // Sending only queues for the event loop.
     this.responder = new SerialResponder<>(responses, Runnable::run, this::onError);
@@ -76,7 +78,9 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   }
 
   static StreamObserver<ProduceRequest> open(
-      LogApi log, KeyRouting keys, RecordMessages records,
+      LogApi log,
+      KeyRouting keys,
+      RecordMessages records,
       ServerCallStreamObserver<ProduceResponse> responses,
       boolean notices) {
     ProduceCall call = new ProduceCall(log, keys, records, responses, notices);
@@ -175,8 +179,11 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
       appendByKey(context, request);
       return;
     }
-    CompletableFuture<AppendResult> appended = appender.append(context, ProduceMessages.decode(request, records), this::wantMore);
-    var _ = appended.thenAcceptBoth(withinQuota, (result, _) -> respond(ProduceMessages.encode(id, result)));
+    CompletableFuture<AppendResult> appended =
+        appender.append(context, ProduceMessages.decode(request, records), this::wantMore);
+    var _ =
+        appended.thenAcceptBoth(
+            withinQuota, (result, _) -> respond(ProduceMessages.encode(id, result)));
     if (request.getBatch().size() >= LargeRequests.BYTES_MIN) {
       sendNoticesUntil(appended);
     }
@@ -185,20 +192,25 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   /** The next request is read only once this one is queued, so they keep their order. */
   private void appendByKey(RequestContext context, ProduceRequest request) {
     long id = request.getCorrelationId();
-    var _ = keys.route(context, request)
-        .thenCompose(routed ->
-            appender.append(context, ProduceMessages.decode(routed, records), this::wantMore).thenApply(result -> {
-              ProduceResponse.Builder response = ProduceMessages.encode(id, result).toBuilder();
-              if (response.hasAppended()) {
-                response.getAppendedBuilder().setPartition(routed.getPartition());
-              }
-              return response.build();
-            }))
-        .exceptionally(failure -> {
-          wantMore();
-          return ProduceMessages.encode(id, new AppendResult.Failed(BrokerErrors.from(failure)));
-        })
-        .thenAcceptBoth(withinQuota, (response, _) -> respond(response));
+    var _ =
+        keys.route(context, request)
+            .thenCompose(routed ->
+                appender
+                    .append(context, ProduceMessages.decode(routed, records), this::wantMore)
+                    .thenApply(result -> {
+                      ProduceResponse.Builder response =
+                          ProduceMessages.encode(id, result).toBuilder();
+                      if (response.hasAppended()) {
+                        response.getAppendedBuilder().setPartition(routed.getPartition());
+                      }
+                      return response.build();
+                    }))
+            .exceptionally(failure -> {
+              wantMore();
+              return ProduceMessages.encode(
+                  id, new AppendResult.Failed(BrokerErrors.from(failure)));
+            })
+            .thenAcceptBoth(withinQuota, (response, _) -> respond(response));
   }
 
   /** A large batch gives way to small ones, so it can take longer than the client's timeout. */
@@ -230,8 +242,8 @@ final class ProduceCall implements StreamObserver<ProduceRequest> {
   }
 
   private void respond(ProduceResponse response) {
- try {
- responder.send(response);
+    try {
+      responder.send(response);
     } finally {
       countDown();
     }

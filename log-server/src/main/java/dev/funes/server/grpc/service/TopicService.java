@@ -1,7 +1,7 @@
 package dev.funes.server.grpc.service;
 
-import dev.funes.broker.CleanupPolicyCheck;
 import dev.funes.broker.Broker;
+import dev.funes.broker.CleanupPolicyCheck;
 import dev.funes.broker.TopicApi;
 import dev.funes.proto.v1.AddPartitionsRequest;
 import dev.funes.proto.v1.AlterTopicConfigsRequest;
@@ -24,12 +24,12 @@ import io.grpc.stub.StreamObserver;
 /** Adapts the topic service to {@link TopicApi}. */
 final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   private final TopicApi topics;
- private final CleanupPolicyCheck checked;
+  private final CleanupPolicyCheck checked;
   private final UnaryResponder unary;
 
   TopicService(Broker broker, UnaryResponder unary) {
- this.topics = broker.topics();
- this.checked = new CleanupPolicyCheck(broker);
+    this.topics = broker.topics();
+    this.checked = new CleanupPolicyCheck(broker);
     this.unary = unary;
   }
 
@@ -47,7 +47,8 @@ final class TopicService extends TopicServiceGrpc.TopicServiceImplBase {
   @Override
   public void alterTopicConfigs(
       AlterTopicConfigsRequest request, StreamObserver<AlterTopicResponse> responses) {
-    unary.call(responses, request.getForwarded(), context -> checked.alterConfigs(context, request));
+    unary.call(
+        responses, request.getForwarded(), context -> checked.alterConfigs(context, request));
   }
 
   @Override

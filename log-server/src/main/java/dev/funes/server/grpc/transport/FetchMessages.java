@@ -1,6 +1,5 @@
 package dev.funes.server.grpc.transport;
 
-import dev.funes.record.TimeWindow;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.funes.broker.BrokerError;
 import dev.funes.broker.BrokerErrors;
@@ -20,6 +19,7 @@ import dev.funes.proto.v1.OffsetOutOfRange;
 import dev.funes.proto.v1.TopicRecreated;
 import dev.funes.record.LogRecord;
 import dev.funes.record.MirroredBatches;
+import dev.funes.record.TimeWindow;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -61,7 +61,8 @@ public final class FetchMessages {
             response.hasStableOffset() ? response.getStableOffset() : response.getEndOffset(),
             response.getEndOffset(),
             response.getFromFollower(),
-            response.getExaminedBytes(), response.getFilterTally()),
+            response.getExaminedBytes(),
+            response.getFilterTally()),
         content(response),
         List.of(),
         response.hasAppendMillis() ? response.getAppendMillis() : MirroredBatches.UNKNOWN_TIME);
@@ -81,7 +82,10 @@ public final class FetchMessages {
             .setFilter(spec.filter())
             .setSelector(spec.selector())
             .setIsolation(IsolationMessages.encode(spec.isolation()));
-    request.getTimesBuilder().setFromMillis(spec.times().fromMillis()).setUntilMillis(spec.times().untilMillis());
+    request
+        .getTimesBuilder()
+        .setFromMillis(spec.times().fromMillis())
+        .setUntilMillis(spec.times().untilMillis());
     for (FetchRange range : spec.ranges()) {
       FetchPartition.Builder partition =
           request

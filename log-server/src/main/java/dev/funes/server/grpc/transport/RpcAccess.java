@@ -238,6 +238,7 @@ public enum RpcAccess {
                   "ListMirrors",
                   "ReportMirrors",
                   "ChangeMirror",
+                  "AccessCopyProgress",
                   "CopyShareGroup"),
               CLIENTS.to(ScrubServiceGrpc.SERVICE_NAME, "StartScrub"),
               NODES.to(ScrubServiceGrpc.SERVICE_NAME, "ReadStoredBatches"),

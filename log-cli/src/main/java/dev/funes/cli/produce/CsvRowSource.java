@@ -1,32 +1,33 @@
 package dev.funes.cli.produce;
 
-import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.io.CharConversionException;
-import java.util.ArrayList;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import java.util.LinkedHashSet;
-import dev.funes.cli.format.JsonItems;
-import dev.funes.cli.format.InputRecord;
-import java.util.List;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import dev.funes.cli.format.RecordSource;
-import dev.funes.cli.common.Terminal;
 import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
-import java.io.ByteArrayOutputStream;
-import dev.funes.cli.format.BadInputException;
-import java.util.Map;
-import java.util.regex.Pattern;
-import java.util.function.Supplier;
-import dev.funes.schema.ValueType;
-import com.fasterxml.jackson.dataformat.csv.CsvSchema;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import dev.funes.cli.common.Terminal;
+import dev.funes.cli.format.BadInputException;
+import dev.funes.cli.format.InputRecord;
+import dev.funes.cli.format.JsonItems;
+import dev.funes.cli.format.RecordSource;
+import dev.funes.schema.ValueType;
+import java.io.ByteArrayOutputStream;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** Reads each row of CSV as a JSON object, whose field names are those of the first row. */
-final class CsvSource implements RecordSource {
+final class CsvRowSource implements RecordSource {
   private static final int COLUMNS_MAX = 10_000;
   private static final Pattern OTHER_DELIMITER = Pattern.compile("[,;\t|]");
 
@@ -42,7 +43,7 @@ final class CsvSource implements RecordSource {
   private long line = 1;
 
   /** Takes the types of the topic's values, newest first; none if it has no schema. */
-  CsvSource(InputStream in, char delimiter, Supplier<List<ValueType>> types) {
+  CsvRowSource(InputStream in, char delimiter, Supplier<List<ValueType>> types) {
     this.in = in;
     this.delimiter = delimiter;
     this.types = types;
@@ -61,7 +62,8 @@ final class CsvSource implements RecordSource {
     } catch (StreamConstraintsException _) {
       throw bad("a cell is too long; a closing quote may be missing");
     } catch (JsonProcessingException _) {
-      throw bad("invalid CSV: a quoted cell must end with its quote, and a quote inside it must be doubled");
+      throw bad(
+          "invalid CSV: a quoted cell must end with its quote, and a quote inside it must be doubled");
     } catch (CharConversionException _) {
       throw bad("the input from here on is not UTF-8 text; save it as CSV in UTF-8");
     }
@@ -78,7 +80,8 @@ final class CsvSource implements RecordSource {
           throw bad("a row may have at most " + COLUMNS_MAX + " columns");
         }
       }
-      if (cells.size() == 1 && (columns.size() == 1 ? cells.getFirst().isEmpty() : cells.getFirst().isBlank())) {
+      if (cells.size() == 1
+          && (columns.size() == 1 ? cells.getFirst().isEmpty() : cells.getFirst().isBlank())) {
         cells.clear();
       }
     }
@@ -88,26 +91,37 @@ final class CsvSource implements RecordSource {
   private List<CsvColumn> columns(List<String> header) throws BadInputException {
     if (header.stream().anyMatch(name -> name.indexOf(0) >= 0)) {
       throw bad("the input is not text; save it as CSV in UTF-8");
-    } else if (header.size() == 1 && delimiter != '|' && OTHER_DELIMITER.matcher(header.getFirst()).find()) {
-      throw bad("the header has only one column; name the character between the columns with -f csv --delimiter CHAR, or use -f tsv");
+    } else if (header.size() == 1
+        && delimiter != '|'
+        && OTHER_DELIMITER.matcher(header.getFirst()).find()) {
+      throw bad(
+          "the header has only one column; name the character between the columns with -f csv --delimiter CHAR, or use -f tsv");
     } else if (header.size() > 1 && header.getFirst().startsWith("sep=")) {
       throw bad("the first line must be the header; remove the line with sep=");
     }
     Map<String, ValueType> declared =
-        types.get().stream().findFirst().orElse(null) instanceof ValueType.Struct(var fields) ? fields : Map.of();
+        types.get().stream().findFirst().orElse(null) instanceof ValueType.Struct(var fields)
+            ? fields
+            : Map.of();
     Set<String> names = new LinkedHashSet<>();
     for (String cell : header) {
       String name = cell.strip();
       if (name.isEmpty() || !names.add(name)) {
-        throw bad(name.isEmpty() ? "column %d of the header has no name".formatted(names.size() + 1) : "the header has '%s' twice".formatted(Terminal.printable(name)));
+        throw bad(
+            name.isEmpty()
+                ? "column %d of the header has no name".formatted(names.size() + 1)
+                : "the header has '%s' twice".formatted(Terminal.printable(name)));
       }
     }
-    return names.stream().map(name -> new CsvColumn(name, declared.getOrDefault(name, ValueType.Scalar.STRING))).toList();
+    return names.stream()
+        .map(name -> new CsvColumn(name, declared.getOrDefault(name, ValueType.Scalar.STRING)))
+        .toList();
   }
 
   private byte[] object(List<String> cells) throws IOException {
     if (cells.size() != columns.size()) {
-      throw bad("the row has %d columns, but the header has %d".formatted(cells.size(), columns.size()));
+      throw bad(
+          "the row has %d columns, but the header has %d".formatted(cells.size(), columns.size()));
     }
     var bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JsonItems.writer(bytes)) {
