@@ -103,7 +103,7 @@ final class CopyCheckpoint {
 
   private void store(CopyProgress.Builder progress) {
     stored = progress.build();
-    var _ = call(request.toBuilder().setProgress(stored).build());
+    var unused = call(request.toBuilder().setProgress(stored).build());
   }
 
   /**

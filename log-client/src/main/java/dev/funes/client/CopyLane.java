@@ -157,7 +157,7 @@ final class CopyLane {
         if (++attempts > 1) {
           LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(PAUSE_NANOS_MAX));
         }
-        var _ = readProgress();
+        var unused = readProgress();
         topics.checkTarget();
         appendRest();
       }

@@ -52,8 +52,8 @@ record OpenTransactionWait(
     }
     return new Cut(
         offsets,
-        position instanceof LogPosition.Timestamp(long millis)
-            ? new Cut.Time(millis, written)
+        position instanceof LogPosition.Timestamp time
+            ? new Cut.Time(time.millis(), written)
             : null);
   }
 
@@ -135,6 +135,6 @@ record OpenTransactionWait(
   private SortedMap<TopicPartition, ListedOffset> list(
       Isolation as, Collection<TopicPartition> partitions, LogPosition position) {
     return new PositionCalls(calls, topics, as)
-        .list(partitions.stream().collect(Collectors.toMap(each -> each, _ -> position)));
+        .list(partitions.stream().collect(Collectors.toMap(each -> each, each -> position)));
   }
 }

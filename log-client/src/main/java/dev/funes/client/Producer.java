@@ -220,10 +220,10 @@ public final class Producer implements AutoCloseable {
   private static CompletableFuture<RecordPosition> first(
       CompletableFuture<List<RecordPosition>> all) {
     var first = new CompletableFuture<RecordPosition>();
-    var _ =
+    var unused =
         all.handle((positions, failure) ->
             failure == null
-                ? first.complete(positions.getFirst())
+                ? first.complete(positions.get(0))
                 : first.completeExceptionally(failure));
     return first;
   }

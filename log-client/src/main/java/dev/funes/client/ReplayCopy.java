@@ -210,7 +210,7 @@ public final class ReplayCopy implements AutoCloseable {
         isFlushed = false;
         checkpoint.finish(lanes, position);
       }
-    } catch (FunesException _) {
+    } catch (FunesException e) {
       // The records are copied, and the next run resumes from their headers, as after a crash.
     }
   }

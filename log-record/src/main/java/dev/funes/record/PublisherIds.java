@@ -143,7 +143,7 @@ public final class PublisherIds {
 
   /** The copy that a replay makes is a new message, even in the topic that has the original. */
   private static byte[] ofCopy(byte[] id, List<Header> headers) {
-    if (MessageHeaders.value(headers, COPY_HEADERS.getFirst()) == null) {
+    if (MessageHeaders.value(headers, COPY_HEADERS.get(0)) == null) {
       return id;
     }
     var out = new ByteArrayOutputStream();

@@ -168,7 +168,9 @@ record RedeliveryRoutes(ListenerContext node) {
       case QueryPosition.Offset(long offset) when partition != null ->
           rewind.getPositionBuilder().setPartition(partition).setOffset(offset);
       case QueryPosition.Time(long millis) when partition == null -> rewind.setTimeMillis(millis);
-      case QueryPosition.Offset _ when to.equals("start") -> rewind.clearTo();
+      case QueryPosition.Start _ when partition != null ->
+          rewind.getPositionBuilder().setPartition(partition).setOffset(0);
+      case QueryPosition.Start _ -> rewind.clearTo();
       case QueryPosition.Offset _ ->
           throw HttpProblem.invalid("partition", "partition is required with an offset");
       case QueryPosition.Time _ ->
