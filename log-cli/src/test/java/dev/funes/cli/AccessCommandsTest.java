@@ -115,9 +115,15 @@ class AccessCommandsTest {
         .startsWith("{\"user\":\"kim\",\"id\":\"" + id)
         .doesNotContain(secret);
 
-    admin("user key delete kim nonsense").failedWith(ExitCode.USAGE, "16 hexadecimal digits");
-    admin("user key delete kim " + id).succeeded();
-    admin("user key delete kim " + id).failedWith(ExitCode.NOT_FOUND, "has no access key " + id);
+    admin("user key delete kim nonsense --yes").failedWith(ExitCode.USAGE, "16 hexadecimal digits");
+    admin("user key delete kim " + id).failedWith(ExitCode.USAGE, "requires --yes");
+    assertThat(admin("user key delete kim --dry-run " + id).succeeded().text())
+        .contains("would delete access key " + id);
+    assertThat(admin("user delete kim --dry-run").succeeded().text())
+        .contains("would delete user kim");
+    admin("user key delete kim --yes " + id).succeeded();
+    admin("user key delete kim --yes " + id)
+        .failedWith(ExitCode.NOT_FOUND, "has no access key " + id);
     assertThat(admin("user key list kim -f json").succeeded().text()).isEmpty();
     admin("user delete kim --yes").succeeded();
   }
@@ -294,6 +300,8 @@ class AccessCommandsTest {
     admin("role remove-member clerks --user sam").failedWith(ExitCode.NOT_FOUND, "no such member");
     assertThat(admin("role remove-rule " + rules).succeeded().err()).contains("removed 1");
     admin("role remove-rule " + rules).failedWith(ExitCode.NOT_FOUND, "no such access rule");
+    assertThat(admin("role delete clerks --dry-run").succeeded().text())
+        .contains("would delete role clerks");
     admin("role delete clerks --yes").succeeded();
     admin("role describe clerks").failedWith(ExitCode.NOT_FOUND, "role clerks does not exist");
   }

@@ -66,7 +66,7 @@ class CapacityTest {
     awaitUsed("bookmarks", 4);
     assertThat(run("doctor").text()).contains("4 of 5 bookmarks");
 
-    run("offsets bookmarks shipping --delete b0").succeeded();
+    run("offsets bookmarks shipping --delete b0 --yes").succeeded();
     awaitUsed("bookmarks", 3);
   }
 

@@ -30,7 +30,7 @@ class ExplainRemotePartitionsTest {
 
       String abort = "transaction abort import --number 1";
       awaitExplanation("'funes " + abort + "'", "compaction-held");
-      run(1, abort).succeeded();
+      run(1, abort + " --yes").succeeded();
       awaitExplanation("compaction-open-segment");
     }
   }

@@ -213,9 +213,12 @@ class OffsetCommandsTest {
         .singleElement()
         .asString()
         .contains("\"name\":\"before\"", "{\"topic\":\"parcels\",\"partition\":1,\"offset\":2}");
-    cli.run("offsets", "bookmarks", group, "--delete", "befor")
+    cli.run("offsets", "bookmarks", group, "--delete", "befor", "--yes")
         .failedWith(ExitCode.NOT_FOUND, "no bookmark 'befor'; did you mean 'before'?");
-    cli.run("offsets", "bookmarks", group, "--delete", "before").succeeded();
+    cli.run("offsets", "bookmarks", group, "--delete", "before")
+        .failedWith(ExitCode.USAGE, "requires --yes");
+    cli.run("offsets", "bookmarks", group, "--delete", "before", "--dry-run").succeeded();
+    cli.run("offsets", "bookmarks", group, "--delete", "before", "--yes").succeeded();
     assertThat(cli.run("offsets", "bookmarks", group).succeeded().lines()).hasSize(1);
     cli.run("offsets", "reset", "--yes", group, "--to", "bookmark:before")
         .failedWith(ExitCode.NOT_FOUND, "before");

@@ -126,10 +126,14 @@ class TransactionCommandsTest {
           .startsWith(
               "{\"transactionalId\":\"" + id + "\",\"state\":\"open\",\"abortReason\":null,")
           .contains("\"partitions\":[{\"topic\":\"" + topic + "\",\"partition\":0}],\"groups\":[]");
-      assertThat(cli.run("transaction", "abort", id, "--number", "2").exitCode())
+      assertThat(cli.run("transaction", "abort", id, "--number", "2", "--yes").exitCode())
           .isEqualTo(ExitCode.CONFLICT);
 
-      assertThat(cli.run("transaction", "abort", id).succeeded().lines())
+      cli.run("transaction", "abort", id).failedWith(ExitCode.USAGE, "requires --yes");
+      assertThat(cli.run("transaction", "abort", id, "--dry-run").succeeded().text())
+          .contains("would abort transaction 1 of billing 1", topic);
+
+      assertThat(cli.run("transaction", "abort", id, "--yes").succeeded().lines())
           .containsExactly("aborted transaction 1 of billing 1");
 
       assertThat(cli.run("transaction", "describe", id).text()).contains("(operator)");

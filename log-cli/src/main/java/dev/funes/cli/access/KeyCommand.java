@@ -13,6 +13,6 @@ import picocli.CommandLine.Command;
       "%nExamples:",
       "  funes user key create billing",
       "  funes user key list",
-      "  funes user key delete billing FUNE0123456789ABCDEF"
+      "  funes user key delete billing FUNE0123456789ABCDEF --yes"
     })
 final class KeyCommand extends CommandGroup {}

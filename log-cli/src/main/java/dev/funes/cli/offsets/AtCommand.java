@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes offsets at @2026-01-31T12:00:00Z orders parcels",
       "  funes offsets at @-1h orders:0,1",
-      "  funes offsets at @-1h orders parcels -f json | funes offsets import shipping"
+      "  funes offsets at @-1h orders parcels -f json | funes offsets import shipping --yes"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class AtCommand implements Callable<Integer> {

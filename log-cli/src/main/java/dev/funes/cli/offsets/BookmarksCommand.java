@@ -1,16 +1,21 @@
 package dev.funes.cli.offsets;
 
+import dev.funes.cli.common.CommandFailure;
 import dev.funes.cli.common.ConnectionOptions;
+import dev.funes.cli.common.DeletionPrompt;
+import dev.funes.cli.common.DryRunOption;
 import dev.funes.cli.common.ExitCode;
 import dev.funes.cli.common.FormatOption;
 import dev.funes.cli.common.Hints;
 import dev.funes.cli.common.JsonOut;
 import dev.funes.cli.common.OutputFormat;
+import dev.funes.cli.common.Terminal;
 import dev.funes.cli.common.TextTable;
 import dev.funes.cli.format.TimeFormat;
 import dev.funes.client.Admin;
 import dev.funes.client.CommittedOffset;
 import dev.funes.client.OffsetBookmark;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -28,7 +33,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "  funes offsets bookmarks shipping",
-      "  funes offsets bookmarks shipping --delete before-deploy"
+      "  funes offsets bookmarks shipping --delete before-deploy --yes"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class BookmarksCommand implements Callable<Integer> {
@@ -42,13 +47,35 @@ final class BookmarksCommand implements Callable<Integer> {
   private @Nullable String delete;
 
   @Mixin private FormatOption format;
+  @Mixin private DryRunOption dryRun;
+
+  @Option(
+      names = {"-y", "--yes"},
+      description = "Do not ask for confirmation. Required in scripts.")
+  private boolean yes;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     try (Admin admin = connection.admin()) {
       GroupQueries calls = new GroupQueries(admin, group);
       String name = delete;
-      if (name != null) {
+      if (name != null && dryRun.isSet()) {
+        if (calls.execute(() -> admin.bookmarks(group)).stream()
+            .noneMatch(each -> each.name().equals(name))) {
+          throw new CommandFailure(
+              ExitCode.NOT_FOUND,
+              Terminal.printable("group %s has no bookmark '%s'".formatted(group, name)));
+        }
+        return dryRun.report(
+            format.value(), "delete bookmark %s of group %s".formatted(name, group));
+      } else if (name != null) {
+        if (!yes) {
+          DeletionPrompt.confirm(
+              spec,
+              "a bookmark",
+              name,
+              "This deletes bookmark '%s'.".formatted(Terminal.printable(name)));
+        }
         calls.execute(
             null,
             name,

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "  funes offsets import shipping offsets.json --dry-run",
       "  funes offsets import shipping offsets.json --yes",
-      "  funes offsets at @2026-01-31 orders -f json | funes offsets import shipping"
+      "  funes offsets at @2026-01-31 orders -f json | funes offsets import shipping --yes"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 final class ImportCommand implements Callable<Integer> {

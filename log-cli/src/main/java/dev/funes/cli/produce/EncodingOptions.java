@@ -15,22 +15,16 @@ import picocli.CommandLine.Option;
 
 /** The options that say how {@code produce} treats a topic with a schema. */
 final class EncodingOptions {
-  @Option(
-      names = "--no-encode",
-      description =
-          "Write keys and values unchanged. By default, JSON input is encoded to the topic's schema.")
+  @Option(names = "--no-encode", description = "Do not encode keys and values with a schema.")
   private boolean unchanged;
 
-  @Option(
-      names = "--no-encode-key",
-      description = "Write keys unchanged, although the subject TOPIC-key exists.")
+  @Option(names = "--no-encode-key", description = "Do not encode keys with the subject TOPIC-key.")
   private boolean keysUnchanged;
 
   @Option(
       names = "--message",
       paramLabel = "NAME",
-      description =
-          "The full name of the Protobuf message to encode. Default: the first in the subject's first version.")
+      description = "The Protobuf message to encode, by its full name.")
   private @Nullable String message;
 
   /** Returns a source of values that the topic accepts. The caller closes both sources. */

@@ -43,43 +43,40 @@ final class InputOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Mixin private TextOptions text;
-
   @Option(
       names = "--file",
       paramLabel = "FILE",
       converter = ArgumentRules.AnyBytes.class,
-      description = "Read records from this file. Use - for standard input.")
+      description = "Read this file; - is standard input.")
   private @Nullable String file;
 
   @Option(
       names = {"-K", "--key-separator"},
       paramLabel = "SEP",
       converter = ArgumentRules.AnyBytes.class,
-      description =
-          "Split each line into key and value at the first SEP. Use \\t for a tab. A line"
-              + " without SEP has no key.")
+      description = "Split each line into key and value at the first SEP, such as : or \\t.")
   private @Nullable String keySeparator;
 
   @Option(
       names = {"-f", "--format"},
       paramLabel = "FORMAT",
       description =
-          "Input format: lines; csv or tsv with a header; objects, for JSON objects or an array of them; or json,"
-              + " for the records that 'consume -f json' prints. Default: csv, tsv or objects for a file named .csv, .tsv or .json, or else lines.")
+          "lines; csv or tsv with a header; objects (JSON); or json (records, as consume prints them). Default: by the extension of --file, or lines.")
   private @Nullable InputFormat givenFormat;
 
   @Option(
       names = "--delimiter",
       paramLabel = "CHAR",
-      description = "The character between the columns of CSV, such as ';'.")
+      description = "The character between CSV columns.")
   private @Nullable Character delimiter;
 
   @Option(
       names = "--key-field",
       paramLabel = "FIELD",
-      description = "Take each key from this column or JSON field, such as id or customer.id.")
+      description = "The column or JSON field that has the key.")
   private @Nullable String keyField;
+
+  @Mixin private TextOptions text;
 
   private Supplier<List<ValueType>> valueTypes = List::of;
 
@@ -87,7 +84,7 @@ final class InputOptions {
       names = {"-k", "--key"},
       paramLabel = "KEY",
       converter = ArgumentRules.AnyBytes.class,
-      description = "Key for records that have no key of their own.")
+      description = "The key of records that have none.")
   private @Nullable String key;
 
   @Option(
@@ -95,7 +92,7 @@ final class InputOptions {
       description = "Write an empty value as null (a tombstone), and an empty key as no key.")
   private boolean tombstone;
 
-  @Option(names = "--whole", description = "Write the entire input as one record, byte for byte.")
+  @Option(names = "--whole", description = "Write the entire input as one record.")
   private boolean whole;
 
   /** Validates the options and opens the input: the VALUE arguments, if there are any. */

@@ -39,11 +39,8 @@ import picocli.CommandLine.Spec;
     name = "produce",
     description = {
       "Write records to a topic.",
-      "Writes one record per VALUE argument, or per line, CSV row or JSON object of standard input or a file.",
-      "JSON values are encoded with the topic's schema or the subject TOPIC-value, and their keys with TOPIC-key.",
-      "The command succeeds when a majority of replicas have fsynced every record. On"
-          + " failure, it reports the first line that failed. On Ctrl-C, it sends the records"
-          + " already read and prints how to resume."
+      "Writes one record per VALUE, or per line, CSV row or JSON object of the input. JSON is encoded with the topic's schema, if it has one.",
+      "It succeeds when a majority of replicas have fsynced every record. A failure names the first line that was not written."
     },
     footer = {
       "%nA failed write is retried for 2 minutes, or for --timeout if set.",
@@ -57,10 +54,7 @@ import picocli.CommandLine.Spec;
       "  funes produce orders -H source=shop -H version=2 '{\"total\": 12}'",
       "  funes produce jobs --delay 10m --ttl 1h remind-anna   # for a queue",
       "  funes consume orders -e -f json | funes produce copy -f json",
-      "  funes produce orders --report json < orders.txt       # print the offsets",
-      "  funes produce ledger -p 0 --expect-offset 17 'a=1'    # conditional write",
-      "  funes produce ledger --atomic -K : < transfer.txt     # all lines or none",
-      "  funes produce orders --transaction --file orders.txt  # the same, any size"
+      "  funes produce orders --transaction --file orders.txt  # all lines or none"
     })
 @SuppressWarnings("NullAway.Init") // picocli sets the fields before call()
 public final class ProduceCommand implements Callable<Integer> {
@@ -82,7 +76,6 @@ public final class ProduceCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ConnectionOptions connection;
-  @Mixin private HeaderOptions headers;
 
   @Parameters(index = "0", paramLabel = "TOPIC", description = "Topic to write to.")
   private String topic;
@@ -96,44 +89,38 @@ public final class ProduceCommand implements Callable<Integer> {
   private List<String> values = new ArrayList<>();
 
   @Mixin private InputOptions input;
+  @Mixin private HeaderOptions headers;
   @Mixin private TimingOptions timing;
   @Mixin private EncodingOptions encoding;
 
   @Option(
       names = {"-p", "--partition"},
       paramLabel = "P",
-      description = "Write to this partition, regardless of the key.")
+      description = "Write to this partition, whatever the key.")
   private @Nullable Integer partition;
 
   @Option(
       names = "--compression",
       paramLabel = "CODEC",
       defaultValue = "lz4",
-      description =
-          "Compression codec: none, gzip, snappy, lz4 or zstd. Default: ${DEFAULT-VALUE}.")
+      description = "none, gzip, snappy, lz4 (the default) or zstd.")
   private String compression;
 
   @Option(
       names = "--atomic",
-      description =
-          "Write the entire input as one batch, so that either all records are written or"
-              + " none. The batch goes to one partition: use -p, or give all records the same"
-              + " key.")
+      description = "Write all records or none, as one batch. They need the same key, or -p.")
   private boolean atomic;
 
   @Option(
       names = "--expect-offset",
       paramLabel = "N",
-      description =
-          "Write only if the end offset of the partition is N; otherwise exit with code 4."
-              + " Requires -p and implies --atomic.")
+      description = "Like --atomic, if partition -p ends at offset N. Otherwise exit with code 4.")
   private @Nullable Long expectedOffset;
 
   @Option(
       names = "--idempotency-key",
       paramLabel = "ID",
-      description =
-          "The id of the first record, which needs a topic or queue with --deduplicate. Line N gets the id ID#N, so the command can be repeated.")
+      description = "Give line N the id ID#N, so that a topic with --deduplicate stores it once.")
   private @Nullable String idempotencyKey;
 
   @Mixin private TransactionOptions transaction;
@@ -141,9 +128,7 @@ public final class ProduceCommand implements Callable<Integer> {
   @Option(
       names = "--report",
       paramLabel = "FORMAT",
-      description =
-          "Print the line number, topic, partition and offset of each written record, in"
-              + " input order. FORMAT must be json.")
+      description = "With json, print the offset of each record.")
   private @Nullable ReportFormat reportFormat;
 
   public ProduceCommand(StandardStreams streams) {

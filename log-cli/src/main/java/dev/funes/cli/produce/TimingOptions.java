@@ -13,8 +13,7 @@ final class TimingOptions {
       names = "--delay",
       paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description =
-          "Queues deliver each record this long after it is sent; at most 365d. Consumers of the topic see it at once.")
+      description = "Queues deliver each record this much later.")
   private @Nullable Duration delay;
 
   @Option(
@@ -22,14 +21,13 @@ final class TimingOptions {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "In queues, each record becomes a dead letter unless it is delivered within this time, which includes --delay.")
+          "Queues make each record a dead letter after this time, which includes --delay.")
   private @Nullable Duration timeToLive;
 
   @Option(
       names = "--priority",
       paramLabel = "N",
-      description =
-          "Queues with priorities deliver records with a higher one first; 0, the default, to 255.")
+      description = "The priority in queues: 0 (the default) to 255.")
   private @Nullable Integer priority;
 
   void validate() {

@@ -12,19 +12,13 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code funes produce} for writing the input in a transaction. */
 final class TransactionOptions {
-  @Option(
-      names = "--transaction",
-      description =
-          "Write the entire input in one transaction, across all partitions. Consumers see all"
-              + " records or none. Bad input, a failed record or Ctrl-C aborts it.")
+  @Option(names = "--transaction", description = "Write all records or none, across partitions.")
   private boolean transaction;
 
   @Option(
       names = "--transactional-id",
       paramLabel = "ID",
-      description =
-          "Use this transactional id, and fence any producer that has it. Implies --transaction."
-              + " Default: funes-produce- and a random suffix.")
+      description = "Like --transaction, and fence any producer that has this id.")
   private @Nullable String id;
 
   @Option(
@@ -32,8 +26,7 @@ final class TransactionOptions {
       paramLabel = "DURATION",
       converter = DurationConverter.class,
       description =
-          "Abort the transaction if it is not committed this long after its first record, at most"
-              + " the node's limit (1h by default). Implies --transaction. Default: 1m.")
+          "Like --transaction, and abort it this long after its first record. Default: 1m.")
   private @Nullable Duration timeout;
 
   boolean isRequested() {
