@@ -93,7 +93,7 @@ class ProduceFormatsTest {
         Arguments.of("-f=csv", "a,a\n1,2\n", "line 1: the header has 'a' twice"),
         Arguments.of("-f=csv", "a,\n1,2\n", "column 2 of the header has no name"),
         Arguments.of("-f=csv", "a,b\n\n1,2,3\n", "line 3: the row has 3 columns"),
-        Arguments.of("-f=csv", "a,b\n1,\"2\n", "line 2: invalid CSV"),
+        Arguments.of("-f=csv", "a,b\n1,\"2\n", "line 2: a cell that starts with a quote"),
         Arguments.of("-f=csv", "a,b\nKöln,2\n", "UTF-8"),
         Arguments.of("-f=objects", "[\n{\"a\": 1,}]", "object 1: invalid JSON"),
         Arguments.of("--key-field=b", "{\"a\":1}", "'b' is missing"),
@@ -108,6 +108,21 @@ class ProduceFormatsTest {
         .failedWith(ExitCode.USAGE, message);
 
     assertThat(stored()).isEmpty();
+  }
+
+  @Test
+  void aFileOfPrintedRecordsNeedsAFormat() throws IOException {
+    cli.run("produce", topic, "-k", "a", "1").succeeded();
+    String file =
+        Files.write(
+                directory.resolve("dump.json"),
+                cli.run("consume", topic, "-e", "-f", "json").succeeded().out())
+            .toString();
+
+    cli.run("produce", topic, "--file", file).failedWith(ExitCode.USAGE, "use -f json");
+    cli.run("produce", topic, "--file", file, "-f", "json").succeeded();
+
+    assertThat(stored()).containsExactly("a=1", "a=1");
   }
 
   @Test

@@ -46,7 +46,8 @@ public final class KeyQuery {
   }
 
   Optional<ConsumedRecord> run(UnaryCalls calls, OpenTransactionWait transactions) {
-    long progressNanos = System.nanoTime();
+    // Counted from a response, because connecting is no wait for a transaction.
+    Long waitingSinceNanos = null;
     LookUpKeyResponse response = LookUpKeyResponse.getDefaultInstance();
     do {
       response =
@@ -54,8 +55,10 @@ public final class KeyQuery {
               TraceServiceGrpc.getLookUpKeyMethod(),
               request.toBuilder().setCursor(response.getCursor()).build());
       if (response.getOpenTransaction().isEmpty()) {
-        progressNanos = System.nanoTime();
-      } else if (transactions.isOver(progressNanos)) {
+        waitingSinceNanos = null;
+      } else if (waitingSinceNanos == null) {
+        waitingSinceNanos = System.nanoTime();
+      } else if (transactions.isOver(waitingSinceNanos)) {
         throw transactions.timedOut(response.getOpenTransaction());
       }
     } while (response.hasCursor());

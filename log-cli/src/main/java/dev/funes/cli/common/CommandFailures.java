@@ -117,6 +117,13 @@ public final class CommandFailures {
           null,
           failure);
     }
+    if (failure instanceof OffsetOutOfRangeException range && !range.isTopicRecreated()) {
+      return new CommandFailure(
+          exitCode,
+          oneLine(failure) + "; read from 'start' for the records that are left",
+          outOfRangeHint(failure),
+          failure);
+    }
     String hint =
         switch (failure.isOutcomeUnknown() ? ErrorCode.UNKNOWN_OUTCOME : failure.code()) {
           case UNREACHABLE -> CHECK_NODES;
@@ -156,7 +163,7 @@ public final class CommandFailures {
       }
       partition = range.partition().topic() + ":" + range.partition().partition();
     }
-    return "read from 'start' for the records that are left; 'funes offsets reset GROUP --to start --topic %s' resets a group to the partition's oldest retained record"
+    return "'funes offsets reset GROUP --to start --topic %s' resets a group to the partition's oldest retained record"
         .formatted(partition);
   }
 

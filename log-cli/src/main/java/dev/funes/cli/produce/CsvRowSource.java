@@ -63,7 +63,7 @@ final class CsvRowSource implements RecordSource {
       throw bad("a cell is too long; a closing quote may be missing");
     } catch (JsonProcessingException _) {
       throw bad(
-          "invalid CSV: a quoted cell must end with its quote, and a quote inside it must be doubled");
+          "a cell that starts with a quote must end with one, and a quote inside it must be doubled");
     } catch (CharConversionException _) {
       throw bad("the input from here on is not UTF-8 text; save it as CSV in UTF-8");
     }

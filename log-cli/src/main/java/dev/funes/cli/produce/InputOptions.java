@@ -168,7 +168,7 @@ final class InputOptions {
           whole ? new SingleRecordSource(in) : text.lines(in, separator, givenFormat == null);
       case CSV -> new CsvRowSource(in, delimiter == null ? ',' : delimiter, () -> valueTypes.get());
       case TSV -> new CsvRowSource(in, '\t', () -> valueTypes.get());
-      case OBJECTS -> new ObjectSource(in);
+      case OBJECTS -> new ObjectSource(in, givenFormat == null);
       case JSON -> new JsonSource(in);
     };
   }

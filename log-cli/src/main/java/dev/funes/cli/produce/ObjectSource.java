@@ -1,5 +1,7 @@
 package dev.funes.cli.produce;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.funes.cli.format.BadInputException;
@@ -10,6 +12,7 @@ import dev.funes.cli.format.UserJson;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,12 @@ import org.jspecify.annotations.Nullable;
  * line.
  */
 final class ObjectSource implements RecordSource {
+  private static final Pattern PRINTED_RECORD =
+      Pattern.compile(
+          "\\{(\"topic\":\"[^\"]*+\",)?\"partition\":\\d++,\"offset\":\\d++,\"timestamp\":");
+
   private final InputStream in;
+  private final boolean isGuess;
 
   /** Opening it reads from the input, where a password may come first. */
   @SuppressWarnings("NullAway.Init") // the first call of next() sets it
@@ -25,8 +33,12 @@ final class ObjectSource implements RecordSource {
 
   private long number;
 
-  ObjectSource(InputStream in) {
+  /**
+   * If the format is a guess, printed records are rejected, because the user may mean to copy them.
+   */
+  ObjectSource(InputStream in, boolean isGuess) {
     this.in = in;
+    this.isGuess = isGuess;
   }
 
   @Override
@@ -36,9 +48,16 @@ final class ObjectSource implements RecordSource {
       if (json == null) {
         json = UserJson.open(in);
       }
-      return JsonItems.next(json)
-          ? InputRecord.ofValue(number, JsonItems.compact(json, number))
-          : null;
+      if (!JsonItems.next(json)) {
+        return null;
+      }
+      byte[] value = JsonItems.compact(json, number);
+      if (isGuess && number == 1 && PRINTED_RECORD.matcher(new String(value, UTF_8)).lookingAt()) {
+        throw new BadInputException(
+            1,
+            "the file has records as 'consume' or 'sql' prints them; use -f json to copy them, or -f objects to write each as a value");
+      }
+      return InputRecord.ofValue(number, value);
     } catch (JsonProcessingException e) {
       BadInputException bad = UserJson.explain(e, json, json.currentLocation().getLineNr());
       throw new BadInputException(number, bad.getMessage() + ", in line " + bad.lineNumber());
