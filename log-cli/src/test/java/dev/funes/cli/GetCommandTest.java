@@ -47,8 +47,8 @@ class GetCommandTest {
   @Test
   void theLatestRecordOfAnyPartitionWinsUnlessItIsATombstone() {
     text("topic create prices -p 3");
+    write(record("prices", 2, "k", "first", 10));
     write(
-        record("prices", 2, "k", "first", 10),
         record("prices", 0, "k", "second", 20),
         record("prices", 0, "k", "third", 30),
         record("prices", 1, null, "keyless", 40));

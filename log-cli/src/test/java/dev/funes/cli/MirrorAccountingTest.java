@@ -220,7 +220,10 @@ class MirrorAccountingTest {
     source.produce("prices", 0, "a=1", "a=2");
     mirror.copy("prices").succeeded();
     admin.alterTopicConfigs(
-        "prices", Map.of("cleanup.policy", "compact", "segment.ms", "1000"), List.of());
+        "prices",
+        Map.of("cleanup.policy", "compact", "segment.ms", "1000"),
+        List.of(),
+        /* allowDataLoss= */ true);
     await()
         .atMost(MirrorSide.PATIENCE)
         .until(() -> target.read("prices", 0).getFirst().startsWith("1 a=2"));

@@ -51,6 +51,11 @@ class ProduceFormatsTest {
     return Stream.of(
         Arguments.of("plain.csv", CSV.getBytes(UTF_8)),
         Arguments.of(
+            "padded.csv",
+            "id,zip,note,\n1,007,\"a, \"\"b\"\"\nc\",\n,,,\n2,,ü😀,\n".getBytes(UTF_8)),
+        Arguments.of(
+            "spaced.csv", "id, zip, note\n1, 007, \"a, \"\"b\"\"\nc\"\n2, , ü😀\n".getBytes(UTF_8)),
+        Arguments.of(
             "EXCEL.CSV",
             ("\uFEFF" + CSV.replace("note\n", "note\r\n").replace("\"\n2", "\"\r\n2") + "\r\n")
                 .getBytes(UTF_8)),
@@ -90,6 +95,7 @@ class ProduceFormatsTest {
   static Stream<Arguments> faults() {
     return Stream.of(
         Arguments.of("-f=csv", "a;b\n1;2\n", "--delimiter"),
+        Arguments.of("-f=csv", "# Exported: today\n# By: a\na,b\n", "must be the header"),
         Arguments.of("-f=csv", "a,a\n1,2\n", "line 1: the header has 'a' twice"),
         Arguments.of("-f=csv", "a,\n1,2\n", "column 2 of the header has no name"),
         Arguments.of("-f=csv", "a,b\n\n1,2,3\n", "line 3: the row has 3 columns"),
@@ -98,6 +104,7 @@ class ProduceFormatsTest {
         Arguments.of("-f=objects", "[\n{\"a\": 1,}]", "object 1: invalid JSON"),
         Arguments.of("--key-field=b", "{\"a\":1}", "'b' is missing"),
         Arguments.of("--key-field=b", "a,b", "not a JSON object"),
+        Arguments.of("--key-field=b", "{\"b\":1,}", "not a JSON object"),
         Arguments.of("-p=0", "{\n  \"a\": 1\n}\n", "use -f objects"));
   }
 

@@ -6,7 +6,10 @@ import dev.funes.cli.common.ExitCode;
 import dev.funes.client.Admin;
 import dev.funes.client.CleanupPolicy;
 import dev.funes.client.CleanupSettings;
+import dev.funes.client.Deduplication;
+import dev.funes.client.LocalRetention;
 import dev.funes.client.ProducerRecord;
+import dev.funes.client.TopicSchema;
 import dev.funes.client.TopicSettings;
 import dev.funes.client.TransactionalProducer;
 import dev.funes.record.Header;
@@ -123,8 +126,15 @@ class SqlCommandTest extends SqlFixture {
 
     cli.run("sql", "select sum(json.n) from mixed")
         .failedWith(ExitCode.FAILED, "offset 0 of partition 0");
-    assertThat(rows("select key from mixed where json is null order by 1"))
-        .containsExactly("a", "c", "e");
+    assertThat(
+            cli.run(
+                    "sql",
+                    "select key from mixed where json is null order by 1",
+                    "-f=csv",
+                    "--to=3")
+                .succeeded()
+                .lines())
+        .containsExactly("key", "a", "c");
     assertThat(result.lines()).endsWith("6,6");
     assertThat(result.err())
         .hasLineCount(2)
@@ -328,7 +338,11 @@ class SqlCommandTest extends SqlFixture {
       admin.alterTopic(
           "state",
           TopicSettings.DEFAULTS,
-          CleanupSettings.of(CleanupPolicy.COMPACT).withMinDirtyRatio(0));
+          CleanupSettings.of(CleanupPolicy.COMPACT).withMinDirtyRatio(0),
+          TopicSchema.UNCHANGED,
+          LocalRetention.DEFAULTS,
+          Deduplication.DEFAULTS,
+          /* allowDataLoss= */ true);
     }
     Awaitility.await()
         .atMost(TieredTopic.PATIENCE)

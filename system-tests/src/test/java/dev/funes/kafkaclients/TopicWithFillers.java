@@ -33,7 +33,7 @@ record TopicWithFillers(String name) {
     append(producer, "c", "c");
     append(producer, "a", "a2");
     append(producer, "c", null);
-    admin.alterTopicConfigs(name, COMPACT_SOON, List.of());
+    admin.alterTopicConfigs(name, COMPACT_SOON, List.of(), /* allowDataLoss= */ true);
   }
 
   boolean isCompactedOn(Replica replica) {

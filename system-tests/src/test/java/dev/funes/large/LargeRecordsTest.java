@@ -202,7 +202,7 @@ class LargeRecordsTest {
   private static void create(String topic, Map<String, String> configs) {
     admin.createTopic(topic, 1, TopicSettings.DEFAULTS);
     if (!configs.isEmpty()) {
-      admin.alterTopicConfigs(topic, configs, List.of());
+      admin.alterTopicConfigs(topic, configs, List.of(), /* allowDataLoss= */ true);
     }
   }
 

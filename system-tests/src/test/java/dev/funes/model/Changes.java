@@ -124,7 +124,7 @@ final class Changes {
   }
 
   private void set(String topic, Map<String, String> configs) {
-    clients.admin().alterTopicConfigs(topic, configs, List.of());
+    clients.admin().alterTopicConfigs(topic, configs, List.of(), /* allowDataLoss= */ true);
   }
 
   private void unset(String topic, String... configs) {

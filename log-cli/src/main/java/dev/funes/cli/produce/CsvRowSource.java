@@ -31,6 +31,8 @@ final class CsvRowSource implements RecordSource {
   private static final int COLUMNS_MAX = 10_000;
   private static final Pattern OTHER_DELIMITER = Pattern.compile("[,;\t|]");
 
+  private static final Pattern PREAMBLE = Pattern.compile("sep=|# .*:");
+
   private final InputStream in;
   private final char delimiter;
   private final Supplier<List<ValueType>> types;
@@ -40,6 +42,7 @@ final class CsvRowSource implements RecordSource {
   private CsvParser csv;
 
   private List<CsvColumn> columns = List.of();
+  private int width;
   private long line = 1;
 
   /** Takes the types of the topic's values, newest first; none if it has no schema. */
@@ -69,7 +72,7 @@ final class CsvRowSource implements RecordSource {
     }
   }
 
-  /** Returns the cells of the next row that is not an empty line; none at the end. */
+  /** Returns the cells of the next row that is not empty; none at the end. */
   private List<String> row() throws IOException {
     List<String> cells = new ArrayList<>();
     while (cells.isEmpty() && csv.nextToken() != null) {
@@ -80,8 +83,7 @@ final class CsvRowSource implements RecordSource {
           throw bad("a row may have at most " + COLUMNS_MAX + " columns");
         }
       }
-      if (cells.size() == 1
-          && (columns.size() == 1 ? cells.getFirst().isEmpty() : cells.getFirst().isBlank())) {
+      if (cells.stream().allMatch(columns.size() == 1 ? String::isEmpty : String::isBlank)) {
         cells.clear();
       }
     }
@@ -96,8 +98,15 @@ final class CsvRowSource implements RecordSource {
         && OTHER_DELIMITER.matcher(header.getFirst()).find()) {
       throw bad(
           "the header has only one column; name the character between the columns with -f csv --delimiter CHAR, or use -f tsv");
-    } else if (header.size() > 1 && header.getFirst().startsWith("sep=")) {
-      throw bad("the first line must be the header; remove the line with sep=");
+    } else if (!header.isEmpty() && PREAMBLE.matcher(header.getFirst()).lookingAt()) {
+      throw bad("the first line must be the header; remove the lines before it");
+    } else if (header.size() > 1
+        && header.stream().skip(1).allMatch(name -> name.startsWith(" "))) {
+      csv.enable(CsvParser.Feature.TRIM_SPACES); // The file has a space after each delimiter.
+    }
+    width = header.size();
+    while (!header.isEmpty() && header.getLast().isBlank()) {
+      header.removeLast(); // Spreadsheets save columns that were only formatted.
     }
     Map<String, ValueType> declared =
         types.get().stream().findFirst().orElse(null) instanceof ValueType.Struct(var fields)
@@ -119,14 +128,20 @@ final class CsvRowSource implements RecordSource {
   }
 
   private byte[] object(List<String> cells) throws IOException {
-    if (cells.size() != columns.size()) {
-      throw bad(
-          "the row has %d columns, but the header has %d".formatted(cells.size(), columns.size()));
+    if (cells.size() < columns.size() || cells.size() > width) {
+      throw bad("the row has %d columns, but the header has %d".formatted(cells.size(), width));
+    }
+    for (int i = columns.size(); i < cells.size(); i++) {
+      if (!cells.get(i).isBlank()) {
+        throw bad(
+            "column %d of the header has no name; the first line must be the header"
+                .formatted(i + 1));
+      }
     }
     var bytes = new ByteArrayOutputStream();
     try (JsonGenerator json = JsonItems.writer(bytes)) {
       json.writeStartObject();
-      for (int i = 0; i < cells.size(); i++) {
+      for (int i = 0; i < columns.size(); i++) {
         columns.get(i).write(cells.get(i), json);
       }
       json.writeEndObject();

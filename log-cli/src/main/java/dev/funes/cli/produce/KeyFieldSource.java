@@ -42,13 +42,17 @@ record KeyFieldSource(RecordSource source, String field, Predicate<InputRecord> 
         throw notAnObject(record);
       }
       key = find(json, field, record.lineNumber());
+      while (json.nextToken() != null) {
+        json.skipChildren(); // The rest must be JSON too.
+      }
     } catch (JsonProcessingException | CharConversionException _) {
       throw notAnObject(record);
     }
     if (key == null || key.length == 0) {
       throw new BadInputException(
           record.lineNumber(),
-          "--key-field: '%s' is missing, null or empty".formatted(Terminal.printable(field)));
+          "--key-field: '%s' is missing, null or empty; names are case-sensitive"
+              .formatted(Terminal.printable(field)));
     }
     return record.withKey(key);
   }

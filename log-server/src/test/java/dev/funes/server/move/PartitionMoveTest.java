@@ -302,7 +302,7 @@ class PartitionMoveTest {
   private static MovedPartition create(String topic, Map<String, String> configs) {
     admin.createTopic(topic, 1, TopicSettings.DEFAULTS);
     if (!configs.isEmpty()) {
-      admin.alterTopicConfigs(topic, configs, List.of());
+      admin.alterTopicConfigs(topic, configs, List.of(), /* allowDataLoss= */ true);
     }
     return MovedPartition.of(CLUSTER, topic, 0);
   }

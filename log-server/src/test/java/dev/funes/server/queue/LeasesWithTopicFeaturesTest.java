@@ -109,7 +109,7 @@ class LeasesWithTopicFeaturesTest {
   private static QueueOnLeader create(String name, Map<String, String> configs) {
     admin.createTopic(name, 1, TopicSettings.DEFAULTS);
     if (!configs.isEmpty()) {
-      admin.alterTopicConfigs(name, configs, List.of());
+      admin.alterTopicConfigs(name, configs, List.of(), /* allowDataLoss= */ true);
     }
     admin.queues().create(NewQueue.named(name + "-jobs").withTopic(name));
     return new QueueOnLeader(CLUSTER.nodes(), name + "-jobs");

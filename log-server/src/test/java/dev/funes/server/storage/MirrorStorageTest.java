@@ -286,7 +286,7 @@ class MirrorStorageTest {
   private static MirrorInfo created(String topic, Map<String, String> configs) {
     MirrorInfo mirror = admin.mirrors().create(topic, "test", "test", List.of(0L));
     if (!configs.isEmpty()) {
-      admin.alterTopicConfigs(topic, configs, List.of());
+      admin.alterTopicConfigs(topic, configs, List.of(), /* allowDataLoss= */ true);
     }
     return mirror;
   }

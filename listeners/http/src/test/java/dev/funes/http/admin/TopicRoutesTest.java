@@ -60,7 +60,9 @@ class TopicRoutesTest {
     eventually().until(() -> findings("latest"), List.of("healthy")::equals);
 
     JsonNode reverted =
-        api.send("PATCH", "/topics/latest", "{'configs':{'cleanup.policy':null}}").ok();
+        api.send(
+                "PATCH", "/topics/latest?allowDataLoss=true", "{'configs':{'cleanup.policy':null}}")
+            .ok();
     assertThat(row(reverted, "cleanupPolicy")).isEqualTo("delete");
   }
 

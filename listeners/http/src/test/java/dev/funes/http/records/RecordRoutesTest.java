@@ -140,7 +140,7 @@ class RecordRoutesTest {
           .containsExactly("4", "5");
       problem(topic.read("isolation=dirty"), 400, "INVALID_ARGUMENT");
       assertThat(topic.read("partial").ok().get("hidden").asLong()).isEqualTo(1);
-      var held = topic.read("until=end");
+      var held = http.get(topic.path() + "/records?until=end");
       problem(held, 503, "OPEN_TRANSACTION");
       assertThat(held.text()).contains("the open transaction of 'isolated'");
       String records = topic.path() + "/partitions/0/records/";

@@ -151,7 +151,7 @@ class ConfigEffectsTest {
   private void create(String topic, Map<String, String> configs) {
     try (Admin admin = Admin.open(config)) {
       admin.createTopic(topic, 1, TopicSettings.DEFAULTS);
-      admin.alterTopicConfigs(topic, configs, List.of());
+      admin.alterTopicConfigs(topic, configs, List.of(), /* allowDataLoss= */ true);
     }
   }
 
