@@ -238,6 +238,17 @@ class MirrorAccountingTest {
   }
 
   @Test
+  void framedRecordsWithoutTheirSchemaPreventPromotion() throws Exception {
+    source.create("framed", 1, Map.of());
+    source.produce("framed", 0, "a=\0\0\0\0\7x");
+    mirror.copy("framed").succeeded();
+
+    assertFailure(mirror.promote("framed"), "copy the schemas with --from-registry");
+
+    mirror.promote("framed", "--without-schemas").succeeded();
+  }
+
+  @Test
   void aShareGroupContinuesWhereItDoesOnTheSource() throws Exception {
     source.create("jobs", 1, Map.of());
     source.produce("jobs", 0, "a=0", "a=1", "a=2", "a=3");

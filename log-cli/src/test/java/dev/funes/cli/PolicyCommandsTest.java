@@ -176,8 +176,10 @@ class PolicyCommandsTest {
                           "federation-upstream-set": "all"}, "priority": 0}],
          "parameters": [{"vhost": "v", "name": "cap", "component": "operator_policy",
            "value": {"pattern": "", "definition": {"max-length": 5}}},
-           {"vhost": "v", "name": "s", "component": "shovel", "value": {}}]}
+           {"vhost": "v", "name": "s", "component": "other_plugin", "value": {}}]}
         """;
+    apply(file.replace("other_plugin", "shovel"), "--yes")
+        .failedWith(ExitCode.USAGE, "forwards messages");
     assertThat(apply(file, "--yes").err())
         .contains("key federation-upstream-set of policy ha in vhost v", "parameters entry s")
         .contains("MQTT subscriptions ignore message-ttl.")

@@ -36,6 +36,7 @@ class ImportFilesTest {
       on exchange 'amq.topic' | 'topic_permissions':[{'user':'@app','vhost':'@v','exchange':'amq.topic','write':'a++','read':''}]
       the write permission 'a++' | 'users':[{'name':'@new','permissions':{'@v':{'configure':'','write':'a++','read':''}}}]
       user '@app': hashing_algorithm | 'users':[{'name':'@app','password_hash':'AAAA','hashing_algorithm':'bcrypt'}]
+      forwards messages | 'parameters':[{'vhost':'@v','name':'away','component':'shovel','value':{}}]
       limits of user '@new' | 'users':[{'name':'@new','limits':{'max-connections':1}}]
       limits of vhost '@v' | 'vhosts':[{'name':'@v','limits':{'max-queues':1}}]
       limits of vhost '@v' | 'parameters':[{'component':'vhost-limits','vhost':'@v','name':'limits','value':{'max-queues':1}}]
@@ -60,7 +61,7 @@ class ImportFilesTest {
       """
       queue history | 'queues':[{'vhost':'@v','name':'history','durable':true,'arguments':{'x-queue-type':'rabbit_mqtt_qos0_queue'}}]
       exchange dice | 'exchanges':[{'vhost':'@v','name':'dice','type':'x-random'}]
-      entry away | 'parameters':[{'vhost':'@v','name':'away','component':'shovel','value':{}}]
+      entry away | 'parameters':[{'vhost':'@v','name':'away','component':'other_plugin','value':{}}]
       user @new | 'users':[{'name':'@new','password_hash':'AAAA','hashing_algorithm':'bcrypt'}]
       permission of @absent | 'permissions':[{'user':'@absent','vhost':'@v','configure':'','write':'','read':''}]
       """;
