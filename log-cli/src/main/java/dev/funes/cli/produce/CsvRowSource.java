@@ -102,7 +102,9 @@ final class CsvRowSource implements RecordSource {
       throw bad("the first line must be the header; remove the lines before it");
     } else if (header.size() > 1
         && header.stream().skip(1).allMatch(name -> name.startsWith(" "))) {
-      csv.enable(CsvParser.Feature.TRIM_SPACES); // The file has a space after each delimiter.
+      // The file has a space after each delimiter. Unlike enable, this affects an open parser.
+      int trim = CsvParser.Feature.TRIM_SPACES.getMask();
+      csv.overrideFormatFeatures(trim, trim);
     }
     width = header.size();
     while (!header.isEmpty() && header.getLast().isBlank()) {

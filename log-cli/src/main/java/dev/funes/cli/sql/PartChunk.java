@@ -13,7 +13,6 @@ import dev.funes.schema.InvalidValueException;
 import dev.funes.schema.Resolution;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -83,11 +82,10 @@ final class PartChunk {
    */
   NavigableMap<Integer, String> problems() {
     boolean isValue = source.which() == SchemaHeader.VALUE;
-    if (isValue && query.needs().testsJson()) {
-      return Collections.emptyNavigableMap();
-    }
     NavigableMap<Integer, String> relevant = new TreeMap<>(problems);
-    if (isValue && !query.mentions("json")) {
+    if (isValue && query.needs().testsJson()) {
+      relevant.clear();
+    } else if (isValue && !query.mentions("json")) {
       relevant.keySet().removeAll(notJson);
     }
     return relevant;
