@@ -208,6 +208,8 @@ pageTest("an edited copy keeps the branch of its union", async ({ page, cluster,
   const { records } = await cluster.api("GET", "/topics/ui-doors/records?decode");
   assert.equal(records[1].decoded, '{"event":{"id":2}}');
   assert.deepEqual(records[1].valueOrigin.branches, { "/event": "Closed" });
-  const { warnings } = await cluster.api("POST", "/topics/ui-doors/records?encode", { event: { id: 3 } });
-  assert.match(warnings[0], /fits both Opened and Closed/);
+  await assert.rejects(
+    cluster.api("POST", "/topics/ui-doors/records?encode", { event: { id: 3 } }),
+    /400 .*fits both Opened and Closed/,
+  );
 });

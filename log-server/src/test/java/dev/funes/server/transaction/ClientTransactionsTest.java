@@ -106,7 +106,11 @@ class ClientTransactionsTest {
     try (TransactionalProducer producer = TransactionalProducer.open(config, id)) {
       try (Transaction transaction = written(producer, "a")) {
         transaction.send(record(in, 0, "b"));
-        assertThat(read(out)).isEmpty();
+        try (Consumer follower = Consumer.open(config, null)) {
+          follower.assign(List.of(new TopicPartition(out, 0)));
+          follower.seekToBeginning(List.of(new TopicPartition(out, 0)));
+          assertThat(follower.poll(Duration.ofMillis(500))).isEmpty();
+        }
         assertThatIllegalStateException().isThrownBy(producer::begin);
         transaction.commit();
         assertThatIllegalStateException().isThrownBy(() -> transaction.send(record(in, 0, "late")));
