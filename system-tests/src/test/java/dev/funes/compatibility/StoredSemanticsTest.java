@@ -60,10 +60,12 @@ class StoredSemanticsTest {
         ScriptedNode.parse(Files.readAllLines(directory.resolve("use.jsonl"))).stream()
             .filter(result -> AFFECTED.matcher(result.path("step").asText()).find())
             .toList();
-    // Some recorded steps start with the feature level that they needed.
+    // Some recorded steps start with the feature level that they needed. The topic "orders" has
+    // values without a schema's encoding, which --decode passes on only with --lenient.
     List<String> steps =
         recorded.stream()
             .map(result -> result.path("step").asText().replaceFirst("^\\d+: ", ""))
+            .map(step -> step.replaceFirst("consume orders .*--decode", "$0 --lenient"))
             .toList();
     assertThat(steps).contains("funes queue consume eu -e -f json");
 
