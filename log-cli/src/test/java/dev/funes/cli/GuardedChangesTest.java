@@ -69,16 +69,19 @@ class GuardedChangesTest {
               admin.alterTopic(
                   "prices", TopicSettings.DEFAULTS, CleanupSettings.of(CleanupPolicy.COMPACT)))
           .hasMessageContaining("may delete records");
-      assertThat(compactOverHttp(http, "")).isEqualTo(400);
+      HttpResponse<String> rejected = compactOverHttp(http, "");
+      assertThat(rejected.statusCode()).isEqualTo(400);
+      assertThat(rejected.body()).contains("\"field\":\"allowDataLoss\"");
       assertThat(admin.topic("prices").cleanup().policy()).isEqualTo(CleanupPolicy.DELETE);
 
-      assertThat(compactOverHttp(http, "?allowDataLoss=true")).isEqualTo(200);
+      assertThat(compactOverHttp(http, "?allowDataLoss=true").statusCode()).isEqualTo(200);
       assertThat(admin.alterTopicConfigs("prices", compact, List.of()).cleanup().policy())
           .isEqualTo(CleanupPolicy.COMPACT);
     }
   }
 
-  private static int compactOverHttp(HttpClient http, String query) throws Exception {
+  private static HttpResponse<String> compactOverHttp(HttpClient http, String query)
+      throws Exception {
     HttpRequest request =
         HttpRequest.newBuilder(
                 URI.create(
@@ -89,7 +92,7 @@ class GuardedChangesTest {
                 HttpRequest.BodyPublishers.ofString(
                     "{\"configs\":{\"cleanup.policy\":\"compact\"}}"))
             .build();
-    return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+    return http.send(request, HttpResponse.BodyHandlers.ofString());
   }
 
   private static Cli.Result run(String line) {

@@ -4,8 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.funes.broker.Isolation;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.OpenTransactionNames;
 import dev.funes.broker.PlainRecords;
+import dev.funes.broker.TransactionWait;
 import dev.funes.broker.routing.TopicResolver;
 import dev.funes.cluster.Topic;
 import dev.funes.proto.v1.LookUpKeyRequest;
@@ -18,9 +18,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -31,7 +30,6 @@ import java.util.stream.IntStream;
  */
 final class KeyLookup {
   private static final int PLANNED_PARTITIONS_MAX = 256;
-  private static final long SETTLE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
   private final TraceCall call;
   private final Topic topic;
@@ -86,7 +84,7 @@ final class KeyLookup {
       if (cursor.getPartition() == partitionsEnd) {
         return answer(cursor);
       }
-    } while (call.elapsedMillis() < PartitionLookup.SEARCH_MILLIS_MAX);
+    } while (hasTime());
     return unfinished(cursor.build());
   }
 
@@ -204,16 +202,18 @@ final class KeyLookup {
       cursor.getProgressBuilder().clearWritten();
       return true;
     }
-    while (true) {
-      LookupCursor.Progress now = plan(cursor.getPartition(), 1).getFirst();
-      if (now.getEnd() >= written) {
-        cursor.setProgress(now.toBuilder().clearWritten());
-        return true;
-      } else if (call.elapsedMillis() >= PartitionLookup.SEARCH_MILLIS_MAX) {
-        return false;
-      }
-      LockSupport.parkNanos(SETTLE_PAUSE_NANOS);
-    }
+    Optional<LookupCursor.Progress> settled =
+        TransactionWait.until(
+            written,
+            () -> plan(cursor.getPartition(), 1).getFirst(),
+            LookupCursor.Progress::getEnd,
+            this::hasTime);
+    settled.ifPresent(now -> cursor.setProgress(now.toBuilder().clearWritten()));
+    return settled.isPresent();
+  }
+
+  private boolean hasTime() {
+    return call.elapsedMillis() < PartitionLookup.SEARCH_MILLIS_MAX;
   }
 
   private boolean lacksKey(Span span) {
@@ -224,7 +224,7 @@ final class KeyLookup {
         new SpanReader(
             span,
             Long.MAX_VALUE,
-            () -> call.elapsedMillis() < PartitionLookup.SEARCH_MILLIS_MAX,
+            this::hasTime,
             record -> {
               found.set(hasKey.test(record));
               return !found.get();
@@ -244,7 +244,7 @@ final class KeyLookup {
     return unfinished(cursor).toBuilder()
         .setOpenTransaction(
             call.await(
-                OpenTransactionNames.of(
+                TransactionWait.name(
                     call.sources().transactions(),
                     call.context(),
                     topic.name(),

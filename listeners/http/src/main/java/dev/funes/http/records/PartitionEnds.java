@@ -2,12 +2,11 @@ package dev.funes.http.records;
 
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.OpenTransactionNames;
+import dev.funes.broker.TransactionWait;
 import dev.funes.http.web.HttpProblem;
 import dev.funes.http.web.WebRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  */
 record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> written) {
   private static final Duration WAIT_MAX = Duration.ofSeconds(10);
-  private static final Duration PAUSE = Duration.ofMillis(25);
 
   static PartitionEnds of(TopicAccess topic, List<Integer> partitions) {
     int count = partitions.size();
@@ -59,22 +57,29 @@ record PartitionEnds(TopicAccess topic, List<OffsetSpan> logs, List<Long> writte
    */
   PartitionEnds settled(long offsetLimit) {
     long started = System.nanoTime();
+    List<Integer> partitions = logs.stream().map(OffsetSpan::partition).toList();
     PartitionEnds now = this;
     for (int i = 0; i < logs.size(); i++) {
-      while (now.logs.get(i).high() < Math.min(written.get(i), offsetLimit)) {
-        if (System.nanoTime() - started >= WAIT_MAX.toNanos()) {
-          int partition = logs.get(i).partition();
-          WebRequest request = topic.request();
-          throw stillOpen(
-              request.call(() ->
-                  OpenTransactionNames.of(
-                      topic.broker().transactions(), request.context(), topic.name(), partition)));
-        }
-        LockSupport.parkNanos(PAUSE.toNanos());
-        now = of(topic, logs.stream().map(OffsetSpan::partition).toList());
+      int index = i;
+      long offset = Math.min(written.get(i), offsetLimit);
+      if (now.logs.get(i).high() < offset) {
+        now =
+            TransactionWait.until(
+                    offset,
+                    () -> of(topic, partitions),
+                    ends -> ends.logs.get(index).high(),
+                    () -> System.nanoTime() - started < WAIT_MAX.toNanos())
+                .orElseThrow(() -> stillOpen(openTransaction(partitions.get(index))));
       }
     }
     return now;
+  }
+
+  private String openTransaction(int partition) {
+    WebRequest request = topic.request();
+    return request.call(() ->
+        TransactionWait.name(
+            topic.broker().transactions(), request.context(), topic.name(), partition));
   }
 
   static HttpProblem stillOpen(String transaction) {

@@ -9,6 +9,7 @@ public final class ErrorFieldNames {
   private static final Map<String, String> EVERYWHERE =
       Map.ofEntries(
           Map.entry("partition_count", "partitionCount"),
+          Map.entry("allow_data_loss", "allowDataLoss"),
           Map.entry("shift_by", "shiftBy"),
           Map.entry("history_id", "historyId"),
           Map.entry("timestamp_millis", "timeMillis"),

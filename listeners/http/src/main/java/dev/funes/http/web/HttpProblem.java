@@ -59,9 +59,8 @@ public final class HttpProblem extends RuntimeException {
 
   public static HttpProblem of(BrokerError error) {
     int status = status(error.code());
-    String field = error.field().equals("allow_data_loss") ? "allowDataLoss" : error.field();
     HttpProblem problem =
-        new HttpProblem(status, error.code().name(), error.message(), field, error.limit());
+        new HttpProblem(status, error.code().name(), error.message(), error.field(), error.limit());
     long seconds = Math.max(1, Math.ceilDiv(error.retryAfterMillis(), 1_000));
     return status == 503 || error.retryAfterMillis() > 0
         ? problem.withHeader("Retry-After", Long.toString(seconds))

@@ -6,9 +6,9 @@ import dev.funes.broker.BrokerException;
 import dev.funes.broker.LogApi;
 import dev.funes.broker.OffsetQuery;
 import dev.funes.broker.OffsetResult;
-import dev.funes.broker.OpenTransactionNames;
 import dev.funes.broker.RequestContext;
 import dev.funes.broker.TransactionApi;
+import dev.funes.broker.TransactionWait;
 import dev.funes.proto.InPlace;
 import dev.funes.proto.ThrottleNotices;
 import dev.funes.proto.v1.AllocateProducerIdRequest;
@@ -120,7 +120,7 @@ final class LogService implements LogServiceGrpc.AsyncService, BindableService {
           BrokerErrors.invalid(
               "partitions", "names_open_transaction requires exactly one partition"));
     }
-    return OpenTransactionNames.of(
+    return TransactionWait.name(
             transactions,
             context,
             listed.getOffsets(0).getTopic(),

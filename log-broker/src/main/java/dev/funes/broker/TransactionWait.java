@@ -10,20 +10,42 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
-/** Tells a reader which transaction it is waiting for. */
-public final class OpenTransactionNames {
+/** Lets a reader wait for the transactions that hide records from it, and names them. */
+public final class TransactionWait {
   private static final int DESCRIBED_MAX = 100;
-  private static final long MILLIS_MAX = 2_000;
+  private static final long NAMING_MILLIS_MAX = 2_000;
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
-  private OpenTransactionNames() {}
+  private TransactionWait() {}
+
+  /**
+   * Repeats a lookup until its stable offset has reached {@code offset}, and returns that result.
+   * Blocks, and returns nothing if the time is up first.
+   */
+  public static <T> Optional<T> until(
+      long offset, Supplier<T> lookUp, ToLongFunction<T> stableOffset, BooleanSupplier hasTime) {
+    while (true) {
+      T found = lookUp.get();
+      if (stableOffset.applyAsLong(found) >= offset) {
+        return Optional.of(found);
+      } else if (!hasTime.getAsBoolean()) {
+        return Optional.empty();
+      }
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+  }
 
   /**
    * Returns a phrase for an error message, and never fails. It names the oldest open transaction of
    * the partition that the principal may describe.
    */
-  public static CompletableFuture<String> of(
+  public static CompletableFuture<String> name(
       TransactionApi transactions, RequestContext context, String topic, int partition) {
     String place = " in partition %d of topic %s".formatted(partition, topic);
     ListTransactionsRequest open =
@@ -45,7 +67,7 @@ public final class OpenTransactionNames {
                 each ->
                     each.getTopic().equals(topic) && each.getPartitionsList().contains(partition)))
         .exceptionally(_ -> Optional.empty())
-        .completeOnTimeout(Optional.empty(), MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .completeOnTimeout(Optional.empty(), NAMING_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .thenApply(id ->
             id.map("the open transaction of '%s'"::formatted).orElse("an open transaction")
                 + place);
