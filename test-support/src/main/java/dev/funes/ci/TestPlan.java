@@ -16,6 +16,9 @@ final class TestPlan {
   static final List<String> REQUIRED_PACKAGES =
       List.of("dev.funes.compatibility.", "dev.funes.conservation.", "dev.funes.readme.");
 
+  /** It takes nearly as long as all other required classes together, so it starts first. */
+  private static final String LONGEST = "dev.funes.compatibility.StoredDataTest";
+
   /** Each batch warms up a JVM, but a large one would be left to run alone at the end. */
   private static final int BATCH_CLASSES_MAX = 30;
 
@@ -42,6 +45,7 @@ final class TestPlan {
         rotating.add(test);
       }
     }
+    required.sort(Comparator.comparing(test -> !test.name().equals(LONGEST)));
     changed.sort(Comparator.comparingInt(test -> changedFiles.indexOf(test.source())));
     Random random = new Random(commit.hashCode());
     Collections.shuffle(rotating, random);

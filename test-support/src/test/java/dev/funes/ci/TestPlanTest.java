@@ -23,12 +23,12 @@ class TestPlanTest {
         classes.add(new TestClass(module, "dev.funes.Number" + i + "Test"));
       }
     }
-    classes.addAll(List.of(STORED_DATA, TOUR));
+    classes.addAll(List.of(TOUR, STORED_DATA));
     return classes;
   }
 
   @Test
-  void requiredClassesComeFirstAndThenTheChangedOnesFromTheNewest() {
+  void requiredClassesComeFirstFromTheLongestAndThenTheChangedOnesFromTheNewest() {
     List<String> changed =
         List.of(
             "README.md",
