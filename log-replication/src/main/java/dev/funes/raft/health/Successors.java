@@ -19,13 +19,12 @@ public final class Successors {
    */
   static Optional<NodeId> best(LedGroup group, Observation seen) {
     PathMap paths = seen.paths();
-    Set<NodeId> voters = group.voters(paths.self());
     return group.status().followers().stream()
         .filter(each -> group.status().keepsUp(each.node(), SILENT_MILLIS_MAX))
         .filter(each -> !seen.impairedPeers().contains(each.node()))
         .filter(each -> paths.isIntact() || hasQuorum(each.node(), group, paths))
         .min(
-            Comparator.comparingInt((Follower each) -> paths.cost(each.node(), voters))
+            Comparator.comparing(Follower::node, bestFirst(paths, group))
                 .thenComparingLong(each -> -each.matchIndex()))
         .map(Follower::node);
   }
@@ -43,20 +42,33 @@ public final class Successors {
     return paths.reports().containsKey(voter) || group.status().keepsUp(voter, SILENT_MILLIS_MAX);
   }
 
+  /** A node that is cut off gives up its leaderships, however low its cost is. */
+  private static Comparator<NodeId> bestFirst(PathMap paths, LedGroup group) {
+    Set<NodeId> voters = group.voters(paths.self());
+    return Comparator.comparing(paths::isCutOff).thenComparingInt(node -> paths.cost(node, voters));
+  }
+
+  /**
+   * Compares a node with this one; negative if it is better. It must also be better by the reports
+   * that both have, or each of the two could find the other better and pass a leadership back.
+   */
+  private static int compareWithSelf(NodeId node, LedGroup group, PathMap paths) {
+    return Math.max(
+        bestFirst(paths, group).compare(node, paths.self()),
+        bestFirst(paths.sharedWith(node), group).compare(node, paths.self()));
+  }
+
   /** Whether the node is known to have better paths for the Raft group than this node. */
   static boolean isBetter(NodeId node, LedGroup group, PathMap paths) {
-    Set<NodeId> voters = group.voters(paths.self());
-    return paths.reports().containsKey(node)
-        && paths.cost(node, voters) < paths.cost(paths.self(), voters);
+    return paths.reports().containsKey(node) && compareWithSelf(node, group, paths) < 0;
   }
 
   /** Whether the node would keep a leadership that it gets only to balance the load. */
   public static boolean wouldKeep(NodeId node, LedGroup group, Observation seen) {
     PathMap paths = seen.paths();
-    Set<NodeId> voters = group.voters(paths.self());
     return !seen.impairedPeers().contains(node)
         && !group.stuck().contains(node)
         && paths.areLinked(paths.self(), node)
-        && paths.cost(node, voters) <= paths.cost(paths.self(), voters);
+        && compareWithSelf(node, group, paths) <= 0;
   }
 }

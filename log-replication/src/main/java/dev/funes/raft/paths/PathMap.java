@@ -2,6 +2,7 @@ package dev.funes.raft.paths;
 
 import dev.funes.cluster.NodeId;
 import dev.funes.raft.PeerPort;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,6 +29,20 @@ public record PathMap(
   public boolean isBroken(NodeId from, NodeId to, PeerPort port) {
     PathReport report = reports.get(from);
     return report != null && report.isBroken(to, port);
+  }
+
+  /**
+   * Returns what this node and the other both know: the map without the reports of third nodes of
+   * which the other reaches no port.
+   */
+  public PathMap sharedWith(NodeId node) {
+    Map<NodeId, PathReport> shared = new HashMap<>(reports);
+    shared.keySet().removeIf(third -> !third.equals(self) && reachesNoPort(node, third));
+    return new PathMap(self, peers, everyone, shared, unreachable);
+  }
+
+  private boolean reachesNoPort(NodeId from, NodeId to) {
+    return Stream.of(PeerPort.values()).allMatch(port -> isBroken(from, to, port));
   }
 
   /** Whether a leader can send entries to a follower. */

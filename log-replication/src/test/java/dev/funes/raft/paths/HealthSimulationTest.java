@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Breaks random paths of simulated clusters of three to five nodes. */
@@ -124,14 +125,43 @@ class HealthSimulationTest {
       }
       String name = "%s in run %d of -Dfunes.seed=%d".formatted(blocked, run, seed);
       cluster.network.blocksExisting = random.nextBoolean();
-      cluster.network.blocked = blocked::contains;
-      cluster.network.run(180_000);
-      cluster.changes.clear();
-      cluster.network.run(120_000);
-      assertThat(cluster.changes).as(name).isEmpty();
-
-      assertRecovers(cluster, name);
+      assertSettles(cluster, blocked, name);
     }
+  }
+
+  /**
+   * In each of these, two nodes know different paths, or the one with the lowest cost is cut off.
+   * {@code 1>2=PE} blocks the {@code port} and the entries port of node 2 for node 1.
+   */
+  @ParameterizedTest
+  @CsvSource({
+    "3, 1>2=P 2>1=P 3>1=PRE",
+    "3, 1>2=PRE 1>3=P 3>1=PRE 3>2=P",
+    "5, 1>2=PR 1>3=E 1>4=E 2>1=PRE 3>1=PE 4>3=R 5>3=R",
+    "5, 1>2=E 1>5=E 2>3=R 2>4=R 4>1=E 5>3=P 5>4=P"
+  })
+  void twoNodesDoNotPassALeadershipBackAndForth(int nodes, String paths) {
+    Set<Path> blocked = new HashSet<>();
+    for (String each : paths.split(" ", -1)) {
+      String[] parts = each.split("[>=]", -1);
+      NodeId from = new NodeId(Integer.parseInt(parts[0]));
+      NodeId to = new NodeId(Integer.parseInt(parts[1]));
+      PORTS.stream()
+          .filter(port -> parts[2].contains(port.name().substring(0, 1)))
+          .forEach(port -> blocked.add(new Path(from, to, port)));
+    }
+
+    assertSettles(new SimulatedCluster(nodes, random), blocked, "-Dfunes.seed=" + seed);
+  }
+
+  private static void assertSettles(SimulatedCluster cluster, Set<Path> blocked, String name) {
+    cluster.network.blocked = blocked::contains;
+    cluster.network.run(180_000);
+    cluster.changes.clear();
+    cluster.network.run(120_000);
+    assertThat(cluster.changes).as(name).isEmpty();
+
+    assertRecovers(cluster, name);
   }
 
   private static void assertRecovers(SimulatedCluster cluster, String name) {
