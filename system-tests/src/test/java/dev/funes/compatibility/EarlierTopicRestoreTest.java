@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.funes.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -79,7 +80,12 @@ class EarlierTopicRestoreTest {
     Baselines.unpack(Baselines.DIRECTORY.resolve("data-level-" + level + ".tar.gz"), directory);
     Path clock =
         Files.move(directory.resolve("node-1"), directory.resolve("source")).resolve("raft/clock");
-    var cli = new InProcessCli(funes, "127.0.0.1:17171");
+    // StoredDataTest may be running on the fixture's ports.
+    List<Integer> ports = FreePorts.pick(2);
+    String own = "{id: 1, host: 127.0.0.1, port: %d, raft-port: %d}".formatted(ports.toArray());
+    Path config = directory.resolve("cluster.yaml");
+    Files.writeString(config, Files.readString(config).replaceFirst("\\{id: 1,.*}", own));
+    var cli = new InProcessCli(funes, "127.0.0.1:" + ports.getFirst());
     Process node = funes.start(SERVER);
     cli.run(WAIT);
     if (level >= 18) {

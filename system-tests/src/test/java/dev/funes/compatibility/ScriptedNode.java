@@ -1,10 +1,13 @@
 package dev.funes.compatibility;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +22,9 @@ record ScriptedNode(Path launcher, Path directory) {
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-AOTReplayTraining";
   private static final String AWAIT_HEALTH = "funes cluster status --wait-healthy --timeout 2m";
 
+  /** The stored data fixes the node's ports, so the tests of several JVMs take turns. */
+  private static final Path PORTS_LOCK = Path.of("target", "scripted-node.lock");
+
   /** Starts the node, runs the steps and kills the node. Returns the result of each step. */
   List<JsonNode> run(List<String> steps) throws IOException, InterruptedException {
     Files.write(
@@ -26,7 +32,9 @@ record ScriptedNode(Path launcher, Path directory) {
         Stream.concat(Stream.of(AWAIT_HEALTH), steps.stream()).toList());
     // The launcher splits its options at spaces, which these paths may have.
     Files.writeString(directory.resolve("class-path"), "-cp \"%s\"".formatted(classPath()));
-    try (Distribution funes = new Distribution(launcher, directory)) {
+    try (FileChannel ports = FileChannel.open(PORTS_LOCK, CREATE, WRITE);
+        var _ = ports.lock();
+        Distribution funes = new Distribution(launcher, directory)) {
       funes.setEnvironment("FUNES_JAVA_OPTS", FAST_START);
       Process node = funes.start("server --config cluster.yaml --node 1");
       funes.setEnvironment("FUNES_MAIN", ScriptRunner.class.getName());
