@@ -64,6 +64,8 @@ final class Run implements AutoCloseable {
               : List.of();
       for (QueueModel mirror : mirrors) {
         clients.channel().queueUnbind(mirror.name, Model.exchangeOf(topic), "#");
+        // It counts the waiting records, which are kept among the exchange's rejected messages.
+        mirror.allowDrop("rejected", _ -> false);
       }
       eventually(() -> {
         if (makesRoom) {
