@@ -173,10 +173,12 @@ final class RuleAuthorizer implements Authorizer {
    * For streams, which were admitted on rules that are no newer than these.
    */
   @Nullable BrokerError check(RequestContext context, AccessRequirement requirement) {
+    // A revoked credential meets no requirement. Checking it last reports one that is revoked
+    // meanwhile as such, and not as a missing permission.
+    RequiredPermission missing = requirement.missing();
     if (!isTrusted(context) && isRevoked(context.principal())) {
       return revoked(context.principal());
     }
-    RequiredPermission missing = requirement.missing();
     if (missing == null) {
       return null;
     }
