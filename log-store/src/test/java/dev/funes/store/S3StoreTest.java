@@ -72,14 +72,15 @@ class S3StoreTest extends StoreContract {
 
   @Test
   void credentialsComeFromTheEnvironmentAndStayOutOfErrors() throws IOException {
-    try (ObjectStore right =
-            with(settings.endpoint(), 30_000, secret("\uFEFFfunes-test-secret\r\n"));
+    try (ObjectStore right = with(settings.endpoint(), 30_000, secret("funes-test-secret\r\n"));
+        ObjectStore marked = with(settings.endpoint(), 30_000, secret("\uFEFFfunes-test-secret"));
         ObjectStore wrong = with(settings.endpoint(), 30_000, secret("hunter2"));
         ObjectStore none = with(settings.endpoint(), 30_000, Map.of())) {
       assertThat(right.list("")).isEmpty();
       assertThatThrownBy(() -> wrong.list(""))
           .hasMessageContaining("HTTP 403")
           .hasMessageNotContaining("hunter2");
+      assertFails(Kind.UNAVAILABLE, "AWS_SECRET_ACCESS_KEY must hold only", () -> marked.list(""));
       assertFails(Kind.UNAVAILABLE, "set AWS_ACCESS_KEY_ID", () -> none.list(""));
     }
   }

@@ -27,6 +27,9 @@ class GrownTopicTombstonesTest {
   private static final String TOPIC = "prices";
   private static final int PARTITIONS = 6;
 
+  /** Its hash selects the last partition, so a lookup knows that the tombstone there is newer. */
+  private static final String MOVED = "plums";
+
   @RegisterExtension static final FunesCluster CLUSTER = FunesCluster.ofNodes(4).withSecurity();
 
   @Test
@@ -40,7 +43,7 @@ class GrownTopicTombstonesTest {
           CleanupSettings.of(CleanupPolicy.COMPACT)
               .withMinDirtyRatio(0)
               .withTombstoneRetentionMillis(0));
-      send(producer, 0, "moved", new byte[1]);
+      send(producer, 0, MOVED, new byte[1]);
       admin.addPartitions(TOPIC, PARTITIONS);
     }
     for (int node = 1; node <= 4; node++) {
@@ -51,13 +54,13 @@ class GrownTopicTombstonesTest {
     try (Admin admin = Admin.open(config());
         Producer producer = Producer.open(config())) {
       for (int partition = 1; partition < PARTITIONS; partition++) {
-        send(producer, partition, "moved", null);
+        send(producer, partition, MOVED, null);
       }
       expireOtherTombstones(producer, "first");
-      assertThat(keys()).hasSize(PARTITIONS).containsOnly("moved");
-      assertThat(admin.get(TOPIC, "moved".getBytes(UTF_8))).isEmpty();
+      assertThat(keys()).hasSize(PARTITIONS).containsOnly(MOVED);
+      assertThat(admin.get(TOPIC, MOVED.getBytes(UTF_8))).isEmpty();
 
-      send(producer, 0, "moved", null);
+      send(producer, 0, MOVED, null);
       await().atMost(Duration.ofMinutes(2)).until(() -> keys().size() < PARTITIONS);
       expireOtherTombstones(producer, "second");
       assertThat(keys()).isEmpty();
