@@ -1,5 +1,8 @@
 package dev.funes.log;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -8,7 +11,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -19,7 +25,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Asks the kernel which pages of a segment it caches. */
+/**
+ * Asks the kernel which pages of a segment it caches. A kernel may reclaim any page at any time, so
+ * a page that is gone does not prove that the log dropped it. The tests therefore lock the pages
+ * that must stay, and ask the log whether it would drop them.
+ */
 class PageCacheTest {
   private static final int MIB = 1 << 20;
   private static final int BATCHES = 256;
@@ -55,36 +65,58 @@ class PageCacheTest {
 
   @Test
   void aReplayFromDiskKeepsOnlyWhatItReadLast() throws IOException {
-    replay();
+    replay(BATCHES);
 
     // The kernel may skip a few pages that another core has just touched.
     assertThat(cachedMib(0, 56)).isLessThan(8);
-    assertThat(cachedMib(56, 64)).isEqualTo(8);
+    assertThat(SegmentBudgets.SCANS.usage().used()).isEqualTo(8L * MIB);
   }
 
   @Test
-  void aReplayFromMemoryDropsNothing() throws IOException {
-    readFrom(0);
+  void aReplayFromMemoryDropsNothing() throws Throwable {
+    SegmentBudgets.SCANS.resize(MIB);
+    SegmentBudgets.Usage before = SegmentBudgets.SCANS.usage();
 
-    replay();
-
-    assertThat(cachedMib(0, 64)).isEqualTo(64);
-  }
-
-  @Test
-  void aBackgroundScanDropsOnlyWhatItLoaded() throws IOException {
-    readFrom(48);
-
-    try (FileScan _ = new FileScan(file)) {
-      readFrom(0);
+    try (Arena arena = Arena.ofConfined()) {
+      lock(0, 6, arena);
+      replay(16);
     }
 
-    assertThat(cachedMib(0, 48)).isLessThan(8);
-    assertThat(cachedMib(48, 64)).isEqualTo(16);
+    assertThat(SegmentBudgets.SCANS.usage()).isEqualTo(before);
   }
 
-  private void replay() {
-    for (int offset = 0; offset < BATCHES; offset++) {
+  @Test
+  void aBackgroundScanDropsOnlyWhatItLoaded() throws Throwable {
+    readFrom(58);
+
+    try (Arena arena = Arena.ofConfined()) {
+      lock(58, 64, arena);
+      try (FileScan scan = new FileScan(file)) {
+        readFrom(0);
+        assertThat(scan.positionsToDrop()).doesNotContain(58L * MIB, 60L * MIB, 62L * MIB);
+      }
+    }
+
+    assertThat(cachedMib(0, 58)).isLessThan(8);
+  }
+
+  /** Keeps a range in memory until the arena closes. Linux lets any user lock 8 MiB. */
+  @SuppressWarnings("restricted")
+  private void lock(long fromMib, long toMib, Arena arena) throws Throwable {
+    Linker linker = Linker.nativeLinker();
+    MethodHandle mlock =
+        linker.downcallHandle(
+            linker.defaultLookup().findOrThrow("mlock"),
+            FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG));
+    try (FileChannel channel = FileChannel.open(file)) {
+      long bytes = (toMib - fromMib) * MIB;
+      MemorySegment pages = channel.map(FileChannel.MapMode.READ_ONLY, fromMib * MIB, bytes, arena);
+      assumeTrue((int) mlock.invokeExact(pages, bytes) == 0, "this process cannot lock 6 MiB");
+    }
+  }
+
+  private void replay(int batches) {
+    for (int offset = 0; offset < batches; offset++) {
       var found = (PartitionLog.Fetch.Batches) log.fetch(offset, 1);
       ByteBuffer copy = ByteBuffer.allocate(found.bytes().remaining()).put(found.bytes()).flip();
       assertThat(RecordBatch.at(copy, 0).crcMatches()).isTrue();
