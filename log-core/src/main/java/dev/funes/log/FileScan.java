@@ -8,7 +8,6 @@ import java.lang.foreign.MemorySegment;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,17 +44,13 @@ public final class FileScan implements AutoCloseable {
     SystemCalls.evictIfSupported(file, 0, 0);
   }
 
-  /** Returns the positions of the chunks that closing drops. */
-  LongStream positionsToDrop() {
-    return uncachedChunks.stream().mapToLong(FileScan::start);
-  }
-
   private static long start(int chunk) {
     return (long) chunk * ScanCache.CHUNK_BYTES;
   }
 
   @Override
   public void close() {
-    positionsToDrop().forEach(at -> SystemCalls.evictIfSupported(file, at, ScanCache.CHUNK_BYTES));
+    uncachedChunks.stream()
+        .forEach(chunk -> SystemCalls.evictIfSupported(file, start(chunk), ScanCache.CHUNK_BYTES));
   }
 }

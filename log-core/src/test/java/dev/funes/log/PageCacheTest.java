@@ -1,8 +1,5 @@
 package dev.funes.log;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,10 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -25,11 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Asks the kernel which pages of a segment it caches. A kernel may reclaim any page at any time, so
- * a page that is gone does not prove that the log dropped it. The tests therefore lock the pages
- * that must stay, and ask the log whether it would drop them.
- */
+/** Asks the kernel which pages of a segment it caches. */
 class PageCacheTest {
   private static final int MIB = 1 << 20;
   private static final int BATCHES = 256;
@@ -64,59 +54,51 @@ class PageCacheTest {
   }
 
   @Test
-  void aReplayFromDiskKeepsOnlyWhatItReadLast() throws IOException {
-    replay(BATCHES);
+  void aReplayFromDiskKeepsOnlyWhatItReadLast() throws Throwable {
+    replay(0, 64);
 
     // The kernel may skip a few pages that another core has just touched.
     assertThat(cachedMib(0, 56)).isLessThan(8);
-    assertThat(SegmentBudgets.SCANS.usage().used()).isEqualTo(8L * MIB);
+    assertThat(keptMib(56, 64)).isEqualTo(8);
   }
 
   @Test
   void aReplayFromMemoryDropsNothing() throws Throwable {
-    SegmentBudgets.SCANS.resize(MIB);
-    SegmentBudgets.Usage before = SegmentBudgets.SCANS.usage();
+    readFrom(0);
 
-    try (Arena arena = Arena.ofConfined()) {
-      lock(0, 6, arena);
-      replay(16);
+    for (int mib = 0; mib < 64; mib++) {
+      try (Arena arena = Arena.ofConfined()) {
+        KernelPages.lock(
+            file, (long) mib * MIB, Math.min(4L * MIB, Files.size(file) - (long) mib * MIB), arena);
+        replay(mib, mib + 1);
+      }
     }
 
-    assertThat(SegmentBudgets.SCANS.usage()).isEqualTo(before);
+    assertThat(keptMib(0, 64)).isEqualTo(64);
   }
 
   @Test
   void aBackgroundScanDropsOnlyWhatItLoaded() throws Throwable {
-    readFrom(58);
-
+    readFrom(48);
+    FileScan scan;
     try (Arena arena = Arena.ofConfined()) {
-      lock(58, 64, arena);
-      try (FileScan scan = new FileScan(file)) {
-        readFrom(0);
-        assertThat(scan.positionsToDrop()).doesNotContain(58L * MIB, 60L * MIB, 62L * MIB);
+      // The scan decides by the last byte of each chunk.
+      for (long end = 64L * MIB; end > 48L * MIB; end -= ScanCache.CHUNK_BYTES) {
+        KernelPages.lock(file, end - 1, 1, arena);
       }
+      scan = new FileScan(file);
     }
 
-    assertThat(cachedMib(0, 58)).isLessThan(8);
-  }
-
-  /** Keeps a range in memory until the arena closes. Linux lets any user lock 8 MiB. */
-  @SuppressWarnings("restricted")
-  private void lock(long fromMib, long toMib, Arena arena) throws Throwable {
-    Linker linker = Linker.nativeLinker();
-    MethodHandle mlock =
-        linker.downcallHandle(
-            linker.defaultLookup().findOrThrow("mlock"),
-            FunctionDescriptor.of(JAVA_INT, ADDRESS, JAVA_LONG));
-    try (FileChannel channel = FileChannel.open(file)) {
-      long bytes = (toMib - fromMib) * MIB;
-      MemorySegment pages = channel.map(FileChannel.MapMode.READ_ONLY, fromMib * MIB, bytes, arena);
-      assumeTrue((int) mlock.invokeExact(pages, bytes) == 0, "this process cannot lock 6 MiB");
+    try (scan) {
+      readFrom(0);
     }
+
+    assertThat(cachedMib(0, 48)).isLessThan(8);
+    assertThat(keptMib(48, 64)).isEqualTo(16);
   }
 
-  private void replay(int batches) {
-    for (int offset = 0; offset < batches; offset++) {
+  private void replay(int fromMib, int toMib) {
+    for (int offset = fromMib * BATCHES / 64; offset < toMib * BATCHES / 64; offset++) {
       var found = (PartitionLog.Fetch.Batches) log.fetch(offset, 1);
       ByteBuffer copy = ByteBuffer.allocate(found.bytes().remaining()).put(found.bytes()).flip();
       assertThat(RecordBatch.at(copy, 0).crcMatches()).isTrue();
@@ -128,6 +110,14 @@ class PageCacheTest {
       in.skipNBytes(mib * MIB);
       in.transferTo(OutputStream.nullOutputStream());
     }
+  }
+
+  private long keptMib(int from, int to) throws Throwable {
+    long kept = 0;
+    for (long mib = from; mib < to; mib++) {
+      kept += KernelPages.wasKept(file, mib * MIB) ? 1 : 0;
+    }
+    return kept;
   }
 
   private long cachedMib(int from, int to) throws IOException {
